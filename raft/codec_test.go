@@ -75,7 +75,7 @@ func TestADecodedMessageSharesNoMemoryWithItsBytes(t *testing.T) {
 	b := m.AppendTo(nil)
 	got, err := raft.DecodeMessage(b)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding %+v: %v", m, err)
 	}
 	clear(b)
 	expect.DeepEqual[raft.Message](t, "message after its bytes were cleared", got, m)

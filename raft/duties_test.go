@@ -249,7 +249,7 @@ func TestExampleLoadsTheSavedState(t *testing.T) {
 		last := map[raft.ID]raft.Index{}
 		g.saved = func(id raft.ID, s *raft.Save) {
 			if err := store(files[id], s); err != nil {
-				t.Fatal(err)
+				t.Fatalf("seed %d: storing %v's Save %d: %v", seed, id, s.Seq, err)
 			}
 			if s.From != 0 && s.From <= last[id] {
 				cuts++
@@ -294,7 +294,7 @@ func TestExampleLoadsTheSavedState(t *testing.T) {
 			g.fire(id, raft.TimerHeartbeat) // a leader writes its latest entries with the next message
 			var start raft.Start
 			if err := load(file, &start); err != nil {
-				t.Fatal(err)
+				t.Fatalf("seed %d: loading %v's file: %v", seed, id, err)
 			}
 			var want raft.Status
 			g.nodes[id].Inspect(&want)

@@ -122,7 +122,7 @@ func TestDecodersAcceptOnlyTheExactEncoding(t *testing.T) {
 					}
 				}
 				if got, err := decode(append(b[:len(b):len(b)], 0)); err == nil {
-					t.Fatalf("%+v with a byte behind it was decoded as %+v, want an error", v, got)
+					t.Fatalf("%+v with a trailing byte was decoded as %+v, want an error", v, got)
 				}
 				got, err := decode(b)
 				clear(b)

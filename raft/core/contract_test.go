@@ -142,7 +142,7 @@ func TestStatusNamesTheVotesOfACandidate(t *testing.T) {
 	n := makeCandidate(b)
 	b.give(n, 4, &raft.RequestVoteReply{Term: 1, Granted: true})
 	if want := ids(1, 4); !slices.Equal(n.st.Votes, want) {
-		t.Errorf("the votes are %v, want %v", n.st.Votes, want)
+		t.Errorf("after s4's vote, Status.Votes is %v, want %v", n.st.Votes, want)
 	}
 }
 
@@ -199,7 +199,7 @@ func TestAFollowerSavesOnlyTheEntriesThatItLacks(t *testing.T) {
 	b, n := followerWithLog(t, 3, nil, 1, 1)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, Entries: entries(1, 1, 1, 1)})
 	if len(n.out.Saves) != 1 || n.out.Saves[0].From != 3 {
-		t.Errorf("the Saves are %+v, want one from index 3", n.out.Saves)
+		t.Errorf("after receiving entries 1 to 3 with two already stored, the Saves are %+v, want one from index 3", n.out.Saves)
 	}
 }
 
@@ -226,7 +226,7 @@ func TestReportsOfOldOrFutureSavesDoNotCount(t *testing.T) {
 	}
 }
 
-func TestALeaseHasTheLengthOfItsSetting(t *testing.T) {
+func TestLeaseLastsForTheConfiguredDuration(t *testing.T) {
 	b := newPlainBench(t, 1)
 	n := b.nodes[0]
 	timing := raft.DefaultTiming
@@ -235,7 +235,7 @@ func TestALeaseHasTheLengthOfItsSetting(t *testing.T) {
 	makeCandidate(b)
 	b.read(n, true)
 	if got := timerOf(n, raft.TimerLeaseA); got.Min != timing.Lease {
-		t.Errorf("the timer of the lease is %+v, want %v", got, timing.Lease)
+		t.Errorf("the lease timer is %+v, want a duration of %v", got, timing.Lease)
 	}
 }
 
@@ -249,7 +249,7 @@ func TestALeaderAcceptsAChangeAtTheIndexOfItsEntry(t *testing.T) {
 		{Handle: first, Outcome: raft.Lost, Leader: 1}, // the second change has replaced it
 	}
 	if got := b.answers[first]; !reflect.DeepEqual(got, want) {
-		t.Errorf("the answers are %+v, want %+v", got, want)
+		t.Errorf("the first change's answers are %+v, want %+v", got, want)
 	}
 }
 
@@ -347,7 +347,7 @@ func TestFollowerWithEntriesInFlightStaysCaughtUp(t *testing.T) {
 	b.propose(n, 1)
 	b.fire(n, raft.TimerQuorum) // the new goal is in flight
 	if p := n.st.Peers[0]; !p.CaughtUp {
-		t.Errorf("the follower is %+v, want it caught up", p)
+		t.Errorf("the leader sees s2 as %+v, want it caught up", p)
 	}
 }
 

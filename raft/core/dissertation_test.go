@@ -34,8 +34,8 @@ func TestPreVotePrecedesAnElection(t *testing.T) {
 func TestOnlyGrantsForTheCurrentPreVoteCount(t *testing.T) {
 	for what, m := range map[string]*raft.PreVoteReply{
 		"a refusal":                   {Term: 4, Asked: 4},
-		"an answer of an older term":  {Term: 4, Asked: 3, Granted: true},
-		"an answer of a term to come": {Term: 4, Asked: 5, Granted: true},
+		"a grant for an earlier term": {Term: 4, Asked: 3, Granted: true},
+		"a grant for a later term":    {Term: 4, Asked: 5, Granted: true},
 	} {
 		b, n := followerWithLog(t, 3, nil, 4)
 		b.step(n, &raft.SetRules{})
@@ -189,7 +189,7 @@ func TestLeaderStepsDownWithoutRepliesFromAQuorum(t *testing.T) {
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	b.give(n, 4, &raft.AppendEntriesReply{Term: 0, Success: true, Index: 1})
 	for _, p := range n.st.Peers {
-		expect.Equal(t, p.ID.String()+" is active", p.Active, p.ID <= 3)
+		expect.Equal(t, p.ID.String()+" counts as active after only s2 and s3 replied in this term", p.Active, p.ID <= 3)
 	}
 	b.fire(n, raft.TimerQuorum)
 	if n.st.Role != raft.Leader {
@@ -210,7 +210,7 @@ func TestLeaderStepsDownWithoutRepliesFromAQuorum(t *testing.T) {
 }
 
 // Dissertation, section 6.4.1.
-func TestARestartedServerAbstains(t *testing.T) {
+func TestRestartedServerIgnoresVoteRequestsUntilItsStickinessTimeout(t *testing.T) {
 	b := newBench(t, 3)
 	n := b.nodes[0]
 	expect.Equal(t, "sticky at the first start", n.st.Sticky, false)

@@ -216,7 +216,7 @@ func (b *bench) step(n *node, ev raft.Event) {
 	commit := n.st.Commit
 	n.m.Inspect(&n.st)
 	if _, first := ev.(*raft.Start); n.st.Commit < commit && !first {
-		b.fail("%v's commit index falls from %d to %d", n.id, commit, n.st.Commit)
+		b.fail("%v's commit index fell from %d to %d, want it never to fall", n.id, commit, n.st.Commit)
 	}
 	for _, p := range n.st.Peers {
 		if len(b.off) == 0 && (p.Next <= p.Match || p.Match > n.last()) {
@@ -237,7 +237,7 @@ func (b *bench) checkIncoming(n *node, ev raft.Event) {
 	index := n.st.Incoming.Index
 	abandoned := n.chunkTerm < n.st.Term || index <= n.st.Commit
 	if index != 0 && abandoned && len(b.off) == 0 {
-		b.fail("%v keeps part of snapshot %d from term %d, in term %d with commit index %d", n.id, index, n.chunkTerm, n.st.Term, n.st.Commit)
+		b.fail("%v keeps part of snapshot %d from term %d, in term %d with commit index %d; want it discarded", n.id, index, n.chunkTerm, n.st.Term, n.st.Commit)
 	}
 }
 
@@ -310,7 +310,7 @@ func (b *bench) sent(e envelope) {
 	if m, ok := e.msg.(*raft.AppendEntriesReply); ok && m.Success && len(b.off) == 0 {
 		n := b.nodes[e.from-1]
 		if last := n.base() + raft.Index(len(n.log)); m.Term > n.state.Term || m.Term == n.state.Term && m.Index > last {
-			b.fail("acknowledged means durable: %v sends %+v, but its disk has term %d and %d entries", n.id, m, n.state.Term, last)
+			b.fail("acknowledgement before the write is durable: %v sends %+v, but its disk has term %d and %d entries", n.id, m, n.state.Term, last)
 		}
 	}
 }
@@ -342,7 +342,7 @@ func (b *bench) apply(n *node, e raft.Entry) {
 func (b *bench) install(n *node, s *raft.Snapshot) {
 	switch {
 	case s.Index < n.applied:
-		b.fail("%v's service goes back from %d to %d", n.id, n.applied, s.Index)
+		b.fail("%v's service goes back from index %d to a snapshot at %d, want it never to go back", n.id, n.applied, s.Index)
 	case b.fakeSnapshots:
 	case int(s.Index) >= len(b.states) || string(s.Data) != b.states[s.Index]:
 		b.fail("state machine safety: %v takes a snapshot of index %d with the state %q, want the state applied up to that index", n.id, s.Index, s.Data)

@@ -60,7 +60,7 @@ func TestSmallBatchWaitsForTheAppendInFlight(t *testing.T) {
 		b.propose(n, 1)
 	}
 	if len(b.net) != 2 {
-		t.Fatalf("%d messages under way, want one to each follower", len(b.net))
+		t.Fatalf("after 5 proposals, %d messages are in flight, want one to each follower", len(b.net))
 	}
 	b.deliver(0, false)
 	b.flush(b.nodes[1])
@@ -72,7 +72,7 @@ func TestSmallBatchWaitsForTheAppendInFlight(t *testing.T) {
 	expect.Len(t, "after s2's reply: entries in the append", got[0].Msg.(*raft.AppendEntries).Entries, 4)
 	b.settle()
 	if n.st.Commit != 6 {
-		t.Errorf("the commit index is %d, want 6", n.st.Commit)
+		t.Errorf("after all messages have arrived, the commit index is %d, want 6", n.st.Commit)
 	}
 }
 
@@ -94,7 +94,7 @@ func TestFullBatchIsSentAtOnce(t *testing.T) {
 			b.proposeBytes(n, c.bytes)
 		}
 		if got := n.st.Peers[0].InFlight; got != c.want {
-			t.Errorf("%s: %d appends under way, want %d", c.what, got, c.want)
+			t.Errorf("%s: %d appends are in flight to s2, want %d", c.what, got, c.want)
 		}
 		b.settle()
 		if want := raft.Index(c.number + 2); n.st.Commit != want {
@@ -150,7 +150,7 @@ func TestALeaderThatCannotCommitRefusesProposalsBeyondItsLimit(t *testing.T) {
 		}
 	}
 	if n.st.Uncommitted != 10 {
-		t.Errorf("%d bytes are uncommitted, want 10", n.st.Uncommitted)
+		t.Errorf("after two accepted 5-byte commands, %d bytes are uncommitted, want 10", n.st.Uncommitted)
 	}
 }
 
@@ -201,7 +201,7 @@ func TestBatchedEntriesShareOneSave(t *testing.T) {
 	expect.Equal(t, "after the next append: entries in the Save", len(n.saves[0].Entries), 5)
 	b.settle()
 	if n.st.Commit != 7 {
-		t.Errorf("the commit index is %d, want 7", n.st.Commit)
+		t.Errorf("after all messages have arrived, the commit index is %d, want 7", n.st.Commit)
 	}
 }
 
@@ -301,7 +301,9 @@ func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
 		for index := raft.Index(1); index < n.last(); index++ {
 			b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: index})
 			for _, s := range n.out.Sends {
-				expect.Len(t, fmt.Sprintf("%v missed commits, %v pending, reply for index %v: 60-byte entries in an append", missed/2, missed%2, index), s.Msg.(*raft.AppendEntries).Entries, 1)
+				if got := len(s.Msg.(*raft.AppendEntries).Entries); got != 1 {
+					t.Errorf("%v missed commits, %v pending, reply for index %v: an append has %v 60-byte entries, want 1 under a limit of 100 bytes", missed/2, missed%2, index, got)
+				}
 			}
 		}
 	}

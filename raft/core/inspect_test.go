@@ -46,7 +46,7 @@ func TestInspectOverwritesEveryField(t *testing.T) {
 		n.Inspect(&want)
 		n.Inspect(&got)
 		if old := litter.Differences(got, want); len(old) > 0 {
-			t.Errorf("%s: over another status, Inspect leaves old data in %v, want every field overwritten", name, old)
+			t.Errorf("%s: given a used Status, Inspect leaves old data in %v, want every field overwritten", name, old)
 		}
 	}
 }

@@ -96,7 +96,7 @@ func (p *play) step(t *testing.T, words []string) error {
 		return p.cluster(t, args)
 	}
 	if p.bench == nil {
-		return fmt.Errorf("a script begins with a cluster")
+		return fmt.Errorf("the script's first step must be `cluster`")
 	}
 	switch verb {
 	case "settle":

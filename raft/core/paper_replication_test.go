@@ -48,11 +48,11 @@ func TestBatchOfProposalsSharesOneSaveAndOneAppend(t *testing.T) {
 	n := b.elect(1)
 	b.propose(n, 10)
 	if len(n.out.Saves) != 1 {
-		t.Fatalf("Saves: got %+v, want exactly 1", n.out.Saves)
+		t.Fatalf("Saves for 10 proposals: got %+v, want exactly 1", n.out.Saves)
 	}
 	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 2)
 	expect.Equal(t, "entries in the Save", len(n.out.Saves[0].Entries), 10)
-	expect.Len(t, "messages sent", n.out.Sends, 4)
+	expect.Len(t, "messages sent for 10 proposals", n.out.Sends, 4)
 	for _, s := range n.out.Sends {
 		// A leader may send entries while its own disk writes them (dissertation,
 		// 10.2.1).
@@ -79,8 +79,8 @@ func TestEntriesAreBatchedWhileTheWindowIsFull(t *testing.T) {
 	for range 20 {
 		b.propose(n, 1)
 	}
-	expect.Equal(t, "messages in flight", len(b.net), 8)
-	expect.Equal(t, "appends in flight", n.st.Peers[0].InFlight, 8)
+	expect.Equal(t, "messages in flight after 20 proposals", len(b.net), 8)
+	expect.Equal(t, "appends in flight to s2 after 20 proposals", n.st.Peers[0].InFlight, 8)
 	follower := b.nodes[1]
 	b.deliver(0, false)
 	b.flush(follower)
@@ -92,7 +92,7 @@ func TestEntriesAreBatchedWhileTheWindowIsFull(t *testing.T) {
 	expect.Equal(t, "after one reply: entries in the append", len(rest[0].Msg.(*raft.AppendEntries).Entries), 12)
 	b.settle()
 	if n.st.Commit != 21 {
-		t.Errorf("the commit index is %d, want 21", n.st.Commit)
+		t.Errorf("after all messages have arrived, the commit index is %d, want 21", n.st.Commit)
 	}
 }
 
@@ -134,7 +134,7 @@ func TestHeartbeatRecoversLostReplies(t *testing.T) {
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
 	if n.st.Commit != 13 {
-		t.Errorf("the commit index is %d, want 13", n.st.Commit)
+		t.Errorf("after the heartbeat, the commit index is %d, want 13", n.st.Commit)
 	}
 }
 
@@ -210,11 +210,11 @@ func TestReplacedEntryDoesNotMakeItsReplacementDurable(t *testing.T) {
 	b.flush(n)
 	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: entries(2, 2)})
 	if n.out.Sends[0].After != 3 {
-		t.Errorf("the reply waits for Save %d, want 3", n.out.Sends[0].After)
+		t.Errorf("the reply to the overwriting append waits for Save %d, want 3", n.out.Sends[0].After)
 	}
 	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 2})
 	if n.out.Sends[0].After != 3 {
-		t.Errorf("the reply to a heartbeat behind it waits for Save %d, want 3", n.out.Sends[0].After)
+		t.Errorf("the reply to the following heartbeat waits for Save %d, want 3", n.out.Sends[0].After)
 	}
 }
 
@@ -334,7 +334,7 @@ func TestLeaderRepairsEachLogOfFigure7(t *testing.T) {
 	}
 }
 
-func TestARefusalSkipsAWholeTerm(t *testing.T) {
+func TestRejectionHintLetsTheLeaderSkipAWholeTerm(t *testing.T) {
 	b, n := followerWithLog(t, 3, nil, 1, 1, 2, 2, 2, 3)
 	for _, c := range []struct {
 		prev  raft.Index

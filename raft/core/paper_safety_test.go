@@ -96,7 +96,7 @@ func TestAnEntryOfAnEarlierTermIsNotCommittedByCounting(t *testing.T) {
 }
 
 // Paper, section 5.4.2.
-func TestWithoutTheRuleFigure8LosesACommittedEntry(t *testing.T) {
+func TestWithoutCurrentTermCommitFigure8LosesACommittedEntry(t *testing.T) {
 	if b := figure8(t, "current-term-commit"); b.violation == nil {
 		t.Error("got no violation, want s5 to overwrite a committed entry")
 	}

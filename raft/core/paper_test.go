@@ -90,7 +90,7 @@ func TestCandidateRequestsVotesAfterSavingItsOwn(t *testing.T) {
 	b, n := followerWithLog(t, 5, nil, 1, 2)
 	b.fire(n, raft.TimerElection)
 	if len(n.out.Saves) != 1 {
-		t.Fatalf("Saves: got %+v, want exactly 1", n.out.Saves)
+		t.Fatalf("Saves after the election timeout: got %+v, want exactly 1", n.out.Saves)
 	}
 	expect.Equal(t, "saved state", n.out.Saves[0].State, raft.HardState{Term: 3, Vote: 1})
 	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 0)
@@ -103,7 +103,7 @@ func TestCandidateRequestsVotesAfterSavingItsOwn(t *testing.T) {
 		expect.Equal(t, fmt.Sprintf("request %v: Save that the request waits for", i+1), s.After, n.out.Saves[0].Seq)
 	}
 	expect.Equal(t, "vote requests", len(requests), 4)
-	expect.Len(t, "messages in flight", b.net, 1) // only the reply to s2
+	expect.Len(t, "messages in flight before the vote is saved (only the earlier reply to s2)", b.net, 1)
 	if electionTimer(n) != "timer restarted" {
 		t.Error("the candidate's election timer runs on, want it restarted")
 	}
@@ -197,7 +197,7 @@ func TestLeaderSendsPeriodicHeartbeats(t *testing.T) {
 	}
 	want := raft.Timer{Key: raft.TimerHeartbeat, Min: raft.DefaultTiming.Heartbeat, Max: raft.DefaultTiming.Heartbeat}
 	expect.DeepEqual(t, "timers set by the heartbeat", n.out.Timers, []raft.Timer{want})
-	expect.Equal(t, "election timer is running", n.timers[raft.TimerElection], false)
+	expect.Equal(t, "the leader's election timer is running", n.timers[raft.TimerElection], false)
 }
 
 // Paper, section 5.2.

@@ -11,20 +11,20 @@ import (
 // Section 8 of the paper and 6.4 of the dissertation: reads without a log entry.
 
 // expectReadIndex checks that a read has exactly one answer, with this index.
-func (b *bench) expectReadIndex(t *testing.T, h raft.Handle, index raft.Index) {
+func (b *bench) expectReadIndex(t *testing.T, what string, h raft.Handle, index raft.Index) {
 	t.Helper()
 	a := b.answers[h]
 	if len(a) != 1 {
-		t.Fatalf("read's answers: got %+v, want exactly 1", a)
+		t.Fatalf("%s: got the answers %+v, want exactly 1", what, a)
 	}
-	expect.Equal(t, "read's outcome", a[0].Outcome, raft.Done)
-	expect.Equal(t, "read index", a[0].Index, index)
+	expect.Equal(t, what+": outcome", a[0].Outcome, raft.Done)
+	expect.Equal(t, what+": read index", a[0].Index, index)
 }
 
-func (b *bench) expectNoAnswer(t *testing.T, h raft.Handle) {
+func (b *bench) expectNoAnswer(t *testing.T, what string, h raft.Handle) {
 	t.Helper()
 	if a := b.answers[h]; len(a) != 0 {
-		t.Errorf("got answers %+v, want none yet", a)
+		t.Errorf("%s: got the answers %+v, want none yet", what, a)
 	}
 }
 
@@ -36,7 +36,7 @@ func TestAReadWaitsForARoundOfHeartbeats(t *testing.T) {
 	h := b.read(n, false)
 	s := sends[*raft.AppendEntries](n)
 	if len(s) != 4 {
-		t.Fatalf("heartbeats: got %+v, want exactly 4", s)
+		t.Fatalf("heartbeats sent for the read: got %+v, want exactly 4", s)
 	}
 	expect.Len(t, "Saves caused by the read", n.out.Saves, 0)
 	expect.Equal(t, "pending reads", n.st.Reads, 1)
@@ -47,12 +47,12 @@ func TestAReadWaitsForARoundOfHeartbeats(t *testing.T) {
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round - 1})
 	b.give(n, 4, &raft.AppendEntriesReply{Term: 0, Success: true, Index: 3, Round: round})
 	b.give(n, 5, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round + 1}) // no such round
-	b.expectNoAnswer(t, h)
+	b.expectNoAnswer(t, "read confirmed by only one of four followers", h)
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Index: 3, Round: round}) // a rejection also confirms the leader
-	b.expectReadIndex(t, h, 3)
+	b.expectReadIndex(t, "read confirmed by two of four followers", h, 3)
 }
 
-func TestReadsThatComeDuringARoundShareTheNext(t *testing.T) {
+func TestReadsThatArriveDuringARoundShareTheNextRound(t *testing.T) {
 	b := newBench(t, 3)
 	n := b.elect(1)
 	first := b.read(n, false)
@@ -65,18 +65,18 @@ func TestReadsThatComeDuringARoundShareTheNext(t *testing.T) {
 	}
 	round := b.net[0].msg.(*raft.AppendEntries).Round
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1, Round: round})
-	b.expectReadIndex(t, first, 1)
+	b.expectReadIndex(t, "first read after its round", first, 1)
 	s := sends[*raft.AppendEntries](n)
 	if len(s) != 2 {
 		t.Fatalf("heartbeats for the waiting reads: got %+v, want exactly 2", s)
 	}
 	expect.Equal(t, "round of the new heartbeats", s[0].Msg.(*raft.AppendEntries).Round, round+1)
 	for _, h := range late {
-		b.expectNoAnswer(t, h)
+		b.expectNoAnswer(t, "later read after the first round", h)
 	}
 	b.settle()
 	for _, h := range late {
-		b.expectReadIndex(t, h, 1)
+		b.expectReadIndex(t, "later read after the second round", h, 1)
 	}
 }
 
@@ -88,8 +88,8 @@ func TestHeartbeatRecoversALostReadRound(t *testing.T) {
 	b.net = nil
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
-	b.expectReadIndex(t, h, 1)
-	b.expectReadIndex(t, late, 1)
+	b.expectReadIndex(t, "read whose round was lost", h, 1)
+	b.expectReadIndex(t, "read that waited for the lost round", late, 1)
 }
 
 func TestNewLeadersReadIndexCoversItsInheritedEntries(t *testing.T) {
@@ -97,12 +97,12 @@ func TestNewLeadersReadIndexCoversItsInheritedEntries(t *testing.T) {
 	makeLeader(b)
 	h := b.read(n, false)
 	b.settle()
-	b.expectReadIndex(t, h, 3)
+	b.expectReadIndex(t, "read before the no-op commits", h, 3)
 	b.propose(n, 1)
 	b.settle()
 	h = b.read(n, false)
 	b.settle()
-	b.expectReadIndex(t, h, n.st.Commit)
+	b.expectReadIndex(t, "read after a commit in the new term", h, n.st.Commit)
 }
 
 func TestDeposedLeaderServesNoReads(t *testing.T) {
@@ -122,8 +122,8 @@ func TestDeposedLeaderServesNoReads(t *testing.T) {
 func TestAClusterOfOneReadsAtOnce(t *testing.T) {
 	b := newBench(t, 1)
 	n := b.elect(1)
-	b.expectReadIndex(t, b.read(n, false), 1)
-	b.expectReadIndex(t, b.read(n, true), 1)
+	b.expectReadIndex(t, "read by index", b.read(n, false), 1)
+	b.expectReadIndex(t, "read by lease", b.read(n, true), 1)
 }
 
 func TestADeposedLeadersRoundsDoNotCountInItsNextTerm(t *testing.T) {
@@ -136,7 +136,7 @@ func TestADeposedLeadersRoundsDoNotCountInItsNextTerm(t *testing.T) {
 	makeLeader(b)
 	h := b.read(n, false)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1, Round: 1})
-	b.expectNoAnswer(t, h)
+	b.expectNoAnswer(t, "read after a reply from the earlier term", h)
 }
 
 // leaseTimers returns the lease timers that a server's last step started.
@@ -151,7 +151,7 @@ func leaseTimers(n *node) []raft.Timer {
 }
 
 // Dissertation, section 6.4.1.
-func TestALeaseAnswersAtOnceUntilItEnds(t *testing.T) {
+func TestLeaseReadsAreAnsweredAtOnceUntilTheLeaseExpires(t *testing.T) {
 	b := newBench(t, 3)
 	n := b.elect(1)
 	h := b.read(n, true) // there is no lease yet
@@ -161,19 +161,19 @@ func TestALeaseAnswersAtOnceUntilItEnds(t *testing.T) {
 	}
 	expect.Equal(t, "lease timer's minimum", timers[0].Min, 135*time.Millisecond)
 	expect.Equal(t, "lease timer's maximum", timers[0].Max, timers[0].Min)
-	b.expectNoAnswer(t, h)
+	b.expectNoAnswer(t, "first lease read before its round", h)
 	b.settle()
-	b.expectReadIndex(t, h, 1)
+	b.expectReadIndex(t, "first lease read after its round", h, 1)
 	h = b.read(n, true)
-	b.expectReadIndex(t, h, 1)
+	b.expectReadIndex(t, "lease read during the lease", h, 1)
 	expect.Len(t, "messages sent for a lease read", n.out.Sends, 0)
 	expect.Equal(t, "has a lease after a confirmed round", n.st.Lease, true)
-	b.expectNoAnswer(t, b.read(n, false)) // a read without a lease needs a round
+	b.expectNoAnswer(t, "read by index during the lease", b.read(n, false)) // a read without a lease needs a round
 	b.settle()
 	b.fire(n, raft.TimerLeaseA)
 	b.fire(n, raft.TimerLeaseB)
 	expect.Equal(t, "has a lease after both timers fired", n.st.Lease, false)
-	b.expectNoAnswer(t, b.read(n, true))
+	b.expectNoAnswer(t, "lease read after the lease has expired", b.read(n, true))
 }
 
 // Dissertation, section 6.4.1.
@@ -183,7 +183,7 @@ func TestALeaseCountsFromTheTimeOfSending(t *testing.T) {
 	h := b.read(n, true)
 	b.fire(n, raft.TimerLeaseA) // it expires before the replies arrive
 	b.settle()
-	b.expectReadIndex(t, h, 1)
+	b.expectReadIndex(t, "read whose lease expired before the replies", h, 1)
 	expect.Equal(t, "has a lease after late replies", n.st.Lease, false)
 
 	b.read(n, true)
@@ -237,9 +237,9 @@ func TestATransferEndsTheLeaseForGood(t *testing.T) {
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
 	h := b.read(n, true)
-	b.expectNoAnswer(t, h)
+	b.expectNoAnswer(t, "lease read after an aborted transfer, before its round", h)
 	b.settle()
-	b.expectReadIndex(t, h, 1)
+	b.expectReadIndex(t, "lease read after an aborted transfer and a round", h, 1)
 	expect.Equal(t, "has a lease while the TimeoutNow may still arrive", n.st.Lease, false)
 }
 
@@ -304,9 +304,9 @@ func TestWithoutStickinessThereAreNoLeases(t *testing.T) {
 	b.read(n, true)
 	b.settle()
 	h := b.read(n, true)
-	b.expectNoAnswer(t, h)
+	b.expectNoAnswer(t, "lease read without stickiness, before its round", h)
 	b.settle()
-	b.expectReadIndex(t, h, 1)
+	b.expectReadIndex(t, "lease read without stickiness, after its round", h, 1)
 	b.step(n, &raft.SetRules{})
 	expect.Equal(t, "has a lease once stickiness is switched on", n.st.Lease, true)
 	b.step(n, &raft.SetRules{Without: []string{"leader-stickiness"}})
@@ -320,6 +320,6 @@ func TestReadStartsNoRoundIfAHeartbeatAlreadyHas(t *testing.T) {
 	b.read(n, false)
 	b.fire(n, raft.TimerHeartbeat)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1, Round: 1})
-	b.expectReadIndex(t, first, 1)
+	b.expectReadIndex(t, "first read after its round", first, 1)
 	expect.DeepEqual(t, "servers sent an extra round for the second read", receivers(n), nil)
 }

@@ -170,11 +170,11 @@ func TestAStartWithoutAClusterLeavesTheServerStopped(t *testing.T) {
 		servers []raft.ID
 	}{
 		{"no servers", 1, nil},
-		{"nobody", 0, []raft.ID{0, 1, 2}},
+		{"server 0 as a member", 0, []raft.ID{0, 1, 2}},
 		{"no ID", 0, []raft.ID{1, 2, 3}},
 		{"a server twice", 1, []raft.ID{1, 1, 2}},
-		{"out of order", 2, []raft.ID{3, 2, 1}},
-		{"too many", 1, many},
+		{"unsorted servers", 2, []raft.ID{3, 2, 1}},
+		{"too many servers", 1, many},
 	} {
 		m := core.New()
 		var out raft.Effects

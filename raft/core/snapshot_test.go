@@ -28,7 +28,7 @@ func TestCompactReplacesALogPrefixWithASnapshot(t *testing.T) {
 	n := followerWithCommits(b, 5)
 	b.compact(n, 3)
 	if len(n.out.Saves) != 1 {
-		t.Fatalf("Saves: got %+v, want exactly 1", n.out.Saves)
+		t.Fatalf("Saves for the compaction: got %+v, want exactly 1", n.out.Saves)
 	}
 	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 0)
 	expect.Equal(t, "saved term", n.out.Saves[0].State.Term, 1)
@@ -131,7 +131,7 @@ func TestAFollowerThatIsFarBehindGetsTheSnapshotInChunks(t *testing.T) {
 		want += fmt.Sprintf("%d ", min(left, 16))
 	}
 	if sizes != want {
-		t.Errorf("chunks of %s bytes, want %s", sizes, want)
+		t.Errorf("s3 received chunks with the sizes %q, want %q", sizes, want)
 	}
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
@@ -169,10 +169,10 @@ func sendingASnapshot(t *testing.T) (b *bench, leader, far *node) {
 		b.deliver(0, false)
 	}
 	if len(b.net) != 1 {
-		t.Fatalf("messages in flight: got %+v, want exactly 1", b.net)
+		t.Fatalf("starting the snapshot transfer: the messages in flight are %+v, want only the first chunk", b.net)
 	}
 	if leader.st.Peers[1].State != raft.PeerSnapshot {
-		t.Fatalf("s3's replication state is %v, want %v", leader.st.Peers[1].State, raft.PeerSnapshot)
+		t.Fatalf("starting the snapshot transfer: s3's replication state is %v, want %v", leader.st.Peers[1].State, raft.PeerSnapshot)
 	}
 	return b, leader, far
 }
@@ -230,7 +230,7 @@ func TestANewLeaderSendsASnapshotOfItsOwn(t *testing.T) {
 	b.crash(b.nodes[0], 0)
 	n := b.elect(2)
 	if n.st.Role != raft.Leader {
-		t.Fatalf("s2 is %v, want leader", n.st.Role)
+		t.Fatalf("after its election, s2 is a %v, want leader", n.st.Role)
 	}
 	b.net = append(b.net, late...) // from the old leader
 	for range 3 {
@@ -243,7 +243,7 @@ func TestANewLeaderSendsASnapshotOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestASnapshotOnItsWayIsNotReplacedByANewerOne(t *testing.T) {
+func TestSnapshotInFlightIsNotReplacedByANewerOne(t *testing.T) {
 	b, leader, far := sendingASnapshot(t)
 	b.deliver(0, false)
 	b.deliver(0, false)
@@ -263,13 +263,13 @@ func TestASnapshotOnItsWayIsNotReplacedByANewerOne(t *testing.T) {
 	b.net = net
 	p := leader.st.Peers[1]
 	expect.Equal(t, "index of the snapshot in flight", p.Snapshot.Index, 4)
-	expect.Equal(t, "bytes sent", p.Sent, 16)
+	expect.Equal(t, "snapshot bytes sent to s3", p.Sent, 16)
 	expect.Equal(t, "leader's snapshot index", leader.st.Snapshot.Index, 5)
 	for range 3 {
 		b.fire(leader, raft.TimerHeartbeat)
 		b.settle()
 	}
-	expect.Equal(t, "installed snapshot", far.st.Snapshot.Index, 4)
+	expect.Equal(t, "index of the snapshot that s3 installed", far.st.Snapshot.Index, 4)
 	expect.Equal(t, "s3's last applied index", far.applied, 5)
 }
 
@@ -286,8 +286,8 @@ func TestAFollowerThatWaitsForASnapshotConfirmsReads(t *testing.T) {
 	for len(b.net) > 0 && len(b.answers[h]) == 0 {
 		b.deliver(0, false)
 	}
-	b.expectReadIndex(t, h, 4)
-	expect.Equal(t, "s3's last applied index", far.applied, 0)
+	b.expectReadIndex(t, "read confirmed by s3 while it waits for a snapshot", h, 4)
+	expect.Equal(t, "s3's last applied index while its chunks are lost", far.applied, 0)
 	expect.Equal(t, "s3's replication state", leader.st.Peers[1].State, raft.PeerSnapshot)
 }
 
@@ -346,7 +346,7 @@ func TestLeaderKeepsEntriesUpToTheSizeOfItsSnapshot(t *testing.T) {
 		b.step(n, &raft.Compact{Index: n.applied, State: make([]byte, size)})
 		b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 		if got := n.st.Peers[1].State; got != want {
-			t.Errorf("beside a snapshot of %d bytes, s3 is in state %v, want %v", size, got, want)
+			t.Errorf("after a snapshot of %d bytes, s3's replication state is %v, want %v", size, got, want)
 		}
 	}
 }
@@ -391,7 +391,7 @@ func TestASnapshotReplacesALogThatDisagrees(t *testing.T) {
 	expect.Equal(t, "after installing snapshot 4: last applied index", n.applied, 4)
 	s := n.out.Saves
 	if len(s) != 1 {
-		t.Fatalf("Saves: got %+v, want exactly 1", s)
+		t.Fatalf("Saves for the installed snapshot: got %+v, want exactly 1", s)
 	}
 	expect.Equal(t, "Save's first index", s[0].From, 5)
 	expect.Len(t, "entries in the Save", s[0].Entries, 0)
@@ -515,7 +515,7 @@ func TestConsistencyCheckUsesTheSnapshotsLastTerm(t *testing.T) {
 	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 2})
 	expect.Equal(t, "reply to another term at the snapshot's index", answer(n), "refused")
 	b.give(n, 3, &raft.AppendEntries{Term: 2, Entries: entries(1, 1, 2)})
-	expect.Equal(t, "last index after a conflict there", n.last(), 2)
+	expect.Equal(t, "last index after a conflict at the snapshot's index", n.last(), 2)
 }
 
 func TestReplacedEntriesDoNotMakeASnapshotDurable(t *testing.T) {

@@ -78,7 +78,7 @@ func transferAfterRestart(t *testing.T, overtaken bool) int {
 func TestChunksSentBeforeARestartDoNotFillTheWindow(t *testing.T) {
 	for _, overtaken := range []bool{false, true} {
 		if beats := transferAfterRestart(t, overtaken); beats > 4 {
-			t.Errorf("first chunk overtaken %v: the snapshot takes %d heartbeats, want at most 4", overtaken, beats)
+			t.Errorf("with the first chunk overtaken = %v: the snapshot takes %d heartbeats, want at most 4", overtaken, beats)
 		}
 	}
 }

@@ -20,7 +20,7 @@ func parse(t *testing.T, steps string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader("servers 3\nworkload none\nelection 5s..6s\nfor 1s\nat 1ms timeout s1\n"+strings.ReplaceAll(steps, ";", "\n")), "test")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the steps %q: %v", steps, err)
 	}
 	return sc
 }
@@ -55,7 +55,7 @@ func TestStopsListsNotesQuestionsAndTasks(t *testing.T) {
 			}
 		}
 		if got != c.want || err != nil {
-			t.Errorf("%s: got the stops %q and the error %v, want %q", c.steps, got, err, c.want)
+			t.Errorf("steps %q, second future %q: got the stops (text and future) %q and the error %v, want %q", c.steps, c.second, got, err, c.want)
 		}
 		o := lecture.NewOutline(code, sc)
 		for !o.Work(1) {
@@ -86,12 +86,12 @@ func TestALessonOfFormat3KeepsItsStops(t *testing.T) {
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), "old")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing format3.txt: %v", err)
 	}
 	stops, err := lecture.Stops(code, sc)
 	failed := func(s lecture.Stop) bool { return s.Failed != "" }
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the stops of format3.txt: %v", err)
 	}
 	if len(stops) != 10 {
 		t.Fatalf("got %d stops, want 10: %+v", len(stops), stops)

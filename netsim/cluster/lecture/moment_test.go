@@ -28,11 +28,11 @@ func format9Stop(t *testing.T, old, new string) lecture.Stop {
 	t.Helper()
 	sc, err := format9(t, old, new)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the sample with %q replaced by %q: %v", old, new, err)
 	}
 	stops, err := lecture.Stops(builtin.Code(), sc)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the sample's stops with %q replaced by %q: %v", old, new, err)
 	}
 	return stops[len(stops)-1]
 }
@@ -64,7 +64,7 @@ func TestMomentDefaultsToTheRulesSummary(t *testing.T) {
 	task := format9Stop(t, "at 100ms  moment", "#").Turns
 	m, err := task.Moment(builtin.Code(), task.Solution)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the moment of the solution %q: %v", task.Solution, err)
 	}
 	code := builtin.Code()
 	rules := code.Rules()
@@ -80,7 +80,7 @@ func TestOnlyAMomentNeedsFormat9(t *testing.T) {
 	for old, want := range map[string]int{"": 9, "at 100ms  moment": 8} {
 		sc, err := format9(t, old, strings.Repeat("#", len(old)))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing the sample with %q commented out: %v", old, err)
 		}
 		if got := sc.Format(); got != want {
 			t.Errorf("without %q, the format is %d, want %d", old, got, want)

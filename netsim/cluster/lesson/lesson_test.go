@@ -35,7 +35,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "demonstration")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the demonstration: %v", err)
 	}
 	if len(sc.Futures) != 2 {
 		t.Fatalf("got %d futures, want 2: one without the rule and one with it", len(sc.Branches()))
@@ -47,7 +47,7 @@ func notes(t *testing.T, sc *script.Scenario) []lecture.Stop {
 	t.Helper()
 	stops, err := lecture.Stops(code, sc)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the demonstration's stops: %v", err)
 	}
 	return stops
 }
@@ -57,7 +57,7 @@ func play(t *testing.T, sc *script.Scenario, future int) *cluster.Session {
 	t.Helper()
 	s, err := cluster.Open(code, &script.Scenario{Config: sc.Config, Set: sc.Set, Steps: sc.Futures[future].Steps}, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening future %d: %v", future+1, err)
 	}
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) { // it returns early at each violation
 	}
@@ -128,7 +128,7 @@ func TestTheExpectationsHoldInBothFutures(t *testing.T) {
 		}
 		for future := range sc.Futures {
 			for _, skipped := range play(t, sc, future).Skipped() {
-				t.Errorf("future %d skips its action at %v: %v", future+1, skipped.Step.At, skipped.Err)
+				t.Errorf("future %d skipped %q (%v), want every step performed", future+1, skipped.Step, skipped.Err)
 			}
 		}
 	})

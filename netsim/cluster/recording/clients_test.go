@@ -31,7 +31,7 @@ func playAll(t rapid.TB, text string) (start, end *cluster.Session) {
 		end, err = cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true})
 	}
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading and opening the recording: %v", err)
 	}
 	start = end.Clone()
 	end.AdvanceTo(rec.End.At / 2)
@@ -86,7 +86,7 @@ func TestALabRecordingShowsTheDoubledAppend(t *testing.T) {
 	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 1}),
 		"C1 begins: append", "Number: 25", "proposes entry 1", "S1's reply {Done: true", "Number: 28", "proposes entry 2", "returns")
 	h := history(end, "k")
-	expect.Equal(t, "linearizable", h.Linearizable, check.No)
+	expect.Equal(t, "key k is linearizable", h.Linearizable, check.No)
 	if len(h.Proof) != 2 {
 		t.Fatalf("got %d operations in the proof, want 2: %+v", len(h.Proof), h.Proof)
 	}
@@ -105,9 +105,9 @@ func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
 		t.Errorf("the event log says that a server removes entries, want no such note for a restart:\n%s", feed(end))
 	}
 	h := history(end, "x")
-	expect.Equal(t, "linearizable", h.Linearizable, check.Yes)
-	expect.Equal(t, "final value", h.ValueAfter(len(h.Order)), "a!bc")
-	expect.Equal(t, "operations", len(h.Calls), 6)
+	expect.Equal(t, "key x is linearizable", h.Linearizable, check.Yes)
+	expect.Equal(t, "x's final value", h.ValueAfter(len(h.Order)), "a!bc")
+	expect.Len(t, "operations on x", h.Calls, 6)
 	if len(end.Skipped()) > 0 {
 		t.Errorf("skipped the steps %v, want none", end.Skipped())
 	}
@@ -121,9 +121,9 @@ func TestVersion3HasCompareAndSwap(t *testing.T) {
 	_, end := playAll(t, string(text))
 	wantInOrder(t, feed(end), `cas x "" a succeeded`, `returned "a!bc"`, "cas x a z failed")
 	h := history(end, "x")
-	expect.Equal(t, "linearizable", h.Linearizable, check.Yes)
-	expect.Equal(t, "final value", h.ValueAfter(len(h.Order)), "a!bc")
-	expect.Equal(t, "operations in the order", len(h.Order), 7)
+	expect.Equal(t, "key x is linearizable", h.Linearizable, check.Yes)
+	expect.Equal(t, "x's final value", h.ValueAfter(len(h.Order)), "a!bc")
+	expect.Equal(t, "operations in x's linearization", len(h.Order), 7)
 	data, _ := unpack(string(text))
 	events, _ := tape.Decode(data)
 	expect.Equal(t, "version after encoding again", versionOf(string(Encode(events))), "3")
@@ -142,11 +142,11 @@ func TestRefusedPutLeavesLinearizabilityUnknown(t *testing.T) {
 	})))
 	wantInOrder(t, feed(end), "put k v (if version 3: ErrNoKey)")
 	h := history(end, "k")
-	expect.Equal(t, "linearizable", h.Linearizable, check.Unknown)
-	expect.Equal(t, "operations", len(h.Calls), 2)
+	expect.Equal(t, "key k is linearizable", h.Linearizable, check.Unknown)
+	expect.Len(t, "operations on k", h.Calls, 2)
 }
 
-func TestEventsOfVersion2MayBeMissingOrRepeated(t *testing.T) {
+func TestVersion2PlaysDespiteMissingOrRepeatedEvents(t *testing.T) {
 	var samples [][]tape.Event
 	for _, kind := range []string{"lab", "real"} {
 		data, _ := unpack(sample(t, kind))

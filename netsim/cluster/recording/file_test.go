@@ -16,7 +16,7 @@ func TestRecordingSurvivesMailAndChat(t *testing.T) {
 	text := string(file)
 	want, err := Read(text, "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the unchanged version1.rec.txt: %v", err)
 	}
 	for name, sent := range map[string]string{
 		"trailing spaces": strings.ReplaceAll(text, "\n", " \t\n"),
@@ -29,9 +29,9 @@ func TestRecordingSurvivesMailAndChat(t *testing.T) {
 		got, err := Read(sent, "")
 		expect.Equal(t, name+": recognized as a recording", Is(sent), true)
 		if err != nil {
-			t.Fatalf("%s: unexpected error: %v", name, err)
+			t.Fatalf("%s: Read failed: %v", name, err)
 		}
-		expect.Equal(t, name+": end", got.End, want.End)
+		expect.Equal(t, name+": the recording's end", got.End, want.End)
 		if _, err := Read(sent[:400]+sent[408:], ""); err == nil {
 			t.Errorf("%s: Read accepts the recording with 8 bytes missing, want an error", name)
 		}

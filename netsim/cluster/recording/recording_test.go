@@ -78,11 +78,11 @@ func TestAnyRunRoundTripsAndPlaysWithoutViolations(t *testing.T) {
 		}
 		rec, err := Read(text, "any")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading the encoded events: %v", err)
 		}
 		s, err := cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("opening the recording: %v", err)
 		}
 		s.AdvanceTo(rec.End.At / 2)
 		clone := s.Clone()
@@ -124,7 +124,7 @@ func TestDamagedEventsAreRefusedOrInRange(t *testing.T) {
 		events, _ := tape.Decode(data)
 		if rec, err := Read(string(Encode(events)), "damaged"); err == nil {
 			if err := rec.Scenario.Check(rec.Code.Known()); err != nil {
-				t.Fatal(err)
+				t.Fatalf("Read accepted a damaged recording whose scenario is invalid: %v", err)
 			}
 		}
 	})
@@ -160,11 +160,11 @@ func TestVersion1PlaysToItsFailure(t *testing.T) {
 	}
 	rec, err := Read(string(text), "old")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading version1.rec.txt: %v", err)
 	}
 	s, err := cluster.Open(rec.Code, rec.Scenario, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening version1.rec.txt: %v", err)
 	}
 	s.AdvanceTo(rec.End.At)
 	v := s.Judge().Violations()
@@ -182,11 +182,11 @@ func played(t *testing.T, events ...tape.Event) *cluster.View {
 	t.Helper()
 	rec, err := Read(string(Encode(append([]tape.Event{{Kind: tape.Boot, N: 2}}, events...))), "test")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the encoded events: %v", err)
 	}
 	s, err := cluster.Open(rec.Code, rec.Scenario, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the recording: %v", err)
 	}
 	var v cluster.View
 	s.AdvanceTo(rec.End.At)
@@ -200,8 +200,8 @@ func voteRequest(term int, site string) tape.Event {
 
 func TestACrashedServerKeepsTheTermOfItsMessages(t *testing.T) {
 	s := played(t, voteRequest(3, ""), tape.Event{Kind: tape.Crash}).Servers[0]
-	expect.Equal(t, "S1 is up", s.Up, false)
-	expect.Equal(t, "S1's term", s.Raft.Term, 3)
+	expect.Equal(t, "S1 is up after its crash", s.Up, false)
+	expect.Equal(t, "S1's term after a vote request in term 3 and a crash", s.Raft.Term, 3)
 }
 
 func TestADuplicateIsMarkedAndLeavesItsSenderAlone(t *testing.T) {
@@ -210,9 +210,9 @@ func TestADuplicateIsMarkedAndLeavesItsSenderAlone(t *testing.T) {
 	if len(m) != 2 {
 		t.Fatalf("got %d messages in flight, want 2: %+v", len(m), m)
 	}
-	expect.Equal(t, "the first message is a copy", m[0].Copy, false)
-	expect.Equal(t, "the second message is a copy", m[1].Copy, true)
-	expect.Equal(t, "S1's term", v.Servers[0].Raft.Term, 1)
+	expect.Equal(t, "the original message is marked as a copy", m[0].Copy, false)
+	expect.Equal(t, "the duplicated message is marked as a copy", m[1].Copy, true)
+	expect.Equal(t, "S1's term after a duplicate from term 3", v.Servers[0].Raft.Term, 1)
 }
 
 func TestACompactionMayPrecedeItsApplies(t *testing.T) {
@@ -237,7 +237,7 @@ func TestMessagesNeedNoAllocationsOfTheirOwn(t *testing.T) {
 	text := string(Encode(events))
 	if n := testing.AllocsPerRun(1, func() {
 		if _, err := Read(text, "long"); err != nil {
-			t.Error(err)
+			t.Errorf("reading the encoded events: %v", err)
 		}
 	}); n > messages/10 {
 		t.Errorf("reading took %v allocations, want at most %d", n, messages/10)
@@ -257,7 +257,7 @@ func FuzzTape(f *testing.F) {
 		}
 		r, err := travel.Open(rec.Code, rec.Scenario, travel.Options{Recording: rec.End})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("opening a recording that build accepted: %v", err)
 		}
 		r.SeekMoment(rec.End)
 		var v cluster.View

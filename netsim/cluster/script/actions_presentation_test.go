@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestWrongHideAndPressSayWhatIsValid(t *testing.T) {
+func TestInvalidHideOrPressErrorNamesTheValidInput(t *testing.T) {
 	for line, want := range map[string]string{
 		"hide":                             "roles, terms, logs and tools, or `none`",
 		"hide term":                        "did you mean `terms`?",

@@ -19,7 +19,7 @@ func TestDigitsThatAreReadAsOneTermGetANote(t *testing.T) {
 	} {
 		sc, err := script.Parse(strings.NewReader(text), "logs")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", text, err)
 		}
 		if slices.Contains(sc.Remarks(), note) != want {
 			t.Errorf("%q: got the remarks %q, want the note on digits: %t", text, sc.Remarks(), want)

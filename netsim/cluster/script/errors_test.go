@@ -135,9 +135,9 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 	for _, test := range tests {
 		a, err := ParseAction(test.line)
 		if err == nil {
-			t.Errorf("%q is %#v, want the error %s", test.line, a, test.want)
+			t.Errorf("ParseAction(%q) = %#v, want the error %s", test.line, a, test.want)
 		} else if err.Error() != test.want {
-			t.Errorf("%.80q:\n got %s\nwant %s", test.line, err, test.want)
+			t.Errorf("error from ParseAction(%.80q):\n got %s\nwant %s", test.line, err, test.want)
 		}
 		if one := new(Error); err != nil && !errors.As(err, &one) {
 			t.Errorf("%q gives a %T, want an *Error", test.line, err)
@@ -326,7 +326,7 @@ func TestCheckRefusesUnknownSeededBugs(t *testing.T) {
 	} {
 		sc, err := Parse(strings.NewReader("servers 3\nbug perhc\n"), "b.txt")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing a scenario with an unknown bug, which only Check should refuse: %v", err)
 		}
 		if err := sc.Check(&Known{Bugs: test.bugs}); fmt.Sprint(err) != strings.ReplaceAll(test.want, "|", "`") {
 			t.Errorf("with the bugs %v: got\n%v\nwant\n%s", test.bugs, err, test.want)
@@ -357,7 +357,7 @@ at 5s append c4 c4 x
 at 6s bridge s6
 at 7s partition s1 s2 | S7`), "cut.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing a scenario with unknown targets, which only Check should refuse: %v", err)
 	}
 	known := &Known{Rules: []string{"election-restriction", "current-term-commit", "append-only"}}
 	const want = `cut.txt:3:9: found "leader-lease", but there is no such rule; use the |rules| command to list them
@@ -385,7 +385,7 @@ latency: found "1ms..-1ns", but the shorter duration must come first`
 	}
 }
 
-func TestCheckRefusesActionsWithoutSyntax(t *testing.T) {
+func TestCheckRefusesMalformedOrOutOfRangeActions(t *testing.T) {
 	for _, a := range []Action{
 		nil, Partition{}, Partition{[][]Endpoint{nil}}, Partition{[][]Endpoint{{{}}}},
 		Partition{[][]Endpoint{{{Server: 1, Client: 1}}}},
@@ -429,7 +429,7 @@ func TestNearestToleratesTypos(t *testing.T) {
 		}
 	}
 	if d := plain.Distance("crahs", "crash"); d != 1 {
-		t.Errorf("two letters that changed places are %d apart, want 1", d)
+		t.Errorf(`Distance("crahs", "crash") = %d, want 1 for two swapped letters`, d)
 	}
 }
 

@@ -28,9 +28,9 @@ func TestEarlyCheckOfALargeFileAgreesWithTheFullCheck(t *testing.T) {
 		}
 		sc, got := ParseFor(strings.NewReader(text), "f", known, four)
 		if fmt.Sprint(got) != fmt.Sprint(want) || (got == nil) != valid {
-			t.Errorf("%s: got the error %v, want %v (valid = %t)", steps, got, want, valid)
+			t.Errorf("steps %q: ParseFor's error is %v and the full check's is %v; want them equal, and valid = %t", steps, got, want, valid)
 		} else if valid && (sc.Config.Servers != 3 || len(sc.Steps) != len(whole.Steps)) {
-			t.Errorf("%s: %d servers, steps %v, want 3 servers and %d steps", steps, sc.Config.Servers, sc.Steps, len(whole.Steps))
+			t.Errorf("steps %q: ParseFor gives %d servers and the steps %v, want 3 servers and %d steps", steps, sc.Config.Servers, sc.Steps, len(whole.Steps))
 		}
 	}
 }

@@ -32,7 +32,7 @@ func TestFuturesRoundTrip(t *testing.T) {
 		expect.Equal(t, fmt.Sprintf("%q: steps of the current and the third future", text), fmt.Sprint(sc.Steps, sc.Futures[2].Steps), "[at 1s crash s1 at 2.5s heal] [at 1s crash s1]")
 		var b strings.Builder
 		if _, err := sc.WriteTo(&b); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the scenario parsed from %q: %v", text, err)
 		}
 		if !strings.HasPrefix(b.String(), formatLine+"\nservers") {
 			t.Errorf("WriteTo wrote\n%s\nwant it to start with %s and the settings", &b, formatLine)

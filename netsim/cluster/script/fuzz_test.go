@@ -83,18 +83,18 @@ func FuzzParse(f *testing.F) {
 		var first strings.Builder
 		if _, err := sc.WriteTo(&first); err != nil {
 			if !strings.Contains(err.Error(), "its line is longer") {
-				t.Fatalf("what was parsed cannot be written: %v", err)
+				t.Fatalf("writing the parsed scenario: %v", err)
 			}
 			return
 		}
 		again, err := Parse(strings.NewReader(first.String()), "again.txt")
 		if err != nil {
-			t.Fatalf("what was written does not parse: %v\n%s", err, first.String())
+			t.Fatalf("parsing the written scenario: %v\n%s", err, first.String())
 		}
 		sameRun(t, again, sc)
 		var second strings.Builder
 		if _, err := again.WriteTo(&second); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the scenario a second time: %v", err)
 		}
 		expect.Equal(t, "text after a second round trip", second.String(), first.String())
 	})

@@ -55,15 +55,15 @@ func TestEveryTableStyleAcceptsTermAndCommittedLines(t *testing.T) {
 			sc := parse(t, text)
 			origin, err := sc.Origin()
 			if err != nil {
-				t.Fatalf("%q: unexpected error: %v", text, err)
+				t.Fatalf("%q: Origin failed: %v", text, err)
 			}
 			if !origin.Possible {
-				t.Errorf("%q: got %q, want possible logs", text, origin.Reason)
+				t.Errorf("%q: Origin gives the reason %q, want possible logs", text, origin.Reason)
 			}
 			expect.Equal(t, fmt.Sprintf("%q: servers", text), sc.Config.Servers, 3)
 			expect.Equal(t, fmt.Sprintf("%q: logs and terms", text), sc.Config.Given.String(), want)
 			if pasted, err := script.ReadLogs(text); err != nil || pasted.Given.String() != want {
-				t.Errorf("%q: got %q, %v in the editor, want %q", text, pasted.Given, err, want)
+				t.Errorf("ReadLogs(%q) = %q, %v; want %q", text, pasted.Given, err, want)
 			}
 		}
 	}

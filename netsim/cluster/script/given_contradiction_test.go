@@ -22,7 +22,7 @@ func TestALeaderWithoutEntriesNeedsAMajorityToo(t *testing.T) {
 		text := fmt.Sprintf("servers 3\nlog s1 1 1\nlog s2 1 1\nlog s3 1 2\nterm s1 %d\nterm s2 %d\nterm s3 %d\n", c.terms[0], c.terms[1], c.terms[2])
 		sc, err := Parse(strings.NewReader(text), "f")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", text, err)
 		}
 		got := sc.Config.Given.Contradiction(3)
 		if (got == nil) != c.possible || got != nil && got.Rule != ruleRestriction {

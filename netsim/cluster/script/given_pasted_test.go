@@ -86,7 +86,7 @@ func TestPrintedCurrentTermsAreRead(t *testing.T) {
 		g := parse(t, text).Config.Given
 		expect.Equal(t, fmt.Sprintf("%q: read as a file", text), g.String(), want)
 		if err != nil {
-			t.Fatalf("%q: unexpected error: %v", text, err)
+			t.Fatalf("ReadLogs(%q) failed: %v", text, err)
 		}
 		expect.Equal(t, fmt.Sprintf("%q: read in the editor", text), pasted.Given.String(), want)
 	}
@@ -177,9 +177,9 @@ func TestDifferentCommandsGetAWarningInARunAndInTheEditor(t *testing.T) {
 	const rows = "S1: 1(x=2)\nS2: 1(x=3)\nS3: -\n"
 	for _, text := range []string{rows, "servers 3\n" + rows} {
 		pasted, err := script.ReadLogs(text)
-		for _, sentences := range [][]string{parse(t, text).Warnings(), pasted.Remarks} {
+		for place, sentences := range map[string][]string{"a file": parse(t, text).Warnings(), "the editor": pasted.Remarks} {
 			if err != nil || !strings.Contains(strings.Join(sentences, " "), "Log Matching") {
-				t.Errorf("%q has the warnings %q, %v, want one about Log Matching", text, sentences, err)
+				t.Errorf("%q in %s: got the warnings %q (ReadLogs error: %v), want one about Log Matching", text, place, sentences, err)
 			}
 		}
 	}
@@ -235,7 +235,7 @@ func TestRowWithAGenericCornerCellIsAHeading(t *testing.T) {
 		}
 		sc, err := script.Parse(strings.NewReader(text), "f")
 		if err != nil {
-			t.Fatalf("the file %q: unexpected error: %v", text, err)
+			t.Fatalf("Parse(%q) failed: %v", text, err)
 		}
 		if fmt.Sprint(sc.Config.Given.Logs) != fmt.Sprint(want) {
 			t.Errorf("the file %q: got the logs %v, want %v", text, sc.Config.Given.Logs, want)

@@ -306,7 +306,7 @@ func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 		}
 		var file strings.Builder
 		if _, err := (&Scenario{Config: want}).WriteTo(&file); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the configuration %+v: %v", want, err)
 		}
 		if sc := parsed(t, file.String()); !reflect.DeepEqual(sc.Config, want) {
 			t.Fatalf("after writing and parsing:\n got %+v\nwant %+v\nin\n%s", sc.Config, want, file.String())

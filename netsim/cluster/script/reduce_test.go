@@ -22,7 +22,7 @@ func TestSmallerDropsOneServerOrClient(t *testing.T) {
 	} {
 		a, err := ParseAction(line)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", line, err)
 		}
 		var got []string
 		for _, b := range Smaller(a) {
@@ -34,7 +34,7 @@ func TestSmallerDropsOneServerOrClient(t *testing.T) {
 	}
 }
 
-func TestOnlyRemovesOtherServersAndClients(t *testing.T) {
+func TestOnlyRestrictsAnActionToTheGivenEndpoints(t *testing.T) {
 	for line, want := range map[string]string{
 		"crash s1 s4":          "crash s1",
 		"crash s4":             "",
@@ -57,7 +57,7 @@ func TestOnlyRemovesOtherServersAndClients(t *testing.T) {
 	} {
 		a, err := ParseAction(line)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", line, err)
 		}
 		got := ""
 		if a := Only(a, func(e Endpoint) bool { return e.Server <= 3 && e.Client <= 3 }); a != nil {
@@ -67,7 +67,7 @@ func TestOnlyRemovesOtherServersAndClients(t *testing.T) {
 			t.Errorf("%q restricted to 3 servers and 3 clients is %q, want %q", line, got, want)
 		}
 		if a.String() != line {
-			t.Errorf("Only changed its argument from %q to %q", line, a)
+			t.Errorf("Only changed its argument from %q to %q, want it unchanged", line, a)
 		}
 	}
 }
@@ -78,7 +78,7 @@ func TestActionsExposeTheirServersAndClients(t *testing.T) {
 		for _, example := range v.Examples {
 			a, err := ParseAction(example)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing the example %q: %v", example, err)
 			}
 			_, isTargeted := a.(targeted)
 			_, namesEndpoints := a.(hasEndpoints)

@@ -5,15 +5,15 @@ import (
 	"testing"
 )
 
-func TestASavedReplayReplacesNoSolution(t *testing.T) {
+func TestSavedReplayGetsNoWarningAboutAReplacedSolution(t *testing.T) {
 	const task = "servers 3\nat 1s solution Wait\nat 1s note Play.\n"
 	for _, replay := range []string{"at 1s event 9 solution Wait\n", "at 1s event 9 with session-table\nat 1s event 10 solution Wait\n"} {
 		sc, err := Parse(strings.NewReader(task+replay), "saved.txt")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", task+replay, err)
 		}
 		if got := sc.Warnings(); len(got) > 0 {
-			t.Errorf("%shas the warnings %q, want none", task+replay, got)
+			t.Errorf("%q has the warnings %q, want none", task+replay, got)
 		}
 	}
 }
@@ -33,7 +33,7 @@ func TestALineThatReplacesAnotherOfItsTaskGetsAWarning(t *testing.T) {
 			text := "servers 3\nat 1s " + line + "\nat 1s heal\nat " + second + " " + line + "\n"
 			sc, err := Parse(strings.NewReader(text), "task.txt")
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing %q: %v", text, err)
 			}
 
 			want := ""
@@ -41,7 +41,7 @@ func TestALineThatReplacesAnotherOfItsTaskGetsAWarning(t *testing.T) {
 				want = "Line 4 replaces the `" + verb + "` of line 2, because a task can have only one such line. Delete one of the two lines."
 			}
 			if got := strings.Join(sc.Warnings(), "\n"); got != want {
-				t.Errorf("%shas the warnings %q, want %q", text, got, want)
+				t.Errorf("%q has the warnings %q, want %q", text, got, want)
 			}
 		}
 	}

@@ -49,7 +49,7 @@ at 1m heal`
 func TestParseReadsEverySettingAndStep(t *testing.T) {
 	sc, err := Parse(strings.NewReader(full), "full.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario with every setting: %v", err)
 	}
 	want := Config{
 		Servers: 7, Clients: 3, Seed: 1<<64 - 1,
@@ -76,7 +76,7 @@ func TestParseReadsEverySettingAndStep(t *testing.T) {
 	}
 	for _, h := range Headers() {
 		if !sc.Set[h.Name] {
-			t.Errorf("the file has a line %q, but Set does not say so", h.Name)
+			t.Errorf("Scenario.Set[%q] = false, want true, because the file should have every setting", h.Name)
 		}
 	}
 	if err := sc.Check(nil); err != nil {
@@ -108,7 +108,7 @@ func TestEmptyFileIsRefused(t *testing.T) {
 func TestSettingNamesAreActionsAfterATime(t *testing.T) {
 	sc, err := Parse(strings.NewReader("latency 5ms\nloss 1%\nclients 2\nwithout a\nat 0s latency 6ms\nat 0s loss 2%\nat 0s clients 4\nat 0s without b"), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing settings that recur as actions: %v", err)
 	}
 	var got []string
 	for _, s := range sc.Steps {
@@ -158,7 +158,7 @@ func everything() *Scenario {
 func TestWrittenScenarioParsesBackEqual(t *testing.T) {
 	parsed, err := Parse(strings.NewReader(full), "full.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario with every setting: %v", err)
 	}
 	bare := &Scenario{Config: DefaultConfig()}
 	bare.Config.Clients, bare.Config.For, bare.Config.Disk = 0, 0, 0
@@ -166,7 +166,7 @@ func TestWrittenScenarioParsesBackEqual(t *testing.T) {
 		var buf bytes.Buffer
 		n, err := sc.WriteTo(&buf)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the scenario with %d steps: %v", len(sc.Steps), err)
 		}
 		if n != int64(buf.Len()) {
 			t.Fatalf("WriteTo's byte count: got %v, want %v", n, int64(buf.Len()))
@@ -179,7 +179,7 @@ func TestWrittenScenarioParsesBackEqual(t *testing.T) {
 		sameRun(t, again, sc)
 		var second strings.Builder
 		if _, err := again.WriteTo(&second); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the scenario with %d steps a second time: %v", len(sc.Steps), err)
 		}
 		expect.Equal(t, "text after a second round trip", second.String(), first)
 	}
@@ -218,7 +218,7 @@ at 2s event 77 append c1 x "two words"
 `
 	var b strings.Builder
 	if _, err := sc.WriteTo(&b); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the scenario: %v", err)
 	}
 	expect.Equal(t, "written scenario", b.String(), want)
 }
@@ -277,17 +277,17 @@ func TestConfigSetAndValueRoundTrip(t *testing.T) {
 	}
 	expect.Equal(t, "value of an unknown setting", c.Value("nothing"), "")
 	if err := c.Set("faults", "none"); err != nil {
-		t.Fatal(err)
+		t.Fatalf("setting `faults none`: %v", err)
 	}
 	expect.Equal(t, "faults after `faults none`", len(c.Faults), 0)
 	expect.Equal(t, "Value after `faults none`", c.Value("faults"), "")
 	if err := c.Set("snapshot", "none"); err != nil {
-		t.Fatal(err)
+		t.Fatalf("setting `snapshot none`: %v", err)
 	}
 	expect.Equal(t, "Snapshot after `snapshot none`", c.Snapshot, 0)
 	expect.Equal(t, "Value after `snapshot none`", c.Value("snapshot"), "")
 	if err := c.Set("reads", "log"); err != nil {
-		t.Fatal(err)
+		t.Fatalf("setting `reads log`: %v", err)
 	}
 	expect.Equal(t, "Reads after `reads log`", c.Reads, kv.ReadsByLog)
 	expect.Equal(t, "Value after `reads log`", c.Value("reads"), "")
@@ -312,7 +312,7 @@ func TestConfigSetAndValueRoundTrip(t *testing.T) {
 		{"latncy", "5ms", "found \"latncy\", but no setting has that name; did you mean `latency`?"},
 	} {
 		if err := c.Set(test[0], test[1]); err == nil || err.Error() != test[2] {
-			t.Errorf("%s %s: got %v, want %s", test[0], test[1], err, test[2])
+			t.Errorf("Set(%q, %q): got the error %v, want %s", test[0], test[1], err, test[2])
 		}
 	}
 	expect.DeepEqual(t, "configuration after refused values", c, before)
@@ -345,7 +345,7 @@ func TestVerbsDescribeEveryAction(t *testing.T) {
 		for _, ex := range v.Examples {
 			a, err := ParseAction(ex)
 			if err != nil {
-				t.Fatalf("example %q: unexpected error: %v", ex, err)
+				t.Fatalf("parsing the example %q: %v", ex, err)
 			}
 			expect.Equal(t, fmt.Sprintf("example %q: verb", ex), a.Verb(), v.Name)
 			if ex != a.String() && ex != "fire 5" {
@@ -354,7 +354,7 @@ func TestVerbsDescribeEveryAction(t *testing.T) {
 		}
 		for _, m := range v.synonyms {
 			if got := suggestName(m, verbs); got != v.Name {
-				t.Errorf("%s is taken for %q, want %s", m, got, v.Name)
+				t.Errorf("the suggestion for the synonym %q is %q, want %q", m, got, v.Name)
 			}
 		}
 	}
@@ -388,7 +388,7 @@ func TestResolveNamesEachServerOnce(t *testing.T) {
 		{Target{IDs: []raft.ID{3, 1}}, 3, []raft.ID{3, 1}},
 	} {
 		if got := test.target.Resolve(FirstServers(3), test.leader); !slices.Equal(got, test.want) {
-			t.Errorf("%s with leader %s is %v, want %v", test.target, test.leader, got, test.want)
+			t.Errorf("the target %q with leader %s resolves to %v, want %v", test.target, test.leader, got, test.want)
 		}
 	}
 }
@@ -400,7 +400,7 @@ func TestStepParsesAndPrints(t *testing.T) {
 		}
 	}
 	if s, err := ParseStep("crash s1"); err == nil {
-		t.Errorf("a step without a time is %s, want an error", s)
+		t.Errorf("a step without a time parses as %q, want an error", s)
 	}
 }
 
@@ -427,7 +427,7 @@ func TestParseHandlesHundredThousandLines(t *testing.T) {
 	slow.Test(t, "reads a very long file")
 	sc, err := Parse(strings.NewReader(long(100_000)), "long.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing 100,000 valid steps: %v", err)
 	}
 	if len(sc.Steps) != 100_000 {
 		t.Fatalf("got %d steps, want 100000", len(sc.Steps))
@@ -471,7 +471,7 @@ func TestExcessRuleErrorsAreOnlyCounted(t *testing.T) {
 	const lines = 1000
 	sc, err := Parse(strings.NewReader(strings.Repeat("at 1s without electin-restriction\n", lines)), "bad.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing misspelled rules, which only Check should refuse: %v", err)
 	}
 	known := &Known{Rules: []string{"election-restriction", "current-term-commit", "election-reset"}}
 	allocs := testing.AllocsPerRun(1, func() {

@@ -159,15 +159,15 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 		sc := parse(t, c.text)
 		o, err := sc.Origin()
 		if err != nil {
-			t.Fatalf("%q: unexpected error: %v", c.text, err)
+			t.Fatalf("%q: Origin failed: %v", c.text, err)
 		}
 		expect.Equal(t, fmt.Sprintf("%q: Possible", c.text), o.Possible, c.possible)
 		expect.Equal(t, fmt.Sprintf("%q: Impossible", c.text), o.Impossible, !c.possible)
 		expect.Contains(t, fmt.Sprintf("%q: Reason", c.text), o.Reason, c.reason)
 		pasted, err := script.ReadLogs(c.text)
-		for _, sentences := range [][]string{sc.Warnings(), pasted.Remarks} {
+		for place, sentences := range map[string][]string{"a file": sc.Warnings(), "the editor": pasted.Remarks} {
 			if err != nil || !c.possible && !strings.Contains(strings.Join(sentences, " "), c.reason) {
-				t.Errorf("%q has the warnings %q, %v; want %q", c.text, sentences, err, c.reason)
+				t.Errorf("%q in %s: got the warnings %q (ReadLogs error: %v), want %q in them", c.text, place, sentences, err, c.reason)
 			}
 		}
 	}

@@ -23,7 +23,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "test.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario %.200q: %v", text, err)
 	}
 	return sc
 }
@@ -35,7 +35,7 @@ func blamedRules(t *testing.T, sc *script.Scenario) (rules []string, hasViolatio
 	t.Helper()
 	start, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the scenario without %v: %v", sc.Config.Without, err)
 	}
 	end := start.Clone()
 	end.AdvanceTo(netsim.Time(sc.Config.For))
@@ -84,7 +84,7 @@ func runsOf(t *testing.T, file scenarios.Scenario) (runs []*script.Scenario) {
 
 	stops, err := lecture.Stops(builtin.Code(), sc)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the stops of %s: %v", file.Name, err)
 	}
 	for _, stop := range stops {
 		if stop.Turns == nil {
@@ -95,7 +95,7 @@ func runsOf(t *testing.T, file scenarios.Scenario) (runs []*script.Scenario) {
 			p, err = p.After(lecture.Find(p.Offered(), stop.Turns.Solution[i]))
 		}
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: playing the solution %q: %v", file.Name, stop.Turns.Solution, err)
 		}
 		solution := p.Scenario()
 		solution.Config.For = p.Now().Duration()
@@ -173,7 +173,7 @@ func TestAMinimisedHuntMarksOnlyItsOwnRule(t *testing.T) {
 		sc := parse(t, hunted.Without(t, rule))
 		found, err := cluster.FindDifferences(builtin.Code(), sc, 200, func(netsim.EventID) bool { return true })
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("finding the differences without %s: %v", rule, err)
 		}
 		marks, _ := story.Mark(sc.Config, found)
 		for event, got := range marks {

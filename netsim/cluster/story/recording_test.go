@@ -41,17 +41,17 @@ func TestTheStoryOfAnEntryTellsCommandsOfOneTermApart(t *testing.T) {
 		}
 		rec, err := recording.Read(string(recording.Encode(events)), "test")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("case %q: reading the recording: %v", c.want, err)
 		}
 		s, err := cluster.Open(rec.Code, rec.Scenario, cluster.Options{})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("case %q: opening the recording: %v", c.want, err)
 		}
 		got := ""
 		for _, l := range told(s, story.Subject{Index: 1}, 100).Lines() {
 			got += l.Text + ". " + l.Detail + "\n"
 		}
-		expect.Contains(t, "story", got, c.want)
+		expect.Contains(t, "the story of entry 1", got, c.want)
 		if strings.Contains(got, c.untrue) {
 			t.Errorf("want no %q in the story:\n%s", c.untrue, got)
 		}

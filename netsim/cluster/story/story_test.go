@@ -58,12 +58,12 @@ func open(t testing.TB, scenario string) *cluster.Session {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(scenario), "test.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario %q: %v", scenario, err)
 	}
 	code := builtin.Code()
 	s, err := cluster.Open(code, sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the scenario %q: %v", scenario, err)
 	}
 	return s
 }
@@ -81,7 +81,7 @@ func tell(t *testing.T, scenario, about string, until netsim.EventID) []string {
 	t.Helper()
 	subject, err := story.ParseSubject(about)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the subject %q: %v", about, err)
 	}
 	teller := told(open(t, scenario), subject, until)
 	var lines []string

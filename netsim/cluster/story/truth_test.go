@@ -109,7 +109,7 @@ func TestAFinalStoryDoesNotGrow(t *testing.T) {
 		}
 	}
 	if told(open(t, "servers 1\nclients 0\nat 1s crash s1\n"), story.Subject{Index: 2}, 2000).At() < 2000 {
-		t.Error("the story is final, want it open, because a restart would continue it")
+		t.Error("with the only server crashed, the story of entry 2 is final; want it open, because a restart would continue it")
 	}
 }
 
@@ -126,7 +126,7 @@ func TestTheStoryOfAViolationMarksTheMissingRule(t *testing.T) {
 		expect.Contains(t, fmt.Sprintf("without %s: the first mark", rule), marks[0].Detail, rule)
 		expect.Equal(t, fmt.Sprintf("without %s: the last line, %q, is the violation", rule, last.Text), last.Kind == story.Violated, true)
 		if teller.At() >= last.Event {
-			t.Errorf("without %s: the teller's position: got %v, want less than %v", rule, teller.At(), last.Event)
+			t.Errorf("without %s: the teller stopped at event %v, want it before the violation at event %v", rule, teller.At(), last.Event)
 		}
 		if early := told(open(t, text), story.Subject{Violation: 1}, last.Event-1); len(early.Lines()) > 0 || early.At() < last.Event-1 {
 			t.Errorf("without %s, before the violation: got the lines %+v at event %d, want none at event %d", rule, early.Lines(), early.At(), last.Event-1)

@@ -87,7 +87,7 @@ func BenchmarkFullSpeed(b *testing.B) {
 		runtime.GC()
 		plain += measure(func() {
 			s, err := cluster.Open(ours(), parse(b, benchRun), cluster.Options{Narrate: true})
-			must(b, err)
+			must(b, "opening a plain session", err)
 			for !s.AdvanceWithin(benchLength, frameEvents) {
 			}
 		})

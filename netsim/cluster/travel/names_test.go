@@ -126,6 +126,6 @@ func TestFutureNameListsOrCountsEachDifferingAction(t *testing.T) {
 		}
 	}
 	if most <= maxClauses {
-		t.Errorf("two futures differ in at most %d actions, want more than a name lists", most)
+		t.Errorf("the random futures differ in at most %d actions, want more than %d, so that a name has to count some", most, maxClauses)
 	}
 }

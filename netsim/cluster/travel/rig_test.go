@@ -18,10 +18,10 @@ const (
 
 func ours() cluster.Code { return builtin.Code() }
 
-func must(t testing.TB, err error) {
+func must(t testing.TB, step string, err error) {
 	t.Helper()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("%s: %v", step, err)
 	}
 }
 
@@ -35,7 +35,7 @@ func equal[T comparable](t testing.TB, what string, got, want T) {
 func parse(t testing.TB, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "test")
-	must(t, err)
+	must(t, "parsing the scenario", err)
 	return sc
 }
 
@@ -43,14 +43,14 @@ func written(t testing.TB, sc *script.Scenario) string {
 	t.Helper()
 	var b strings.Builder
 	_, err := sc.WriteTo(&b)
-	must(t, err)
+	must(t, "writing the scenario", err)
 	return b.String()
 }
 
 func openWith(t testing.TB, code cluster.Code, text string, o Options) *Run {
 	t.Helper()
 	r, err := Open(code, parse(t, text), o)
-	must(t, err)
+	must(t, "opening the run", err)
 	return r
 }
 
@@ -62,14 +62,14 @@ func open(t testing.TB, text string) *Run {
 func action(t testing.TB, line string) script.Action {
 	t.Helper()
 	a, err := script.ParseAction(line)
-	must(t, err)
+	must(t, "parsing `"+line+"`", err)
 	return a
 }
 
 func act(t testing.TB, r *Run, line string) {
 	t.Helper()
 	_, err := r.Act(action(t, line))
-	must(t, err)
+	must(t, "performing `"+line+"`", err)
 }
 
 // goTo seeks a time and returns the digest there.
@@ -83,7 +83,7 @@ func goTo(r *Run, at netsim.Time) uint64 {
 func straight(t testing.TB, sc *script.Scenario, at netsim.Time) uint64 {
 	t.Helper()
 	s, err := cluster.Open(ours(), sc, cluster.Options{})
-	must(t, err)
+	must(t, "opening the uninterrupted run", err)
 	for !s.AdvanceTo(at) {
 	}
 	return s.Digest()

@@ -36,7 +36,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	equal(t, "the old future's name", r.Name(old), "what if S1 and S2 had not paused at 1s, and S3 had crashed at 2s")
 	goTo(r, 5*second)
 	c, err := r.Compare(old, next)
-	must(t, err)
+	must(t, "comparing the old and the new future", err)
 	equal(t, "first difference", c.First.What, fmt.Sprint("event ", fork.Events+1))
 	if !slices.ContainsFunc(c.Differences, func(d Difference) bool { return d.What == "state of S3" && d.A == "crashed" }) {
 		t.Errorf("differences: %v, want S3 crashed in the old future", c.Differences)
@@ -45,7 +45,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	r.head.finishSeek()
 	equal(t, "digest after switching back to the old future", r.Session().Digest(), digest)
 	equal(t, "the new future's name", r.Name(next), "what if S1 and S2 had paused at 1s, and S3 had not crashed at 2s")
-	must(t, r.Rename(next, " slow "))
+	must(t, "renaming the new future", r.Rename(next, " slow "))
 	equal(t, "name after Rename", r.Name(next), "slow")
 	if r.Rename(old, "slow") == nil {
 		t.Error("Rename accepts another future's name, want an error")
@@ -53,7 +53,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	if r.Rename(old, "a\nb") == nil {
 		t.Error("Rename accepts a name with a newline, want an error")
 	}
-	must(t, r.Delete(old))
+	must(t, "deleting the old future", r.Delete(old))
 	equal(t, "the new future is current after deleting the old one", r.Current() == next, true)
 	equal(t, "error from deleting the old future again", r.Delete(old), errUnknownFuture)
 }
@@ -80,7 +80,7 @@ func TestUndoMovesActionsToAnotherFuture(t *testing.T) {
 	equal(t, "digest at 5s, compared with a run without the actions", goTo(r, 5*second), straight(t, parse(t, "faults partition"), 5*second))
 }
 
-func TestUndoKeepsTheNextStepOfItsInstantInPlace(t *testing.T) {
+func TestUndoKeepsThePositionOfASimultaneousStep(t *testing.T) {
 	r := open(t, "for 0")
 	r.SeekEvent(50)
 	r.head.finishSeek()
@@ -115,7 +115,7 @@ func TestASeekShowsProgressAndCanBeCancelled(t *testing.T) {
 	r := open(t, "for 0")
 	r.SeekEvent(1001)
 	r.Work(250)
-	equal(t, "Seeking() after 250 events", fmt.Sprint(r.Seeking()), "250 true")
+	equal(t, "Seeking()'s progress and flag after 250 events", fmt.Sprint(r.Seeking()), "250 true")
 	r.Cancel()
 	r.head.finishSeek()
 	r.Extend(2 * second)
@@ -124,7 +124,7 @@ func TestASeekShowsProgressAndCanBeCancelled(t *testing.T) {
 	equal(t, "the run's end after Extend", r.End().At, 2*second)
 }
 
-func TestACopyContinuesAsTheCurrentFuture(t *testing.T) {
+func TestCopyReplaysTheCurrentFuture(t *testing.T) {
 	r := play(open(t, "at 4s restart s1\nat 5s fire 1"), 4*second)
 	act(t, r, "crash s1")
 	want := goTo(r, 7*second)
@@ -182,7 +182,7 @@ func TestARecordingCannotChange(t *testing.T) {
 
 func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/scenarios/figure8-futures.txt")
-	must(t, err)
+	must(t, "reading the scenario", err)
 	r := open(t, string(text))
 	equal(t, "the second future's name", r.Name(r.tree.futures[1]), "what if S3 had not crashed at 1.77s, and S3 had not restarted at 2.02s")
 	equal(t, "the third future's name", r.Name(r.tree.futures[2]), "what if S1 had crashed at 1.761s, S3 had not crashed at 1.77s, S3 had not restarted at 2.02s, "+
@@ -199,7 +199,7 @@ func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 func TestSavedFilesKeepOpening(t *testing.T) {
 	for _, name := range []string{"format2-free-play.txt", "format2-faults.txt"} {
 		text, err := os.ReadFile("testdata/" + name)
-		must(t, err)
+		must(t, "reading the saved file", err)
 		r := open(t, string(text))
 		equal(t, name+" saved again", written(t, r.Scenario()), string(text))
 		r.Survey(unlimited)
@@ -217,7 +217,7 @@ func TestSavedFilesKeepOpening(t *testing.T) {
 	}
 }
 
-func TestCheckpointsKeepTheirBudget(t *testing.T) {
+func TestCheckpointsStayWithinTheirMemoryBudget(t *testing.T) {
 	slow.Test(t, "runs until it reaches a limit")
 	r := open(t, benchRun)
 	r.checkpoints.budget = 2 << 20
@@ -234,7 +234,7 @@ func TestCheckpointsKeepTheirBudget(t *testing.T) {
 func TestShowLeavesTheRunUnchangedIfItRefusesTheTitle(t *testing.T) {
 	for _, title := range []string{"taken", " taken ", strings.Repeat("x", script.MaxName+1)} {
 		r := play(open(t, "for 0"), second)
-		must(t, r.Rename(r.Current(), "taken"))
+		must(t, "naming the first future", r.Rename(r.Current(), "taken"))
 		before := r.Now()
 		steps := []script.Step{{At: second, Action: script.Heal{}}, {At: 2 * second, Action: script.Heal{}}}
 		if err := r.Show(&cluster.Demo{Title: title, Steps: steps}); err == nil {

@@ -17,7 +17,7 @@ func TestEventNumberDoesNotChangeTheTimeOfAnAction(t *testing.T) {
 	for _, event := range staleEvents {
 		text := fmt.Sprintf("clients 1\nworkload none\nat 3s event %d crash s3", event)
 		s, err := cluster.Open(ours(), parse(t, text), cluster.Options{})
-		must(t, err)
+		must(t, fmt.Sprint("opening a run with the stale event number ", event), err)
 		s.AdvanceTo(4 * second)
 		equal(t, fmt.Sprintf("with the stale event number %d: time of the crash", event), s.Scenario().Steps[0].At, 3*second)
 		equal(t, fmt.Sprintf("with the stale event number %d: digest with time travel", event), goTo(open(t, text), 4*second), s.Digest())
@@ -46,7 +46,7 @@ func TestEventNumberDoesNotChangeTheForkOrEndOfAFuture(t *testing.T) {
 	}
 }
 
-func TestSavedDropLosesNoOtherMessage(t *testing.T) {
+func TestSavedDropIsSkippedIfItsMessageHasChanged(t *testing.T) {
 	r := open(t, "workload none\nlatency 10ms\nat 1ms timeout s1")
 	goTo(r, 5*ms)
 	act(t, r, "drop 2")
@@ -63,7 +63,7 @@ func TestSavedDropLosesNoOtherMessage(t *testing.T) {
 
 func TestStoredChecksumStillMatchesItsMessage(t *testing.T) {
 	text, err := os.ReadFile("testdata/format4-drop.txt")
-	must(t, err)
+	must(t, "reading the saved file", err)
 	r := open(t, string(text))
 	goTo(r, second)
 	equal(t, fmt.Sprintf("performed steps (skipped: %v)", r.Session().Skipped()), len(r.Session().Scenario().Steps), 2)

@@ -1,7 +1,6 @@
 package liveness
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -22,8 +21,8 @@ func TestBoundsMatchThePackageComment(t *testing.T) {
 
 	r.setDisks(time.Hour, 3)
 	r.update(Degradation)
-	expect.Equal(t, "client bound beside a hanging disk", r.access.Bound, 9400*ms)
-	expect.Equal(t, "usual bound beside a hanging disk", r.access.UsualBound, 4500*ms)
+	expect.Equal(t, "client bound while S3's disk hangs", r.access.Bound, 9400*ms)
+	expect.Equal(t, "usual bound while S3's disk hangs", r.access.UsualBound, 4500*ms)
 
 	r.setDisks(time.Second, 3)
 	r.elect(1)
@@ -79,7 +78,7 @@ func TestStaleHeartbeatsPostponeTheElection(t *testing.T) {
 	r.crash(1)
 	r.update(Degradation)
 	if want := r.sim.Now().Add(5 * time.Second); r.duties.From != want {
-		t.Errorf("the bound starts at %v, want %v", r.duties.From, want)
+		t.Errorf("the bound starts at %v, want %v, when the crashed leader's heartbeat arrives", r.duties.From, want)
 	}
 }
 
@@ -101,7 +100,7 @@ func TestDiskIsSlowUntilItsSlowWriteEnds(t *testing.T) {
 	expect.Equal(t, "S3's bound after the write", r.duties.KeepUp[2], Bound)
 }
 
-func TestIrreplaceableLeaderMustStay(t *testing.T) {
+func TestProgressStaysRequiredIfAnIrreplaceableLeaderStepsDownWithoutAFault(t *testing.T) {
 	for _, fault := range []Fault{noFault, Disruption} {
 		r := newRig(3)
 		r.elect(1)
@@ -117,7 +116,7 @@ func TestIrreplaceableLeaderMustStay(t *testing.T) {
 	}
 }
 
-func TestClientWithoutABoundHasAnObstacle(t *testing.T) {
+func TestAccessNamesTheObstacleIfAClientHasNoTimeBound(t *testing.T) {
 	for want, fault := range map[string]func(*rig){
 		"it cannot reach S2, which may be the leader":   func(r *rig) { r.cut(clientNode, 2) },
 		"it cannot reach a healthy, connected majority": func(r *rig) { r.cut(clientNode, 1); r.cut(clientNode, 2) },
@@ -147,19 +146,21 @@ func TestObstacleOfAHubNamesTheMissingLinks(t *testing.T) {
 				r.cut(link[0], link[1])
 			}
 		}
-		says := func(obstacle string) bool {
+		expectObstacle := func(when, obstacle string, want bool) {
+			t.Helper()
 			r.update(Disruption)
-			return r.access.Obstacle == obstacle
+			if got := r.access.Obstacle; (got == obstacle) != want {
+				t.Errorf("cuts %06b, %s: the obstacle is %q; equal to %q = %t, want %t", cuts, when, got, obstacle, !want, want)
+			}
 		}
-		what := fmt.Sprintf("with the cuts %06b, the obstacle blames the links", cuts)
-		expect.Equal(t, what, says("no majority has links between all its members"), cuts == allLinks)
+		expectObstacle("all servers up", "no majority has links between all its members", cuts == allLinks)
 
 		r.crash(5)
-		expect.Equal(t, what+" after S5's crash", says("no healthy majority has links between all its members"), cuts&linksWithoutS5 == linksWithoutS5)
+		expectObstacle("S5 down", "no healthy majority has links between all its members", cuts&linksWithoutS5 == linksWithoutS5)
 	}
 }
 
-func TestRepeatedChunksAreNoCongestion(t *testing.T) {
+func TestRepeatedChunksDoNotCountAsCongestion(t *testing.T) {
 	for _, repeated := range []bool{false, true} {
 		r := newRig(3)
 		r.changeNetwork(func(n *netsim.Network) { n.Bandwidth = 8000 })
@@ -203,7 +204,7 @@ func TestEndingSuggestsTimeoutsThatFit(t *testing.T) {
 	r.changeNetwork(func(n *netsim.Network) { n.Latency.Max = 200 * ms })
 	r.update(Disruption)
 	e := r.monitor.Ending(&r.Cluster, 0)
-	expect.Equal(t, "Healed", e.Healed, true)
+	expect.Equal(t, "Ending.Healed with a latency of up to 200ms", e.Healed, true)
 	if !strings.HasSuffix(e.Slow, "election 810ms..1.62s") {
 		t.Errorf("got the advice %q, want it to end in \"election 810ms..1.62s\"", e.Slow)
 	}

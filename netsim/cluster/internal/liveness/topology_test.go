@@ -12,10 +12,10 @@ import (
 
 func TestSetHoldsOnlyValidServers(t *testing.T) {
 	s := SetOf(25, 2, 4, raft.None, 1000)
-	expect.DeepEqual(t, "servers", slices.Collect(s.all()), []raft.ID{2, 4, 25})
+	expect.DeepEqual(t, "members of SetOf(25, 2, 4, None, 1000)", slices.Collect(s.all()), []raft.ID{2, 4, 25})
 	expect.Equal(t, "the set without S4 and with S1", s.without(4).With(1).String(), "S1, S2 and S25")
-	expect.Equal(t, "it's a subset of the first 25 servers", s.subsetOf(firstServers(25)), true)
-	expect.Equal(t, "it's a subset of the first 24 servers", s.subsetOf(firstServers(24)), false)
+	expect.Equal(t, "{S2, S4, S25} is a subset of the first 25 servers", s.subsetOf(firstServers(25)), true)
+	expect.Equal(t, "{S2, S4, S25} is a subset of the first 24 servers", s.subsetOf(firstServers(24)), false)
 	expect.Equal(t, "hasNode(25)", s.hasNode(25), true)
 	expect.Equal(t, "hasNode(0)", s.hasNode(0), false)
 	expect.Equal(t, "hasNode(34)", s.hasNode(32+2), false)
@@ -40,10 +40,10 @@ func TestConnectedMajorityAgreesWithBruteForce(t *testing.T) {
 		}
 		got := r.connectedMajority(&links, r.Up)
 		if r.isMajority(got) != exists {
-			t.Errorf("seed %d: isMajority(%v) = %t, want %t", seed, got, !exists, exists)
+			t.Errorf("seed %d: connectedMajority returned {%v}: is a majority = %t, want %t, as brute force finds", seed, got, !exists, exists)
 		}
 		if !isClique(&links, got) {
-			t.Errorf("seed %d: got %v, want servers that all reach each other", seed, got)
+			t.Errorf("seed %d: connectedMajority returned %v, want servers that all reach each other", seed, got)
 		}
 	}
 }

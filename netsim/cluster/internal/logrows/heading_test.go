@@ -87,10 +87,10 @@ func TestTheFirstRowGetsItsLikelierReadingAndANoteIfUnclear(t *testing.T) {
 	} {
 		p, err := Read(c.text)
 		if err != nil {
-			t.Fatalf("%q: unexpected error: %v", c.text, err)
+			t.Fatalf("Read(%q) failed: %v", c.text, err)
 		}
 		expect.Equal(t, fmt.Sprintf("%q: servers", c.text), len(p.Logs), c.servers)
-		expect.Equal(t, fmt.Sprintf("%q: there is a note about the first row", c.text), hasFirstRowNote(p), c.note)
+		expect.Equal(t, fmt.Sprintf("%q: the remarks %q include one about the first row", c.text, p.Remarks), hasFirstRowNote(p), c.note)
 	}
 }
 
@@ -130,7 +130,7 @@ func TestDoubtfulRowIsRefusedOrGetsANote(t *testing.T) {
 	} {
 		p, err := Read(text)
 		if got := fmt.Sprint(p.Remarks, err); !strings.Contains(got, want) {
-			t.Errorf("%q gives %s; want %q", text, got, want)
+			t.Errorf("Read(%q) gives the remarks and error %s, want %q in them", text, got, want)
 		}
 	}
 }
@@ -247,7 +247,7 @@ func TestAnUnknownCornerAboveServersInACSVFileIsAHeading(t *testing.T) {
 			text := strings.ReplaceAll("Rang,1,2,3\n"+servers, ",", separator)
 			got, err := Read(text)
 			if err != nil {
-				t.Fatalf("%q: unexpected error: %v", text, err)
+				t.Fatalf("Read(%q) failed: %v", text, err)
 			}
 			expect.Equal(t, fmt.Sprintf("%q: servers", text), len(got.Logs), 2)
 			expect.Contains(t, fmt.Sprintf("%q: remarks", text), fmt.Sprint(got.Remarks), "read as a heading")

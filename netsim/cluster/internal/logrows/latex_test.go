@@ -73,7 +73,7 @@ func TestLatexLayoutIsSkippedAndOtherCommandsAreNamed(t *testing.T) {
 	for range slow.Count(300, 5000) {
 		text, logs := randomLatex(random)
 		if p, err := Read(text); err != nil || fmt.Sprint(p.Logs) != fmt.Sprint(logs) {
-			t.Fatalf("got %v, %v; want %v for\n%s", p.Logs, err, logs, text)
+			t.Fatalf("got the logs %v and the error %v, want %v for\n%s", p.Logs, err, logs, text)
 		}
 
 		before, after, _ := strings.Cut(text, "\\end{tabular")

@@ -28,12 +28,12 @@ func TestARowThatIsWrittenLikeTheOthersIsAServer(t *testing.T) {
 		}
 		p, err := Read(table.String())
 		if err != nil || len(p.Logs) != len(labels) {
-			t.Fatalf("got %v, %v; want %d logs for\n%v", p.Logs, err, len(labels), table)
+			t.Fatalf("got the logs %v and the error %v, want %d logs for\n%v", p.Logs, err, len(labels), table)
 		}
 	}
 }
 
-func TestTitlesThatLookLikeLogsAreToldFromServers(t *testing.T) {
+func TestTitlesThatLookLikeLogsAreDistinguishedFromServers(t *testing.T) {
 	const (
 		colons = "S1: 1 1 2\nS2: 1 1\nS3: 1\n"
 		commas = "S1,1,1,2\nS2,1,1\nS3,1\n"
@@ -59,13 +59,13 @@ func TestTitlesThatLookLikeLogsAreToldFromServers(t *testing.T) {
 	} {
 		p, err := Read(text)
 		expect.Equal(t, fmt.Sprintf("error for %q", text), err, nil)
-		expect.Equal(t, fmt.Sprintf("servers in %q", text), len(p.Logs), want)
+		expect.Len(t, fmt.Sprintf("logs read from %q", text), p.Logs, want)
 	}
 }
 
 func TestEveryIgnoredLineThatCouldBeALogIsQuotedInFull(t *testing.T) {
 	const long = "The old machine in the corner of our lab upstairs: 1"
 	p, err := Read("Raft logs\nWeek: 2\nS1: 1 1\nS2: 1\n" + long + "\nWho can be elected?")
-	expect.Equal(t, "error", err, nil)
+	expect.Equal(t, "Read's error", err, nil)
 	expect.DeepEqual(t, "remarks", p.Remarks, []string{`Ignored: "Raft logs", "Week: 2", "` + long + `" and 1 more.`})
 }

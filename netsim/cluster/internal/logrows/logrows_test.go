@@ -44,7 +44,7 @@ func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
 		p, err := Read(c.text)
 		remarks := strings.Join(p.Remarks, " ")
 		if err != nil {
-			t.Fatalf("%q: unexpected error: %v", c.text, err)
+			t.Fatalf("Read(%q) failed: %v", c.text, err)
 		}
 		expect.Equal(t, fmt.Sprintf("%q: logs", c.text), fmt.Sprint(p.Logs), c.logs)
 		expect.Contains(t, fmt.Sprintf("%q: remarks", c.text), remarks, c.remark)
@@ -85,7 +85,7 @@ func TestARefusalNamesTheLineAndTheCause(t *testing.T) {
 		"S1: 1\n1 1":                     "line 2: only some rows have a label",
 	} {
 		if _, err := Read(text); err == nil || !strings.HasPrefix(err.Error(), want) {
-			t.Errorf("%q gives %v, want %q", text, err, want)
+			t.Errorf("Read(%q): got the error %v, want one starting with %q", text, err, want)
 		}
 	}
 }
@@ -110,7 +110,7 @@ func TestLineReadsOneRowOfAScenario(t *testing.T) {
 			got = fmt.Sprint(row.ID, " ", row.Log)
 		}
 		if got != c.row || !errors.Is(err, c.err) {
-			t.Errorf("%q gives %q, %v; want %q, %v", c.line, got, err, c.row, c.err)
+			t.Errorf("Line(%q) = %q, %v; want %q, %v", c.line, got, err, c.row, c.err)
 		}
 	}
 }

@@ -22,6 +22,6 @@ func TestAnnotationsCountFromTheEndOfTheLog(t *testing.T) {
 func TestRowWithManyShortTermsIsRefused(t *testing.T) {
 	const text = "leader in t3 leader t1 leader t1 leader t1 leader t1 leader t1 (slow)"
 	if p, err := Read(text); err == nil {
-		t.Errorf("got the logs %v, want an error", p.Logs)
+		t.Errorf("Read(%q) gives the logs %v, want an error", text, p.Logs)
 	}
 }

@@ -24,11 +24,11 @@ func narrate(t *testing.T, text string) (all []cluster.Note) {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "scenario")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario %q: %v", text, err)
 	}
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the scenario %q: %v", text, err)
 	}
 	for done := false; !done; {
 		done = s.AdvanceWithin(netsim.Time(sc.Config.For), 500)
@@ -182,7 +182,7 @@ func electionOf(notes []cluster.Note, id raft.ID, after time.Duration) string {
 }
 
 // A pause, a restart and a granted vote make the silence longer than the timer.
-func TestATimeoutStatesTheWholeSilence(t *testing.T) {
+func TestTimeoutNoteStatesTheWholeTimeWithoutALeader(t *testing.T) {
 	const start = "servers 3\nlatency 10ms\nelection 200ms..201ms\nworkload none\nfor 3s\nwithout pre-vote leader-stickiness check-quorum\nat 0s timeout s1\n"
 	silence := regexp.MustCompile(`^S2 has not heard from a leader for (\d+) ms`)
 	for steps, least := range map[string]int{
@@ -194,14 +194,14 @@ func TestATimeoutStatesTheWholeSilence(t *testing.T) {
 		text := electionOf(narrate(t, start+steps), 2, time.Second)
 		m := silence.FindStringSubmatch(text)
 		if m == nil {
-			t.Fatalf("%s: got %q, want a match of %q", steps, text, silence)
+			t.Fatalf("steps %q: the election's note is %q, want a match of %q", steps, text, silence)
 		}
 		if ms, _ := strconv.Atoi(m[1]); ms < least || ms > least+110 {
-			t.Errorf("%s: got %q, want about %d ms", steps, text, least)
+			t.Errorf("steps %q: the election's note is %q, want a silence of %d to %d ms", steps, text, least, least+110)
 		}
 	}
 	if got, want := electionOf(narrate(t, start), 1, 0), "S1 times out early and asks for votes in term 1"; got != want {
-		t.Errorf("a forced timeout has %q, want %q", got, want)
+		t.Errorf("the note on a forced timeout is %q, want %q", got, want)
 	}
 }
 
@@ -212,10 +212,10 @@ func TestTheSilenceOfAFormerLeaderBeginsAfterItsLeadership(t *testing.T) {
 		text := electionOf(narrate(t, start+steps), 1, 2*time.Second)
 		m := silence.FindStringSubmatch(text)
 		if m == nil {
-			t.Fatalf("%s: got %q, want a match of %q", steps, text, silence)
+			t.Fatalf("steps %q: the election's note is %q, want a match of %q", steps, text, silence)
 		}
 		if ms, _ := strconv.Atoi(m[1]); ms < 200 || ms > 400 {
-			t.Errorf("%s: got %q, want 200 to 400 ms", steps, text)
+			t.Errorf("steps %q: the election's note is %q, want a silence of 200 to 400 ms", steps, text)
 		}
 	}
 }
@@ -245,7 +245,7 @@ at 122ms timeout s1
 	t.Error("no server wins term 2, want S1 to")
 }
 
-func TestActionNamesTheServerThatLeaderStandsFor(t *testing.T) {
+func TestNoteOnCrashLeaderNamesTheActualServer(t *testing.T) {
 	for _, n := range narrate(t, "workload none\nfor 2s\nat 0s timeout s3\nat 1s crash leader\n") {
 		if n.Action == "crash" && n.Fault && fmt.Sprint(n.Named.Servers()) == "[s3]" {
 			return

@@ -28,7 +28,7 @@ func TestOnlyAServerThatLacksASnapshotsLastEntryIsBehind(t *testing.T) {
 		scenario, _ := lesson.For(rule)
 		got := lastText(narrate(t, scenario), cluster.SaysSnapshotBegins)
 		if !strings.HasPrefix(got, want) {
-			t.Errorf("%s: got %q, want the prefix %q", rule, got, want)
+			t.Errorf("demonstration of %s: the last snapshot note is %q, want the prefix %q", rule, got, want)
 		}
 	}
 }
@@ -51,7 +51,7 @@ at 550ms put c2 x later via s1
 	} {
 		got := lastText(narrate(t, fmt.Sprintf(scenario, old)), cluster.SaysDuplicate)
 		if !strings.Contains(got, want) {
-			t.Errorf("swap from %q: got %q, want %q", old, got, want)
+			t.Errorf("swap from %q: the note on the retry is %q, want %q in it", old, got, want)
 		}
 	}
 }

@@ -30,7 +30,7 @@ type lastNote struct {
 
 func (b *lastNote) Write(n *Note) { b.note = *n }
 
-func TestAStepDownHasOnlyAnObservedReason(t *testing.T) {
+func TestStepDownNoteGivesOnlyAnObservedReason(t *testing.T) {
 	timer := func(key raft.TimerKey) netsim.Event {
 		return netsim.Event{Kind: netsim.Timer, Node: 1, Key: uint64(key)}
 	}

@@ -35,7 +35,7 @@ func TestATimeoutClaimsSilenceOnlyIfNoLeaderWasHeard(t *testing.T) {
 		world.now = netsim.Time(300 * time.Millisecond)
 		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Candidate, Term: 3}}, &previousState{role: c.role, term: 2})
 		if !strings.HasPrefix(book.note.Text(), c.want) {
-			t.Errorf("%s: got %q, want %q", name, book.note.Text(), c.want)
+			t.Errorf("%s: got the note %q, want the prefix %q", name, book.note.Text(), c.want)
 		}
 		if claims := book.note.Because == BecauseNoLeader; claims != (c.want == silent) {
 			t.Errorf("%s: the reason is BecauseNoLeader = %t, want %t for %q", name, claims, !claims, book.note.Text())

@@ -37,7 +37,7 @@ func TestEveryStatementHasAWording(t *testing.T) {
 				t.Errorf("statement %d with reason %d has the text %q, want a sentence without formatting errors", says, because, text)
 			}
 			if !strings.HasPrefix(text, n.Brief()) {
-				t.Errorf("Brief() = %q, want a prefix of %q", n.Brief(), text)
+				t.Errorf("statement %d with reason %d: Brief() = %q, want a prefix of %q", says, because, n.Brief(), text)
 			}
 		}
 	}

@@ -178,8 +178,8 @@ func TestTooManyLogsAreNotDecided(t *testing.T) {
 		log = append(log, term+1)
 	}
 	r := Decide(Target{Logs: [][]raft.Term{log, log, log}})
-	expect.Equal(t, "Possible", r.Possible, false)
-	expect.Equal(t, "Impossible", r.Impossible, false)
+	expect.Equal(t, "Possible, with more terms than the search can hold", r.Possible, false)
+	expect.Equal(t, "Impossible, with more terms than the search can hold", r.Impossible, false)
 	if r.Reason == "" {
 		t.Error("the result has no reason, want one")
 	}

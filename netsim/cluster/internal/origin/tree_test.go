@@ -17,11 +17,11 @@ func TestTreeHasSurvivingLogsBeforeOverwrittenOnes(t *testing.T) {
 	}
 	want := []string{"[] false 0", "[1] false 1", "[1 1] true 1", "[2] true 0", "[1 2] true 1"}
 	if !slices.Equal(got, want) {
-		t.Errorf("got the tree %q, want %q", got, want)
+		t.Errorf("the tree's nodes (log, overwritten, surviving prefix) are %q, want %q", got, want)
 	}
 }
 
-func TestHolderCountsAgreeWithCounting(t *testing.T) {
+func TestCountHoldersAgreesWithANaiveCount(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 200 {
 		logs := make([]set, 1+random.IntN(9))

@@ -78,7 +78,7 @@ func try(t *testing.T, logs []string, prove func(*instant) (bool, string), varia
 		c := newInstant(logs...)
 		v.change(c)
 		if proved, text := prove(c); proved != (v.obstacle == "") || !strings.Contains(text, v.obstacle) {
-			t.Errorf("%s: proved = %t with the text %q; want %t with the obstacle %q", v.name, proved, text, v.obstacle == "", v.obstacle)
+			t.Errorf("logs %v, %s: proved = %t with the text %q; want %t with the obstacle %q", logs, v.name, proved, text, v.obstacle == "", v.obstacle)
 		}
 	}
 }

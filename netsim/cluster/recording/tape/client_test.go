@@ -28,7 +28,7 @@ func TestClientEventsSurviveEncoding(t *testing.T) {
 	}
 	got, err := tape.Decode(data)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the encoded events: %v", err)
 	}
 	expect.DeepEqual(t, "decoded events", got, events)
 	if _, err := tape.Decode(encoder.Append(data, &tape.Event{Kind: tape.Request, Server: tape.None, Op: try})); err == nil {
