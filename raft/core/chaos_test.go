@@ -94,7 +94,7 @@ func (b *bench) heal() bool {
 	for round := range 4 * len(b.nodes) {
 		id := raft.ID(round%len(b.nodes) + 1)
 		if b.leader() == nil {
-			b.elect(id)
+			b.campaign(id)
 		}
 		l := b.leader()
 		if l == nil {
@@ -110,7 +110,7 @@ func (b *bench) heal() bool {
 		if l.st.Role == raft.Leader && len(b.applied) > before && b.allApplied(&l.st.Config) {
 			return true
 		}
-		b.elect(id)
+		b.campaign(id)
 	}
 	return false
 }

@@ -166,6 +166,7 @@ func TestFollowerReleasesAnAbandonedSnapshot(t *testing.T) {
 	} {
 		b, n := followerWithLog(t, 3, nil, 1)
 		b.give(n, 2, chunk(1, 3, 0))
+		expect.Equal(t, c.name+": index of the incoming snapshot beforehand", n.st.Incoming.Index, 3)
 		b.step(n, c.ev)
 		expect.Equal(t, c.name+": incoming snapshot", n.st.Incoming, c.want)
 	}

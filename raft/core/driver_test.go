@@ -553,6 +553,16 @@ func (b *bench) settleOnly(to raft.ID) {
 
 // elect lets a server time out and win the election.
 func (b *bench) elect(id raft.ID) *node {
+	b.t.Helper()
+	n := b.campaign(id)
+	if n.st.Role != raft.Leader {
+		b.t.Fatalf("after its election, %v is a %v in term %v, want leader", id, n.st.Role, n.st.Term)
+	}
+	return n
+}
+
+// campaign lets a server time out and run an election, which it may lose.
+func (b *bench) campaign(id raft.ID) *node {
 	n := b.nodes[id-1]
 	b.forget()
 	b.fire(n, raft.TimerElection)

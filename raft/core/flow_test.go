@@ -254,6 +254,9 @@ func TestNewLeaderCommitsEntriesThatItSavedAsAFollower(t *testing.T) {
 	b.propose(n, 1)
 	b.deliver(0, false) // only s2 has it
 	follower := b.nodes[1]
+	if len(follower.saves) == 0 {
+		t.Fatal("s2 has no pending Save after the append, want one for the new entry")
+	}
 	for _, s := range follower.saves {
 		if !s.Quiet {
 			t.Errorf("s2 asks for %+v, want a quiet Save", s)
@@ -287,6 +290,7 @@ func TestAppendsPostponeTheHeartbeatUnlessLeasesAreUsed(t *testing.T) {
 }
 
 func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
+	appends := 0
 	for missed := range 80 {
 		b := newLimitedBench(t, raft.Limits{Batch: 100})
 		b.group = 1 << 3
@@ -301,11 +305,15 @@ func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
 		for index := raft.Index(1); index < n.last(); index++ {
 			b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: index})
 			for _, s := range n.out.Sends {
+				appends++
 				if got := len(s.Msg.(*raft.AppendEntries).Entries); got != 1 {
 					t.Errorf("%v missed commits, %v pending, reply for index %v: an append has %v 60-byte entries, want 1 under a limit of 100 bytes", missed/2, missed%2, index, got)
 				}
 			}
 		}
+	}
+	if appends == 0 {
+		t.Error("the leader sent the lagging s3 no append, want some to check")
 	}
 }
 

@@ -51,9 +51,13 @@ func makeCandidate(b *bench) *node {
 // makeLeader makes s1 the leader. Its messages stay in flight, and its new entries are not
 // durable yet.
 func makeLeader(b *bench) *node {
+	b.t.Helper()
 	n := makeCandidate(b)
 	for id := raft.ID(2); int(id) <= raft.Quorum(len(b.nodes)); id++ {
 		b.give(n, id, &raft.RequestVoteReply{Term: n.st.Term, Granted: true})
+	}
+	if n.st.Role != raft.Leader {
+		b.t.Fatalf("after a majority of votes, s1 is a %v in term %v, want leader", n.st.Role, n.st.Term)
 	}
 	return n
 }

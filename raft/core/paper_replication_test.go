@@ -61,6 +61,7 @@ func TestBatchOfProposalsSharesOneSaveAndOneAppend(t *testing.T) {
 		expect.Equal(t, where+"entries", len(m.Entries), 10)
 		expect.Equal(t, where+"Save that the message waits for", s.After, 0)
 	}
+	expect.Len(t, "answers to 10 proposals", n.out.Answers, 10)
 	for k, a := range n.out.Answers {
 		where := fmt.Sprintf("answer %v: ", k)
 		expect.Equal(t, where+"outcome", a.Outcome, raft.Accepted)

@@ -23,8 +23,8 @@ func TestACommittedEntryIsInTheLogOfEachLaterLeader(t *testing.T) {
 	b.crash(first, 0)
 	b.crash(b.nodes[1], 0)
 	b.group = 0
-	expect.Equal(t, "role of s4, which lacks the entries, after its election", b.elect(4).st.Role, raft.Candidate)
-	expect.Equal(t, "role of s3, which has the entries, after its election", b.elect(3).st.Role, raft.Leader)
+	expect.Equal(t, "role of s4, which lacks the entries, after its election", b.campaign(4).st.Role, raft.Candidate)
+	expect.Equal(t, "role of s3, which has the entries, after its election", b.campaign(3).st.Role, raft.Leader)
 	expect.Equal(t, "terms in s3's log", terms(b.nodes[2].st.Log), "11113")
 }
 
@@ -80,7 +80,7 @@ func figure8(t *testing.T, off ...string) *bench {
 	b.fire(b.nodes[4], raft.TimerElection)
 	b.flush(b.nodes[4])
 	b.net = nil
-	b.elect(5)
+	b.campaign(5)
 	return b
 }
 

@@ -231,6 +231,7 @@ func TestATransferEndsTheLeaseForGood(t *testing.T) {
 	n := b.elect(1)
 	b.read(n, true)
 	b.settle()
+	expect.Equal(t, "has a lease before the transfer", n.st.Lease, true)
 	b.transfer(n, 2)
 	b.net = nil // the request is delayed
 	b.fire(n, raft.TimerTransfer)

@@ -98,8 +98,8 @@ func replaceLeader(b *bench) {
 	b.crash(b.nodes[0], 0)
 	b.start(b.nodes[2])
 	for range 2 {
-		b.elect(3)
-		b.elect(2)
+		b.campaign(3)
+		b.campaign(2)
 	}
 	if l := b.leader(); l != nil {
 		b.propose(l, 3)
@@ -175,8 +175,8 @@ func TestWithoutChangeInOwnTermACommittedChangeIsLost(t *testing.T) {
 		b.group = 1<<1 | 1<<4 | 1<<5
 		b.crash(s1, 0)
 		b.start(s1)
-		b.elect(1) // fails: s4 has voted in this term
-		b.elect(1)
+		b.campaign(1) // fails: s4 has voted in this term
+		b.campaign(1)
 		b.group = 0
 		b.beat(s1)
 		if off != nil && b.violation == nil {

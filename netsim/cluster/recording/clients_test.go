@@ -24,6 +24,20 @@ func sample(t *testing.T, kind string) string {
 	return string(text)
 }
 
+// eventsOf decodes a valid recording.
+func eventsOf(t rapid.TB, text string) []tape.Event {
+	t.Helper()
+	data, err := unpack(text)
+	if err != nil {
+		t.Fatalf("unpacking the recording: %v", err)
+	}
+	events, err := tape.Decode(data)
+	if err != nil {
+		t.Fatalf("decoding the recording's events: %v", err)
+	}
+	return events
+}
+
 // playAll returns the sessions at the start and at the end. A clone from the middle must agree.
 func playAll(t rapid.TB, text string) (start, end *cluster.Session) {
 	rec, err := Read(text, "test")
@@ -124,8 +138,7 @@ func TestVersion3HasCompareAndSwap(t *testing.T) {
 	expect.Equal(t, "key x is linearizable", h.Linearizable, check.Yes)
 	expect.Equal(t, "x's final value", h.ValueAfter(len(h.Order)), "a!bc")
 	expect.Equal(t, "operations in x's linearization", len(h.Order), 7)
-	data, _ := unpack(string(text))
-	events, _ := tape.Decode(data)
+	events := eventsOf(t, string(text))
 	expect.Equal(t, "version after encoding again", versionOf(string(Encode(events))), "3")
 }
 
@@ -149,8 +162,7 @@ func TestRefusedPutLeavesLinearizabilityUnknown(t *testing.T) {
 func TestVersion2PlaysDespiteMissingOrRepeatedEvents(t *testing.T) {
 	var samples [][]tape.Event
 	for _, kind := range []string{"lab", "real"} {
-		data, _ := unpack(sample(t, kind))
-		events, _ := tape.Decode(data)
+		events := eventsOf(t, sample(t, kind))
 		samples = append(samples, events[:min(len(events), 400)])
 	}
 	rapid.Check(t, func(t *rapid.T) {

@@ -72,9 +72,8 @@ func TestAnyRunRoundTripsAndPlaysWithoutViolations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		events := anyRun(t)
 		text := strings.ReplaceAll(string(Encode(events)), "\n", "\r\n")
-		data, _ := unpack(text)
-		if got, err := tape.Decode(data); err != nil || !reflect.DeepEqual(got, events) {
-			t.Fatalf("decoded %+v with the error %v, want %+v", got, err, events)
+		if got := eventsOf(t, text); !reflect.DeepEqual(got, events) {
+			t.Fatalf("decoded the events %+v, want %+v", got, events)
 		}
 		rec, err := Read(text, "any")
 		if err != nil {
@@ -247,7 +246,10 @@ func TestMessagesNeedNoAllocationsOfTheirOwn(t *testing.T) {
 // FuzzTape plays every tape that Read accepts.
 func FuzzTape(f *testing.F) {
 	for seed := range 10 {
-		data, _ := unpack(string(Encode(rapid.Custom(anyRun).Example(seed))))
+		data, err := unpack(string(Encode(rapid.Custom(anyRun).Example(seed))))
+		if err != nil {
+			f.Fatalf("unpacking the recording of seed %d: %v", seed, err)
+		}
 		f.Add(data)
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {

@@ -139,6 +139,10 @@ func TestLessonsAndPuzzlesBlameTheRuleThatTheyTeach(t *testing.T) {
 		if got != want[file.Name] {
 			t.Errorf("%s: the explanations blame the rules %q, want %q", file.Name, got, want[file.Name])
 		}
+		delete(want, file.Name)
+	}
+	for name := range want {
+		t.Errorf("the table lists %s, but no scenario has that name", name)
 	}
 }
 
@@ -169,6 +173,7 @@ func TestOnlyTheRulesThatLedToAViolationAreBlamed(t *testing.T) {
 
 // A minimised hunt's header switches off one rule, and its actions may switch off optimisations.
 func TestAMinimisedHuntMarksOnlyItsOwnRule(t *testing.T) {
+	marked := 0
 	for _, rule := range hunted.Rules(t) {
 		sc := parse(t, hunted.Without(t, rule))
 		found, err := cluster.FindDifferences(builtin.Code(), sc, 200, func(netsim.EventID) bool { return true })
@@ -176,10 +181,14 @@ func TestAMinimisedHuntMarksOnlyItsOwnRule(t *testing.T) {
 			t.Fatalf("finding the differences without %s: %v", rule, err)
 		}
 		marks, _ := story.Mark(sc.Config, found)
+		marked += len(marks)
 		for event, got := range marks {
 			if !slices.Equal(got, []string{rule}) {
 				t.Fatalf("event %d has the marks %q, want only %s", event, got, rule)
 			}
 		}
+	}
+	if marked == 0 {
+		t.Error("no hunt has a marked event, want some to check")
 	}
 }

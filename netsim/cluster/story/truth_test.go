@@ -89,6 +89,9 @@ func TestAStoryFromALaterCheckpointIsTheSame(t *testing.T) {
 				latest = s.Clone()
 			}
 		}
+		if latest == nil {
+			t.Fatalf("%s: Before accepted no checkpoint, want at least one", about)
+		}
 		got, want := told(latest, about, until).Lines(), told(open(t, text), about, until).Lines()
 		if len(want) == 0 || !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: from a checkpoint, the story is\n%+v\nwant\n%+v", about, got, want)
@@ -116,13 +119,17 @@ func TestAFinalStoryDoesNotGrow(t *testing.T) {
 func TestTheStoryOfAViolationMarksTheMissingRule(t *testing.T) {
 	slow.Test(t, "tells a story for each rule")
 	for _, rule := range []string{"current-term-commit", "one-vote-per-term", "session-table", "election-restriction"} {
-		text, _ := lesson.For(rule)
+		text, ok := lesson.For(rule)
+		if !ok {
+			t.Fatalf("the rule %s has no demonstration, want one", rule)
+		}
 		teller := told(open(t, text), story.Subject{Violation: 1}, 1<<20)
 		lines := teller.Lines()
-		marks, last := ofKind(lines, story.Departed), lines[len(lines)-1]
+		marks := ofKind(lines, story.Departed)
 		if len(marks) == 0 {
 			t.Fatalf("without %s: got no marked lines, want some", rule)
 		}
+		last := lines[len(lines)-1]
 		expect.Contains(t, fmt.Sprintf("without %s: the first mark", rule), marks[0].Detail, rule)
 		expect.Equal(t, fmt.Sprintf("without %s: the last line, %q, is the violation", rule, last.Text), last.Kind == story.Violated, true)
 		if teller.At() >= last.Event {

@@ -23,7 +23,7 @@ func TestAnUndonePartitionIsNamedByItsChange(t *testing.T) {
 			act(t, r, line)
 		}
 		old := r.Current()
-		r.Undo()
+		equal(t, fmt.Sprintf("Undo succeeds after %q", c.lines), r.Undo(), true)
 		equal(t, fmt.Sprintf("name after undoing the last of %q", c.lines), r.Name(old), "what if "+c.want)
 	}
 }

@@ -25,7 +25,10 @@ func TestOnlyAServerThatLacksASnapshotsLastEntryIsBehind(t *testing.T) {
 		"snapshot-keeps-later-entries": "S3 already has entry 6, but", // uncommitted, in its log
 		"repeat-only-lost-chunks":      "S3 is too far behind:",
 	} {
-		scenario, _ := lesson.For(rule)
+		scenario, ok := lesson.For(rule)
+		if !ok {
+			t.Fatalf("the rule %s has no demonstration, want one", rule)
+		}
 		got := lastText(narrate(t, scenario), cluster.SaysSnapshotBegins)
 		if !strings.HasPrefix(got, want) {
 			t.Errorf("demonstration of %s: the last snapshot note is %q, want the prefix %q", rule, got, want)
