@@ -130,7 +130,7 @@ func TestCheckersReportEachBrokenNode(t *testing.T) {
 				t.Fatalf("want a violation of %s, got %s", g.property, describeVerdict(v))
 			}
 			if text := first(v, g.property).Text; !strings.Contains(text, g.text) {
-				t.Errorf("the judge says %q, want something with %q", text, g.text)
+				t.Errorf("the violation's text is %q, want %q in it", text, g.text)
 			}
 			if v.Safety {
 				t.Errorf("the verdict has Safety true, want false after a violation of %s", g.property)

@@ -142,7 +142,7 @@ var prices = map[string]price{
 	}},
 	// S1 has 40 entries that the other servers lack. The leader has 40 different ones at the same
 	// indices.
-	"fast-backup": {what: "refusals until the logs are in line", most: 4, st: story{
+	"fast-backup": {what: "refusals until the logs match (-1 if the run left S1 fewer than 40 uncommitted entries)", most: 4, st: story{
 		servers: 5, clients: 80, workload: script.NoWorkload, length: 4 * time.Second, steps: `
 			at 10ms timeout s1
 			at 100ms fire 80 x
@@ -179,13 +179,13 @@ var prices = map[string]price{
 		b.end()
 		return b.appends - n
 	}},
-	"pre-vote": {what: "terms that a server begins that was cut off", st: story{
+	"pre-vote": {what: "new terms caused by an isolated server", st: story{
 		servers: 5, clients: 1, workload: script.Appends, length: 5 * time.Second, steps: `
 			at 10ms timeout s1
 			at 1s isolate s3
 			at 3s heal
 		`}, count: terms},
-	"leader-stickiness": {what: "terms that a server begins that does not hear the leader", st: story{
+	"leader-stickiness": {what: "new terms caused by a server that can't hear the leader", st: story{
 		servers: 5, clients: 1, workload: script.NoWorkload, length: 5 * time.Second, steps: `
 			at 10ms timeout s1
 			at 1s cut s1 -> s3
@@ -235,7 +235,7 @@ var prices = map[string]price{
 		}
 		return longest
 	}},
-	"only-voters-stand": {what: "terms that a learner begins that was cut off", st: story{
+	"only-voters-stand": {what: "new terms caused by an isolated learner", st: story{
 		servers: 3, clients: 1, workload: script.Appends, length: 5 * time.Second, steps: `
 			at 5ms without pre-vote leader-stickiness
 			at 10ms timeout s1
@@ -243,7 +243,7 @@ var prices = map[string]price{
 			at 1s isolate s4
 			at 3s heal
 		`}, count: terms},
-	"removed-leader-steps-down": {what: "milliseconds for which somebody leads who is removed", most: 60, st: story{
+	"removed-leader-steps-down": {what: "milliseconds for which a removed server still leads", most: 60, st: story{
 		servers: 3, clients: 1, workload: script.Appends, length: 4 * time.Second, steps: `
 			at 10ms timeout s1
 			at 1s remove s1
@@ -270,7 +270,7 @@ var prices = map[string]price{
 		return b.largest
 	}},
 	// S1 is isolated with its clients and is still leader.
-	"bound-uncommitted": {what: "bytes that a leader has taken on and cannot commit", most: 600, st: story{ // the limit and one command
+	"bound-uncommitted": {what: "uncommitted bytes that an isolated leader accepts", most: 600, st: story{ // the limit and one command
 		servers: 3, clients: 20, workload: script.NoWorkload, length: 2 * time.Second, uncommitted: 500, steps: `
 			at 10ms timeout s1
 			at 100ms fire 20 x
@@ -351,7 +351,7 @@ func (p *price) bill(t *testing.T, without ...string) int {
 	var err error
 	b.s, err = cluster.Open(ours(), &script.Scenario{Config: cfg, Steps: steps}, cluster.Options{Trace: -1, Observe: b.observe})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run without the rules %v: %v", without, err)
 	}
 	n := p.count(b)
 	if v := b.s.Final(); !v.OK() {

@@ -27,7 +27,7 @@ func betweenSaves(t *testing.T, code cluster.Code, without ...string) (int, erro
 		}
 	}})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run with seed %d: %v", cfg.Seed, err)
 	}
 	// Start before the first election.
 	branches := 0
@@ -41,13 +41,14 @@ func betweenSaves(t *testing.T, code cluster.Code, without ...string) (int, erro
 			c := s.Clone()
 			for _, a := range []script.Action{script.Crash{Servers: who}, script.Restart{Servers: who}} {
 				if _, err := c.Act(a); err != nil {
-					t.Fatal(err)
+					t.Fatalf("seed %d, at %v, performing %v: %v", cfg.Seed, c.Now(), a, err)
 				}
 				runTo(c, c.Now().Add(5*time.Millisecond).Duration())
 			}
 			runTo(c, c.Now().Add(400*time.Millisecond).Duration())
 			if v := c.Final(); !v.OK() || v.Linearizable != check.Yes {
-				return branches, fmt.Errorf("after a crash of %v at %v: %s\n  scenario: %s", who, s.Now(), describeVerdict(v), saveScenario(t, c))
+				return branches, fmt.Errorf("seed %d, after a crash of %v at %v: want a linearizable run without violations, got %s\n  scenario: %s",
+					cfg.Seed, who, s.Now(), describeVerdict(v), saveScenario(t, c))
 			}
 		}
 	}

@@ -36,7 +36,7 @@ func openSession(t testing.TB, code cluster.Code, cfg script.Config, steps ...sc
 	t.Helper()
 	s, err := cluster.Open(code, &script.Scenario{Config: cfg, Steps: steps}, cluster.Options{Trace: -1, VerifyMessages: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run with seed %d: %v", cfg.Seed, err)
 	}
 	return s
 }
@@ -93,7 +93,7 @@ func TestObservingARunDoesNotChangeIt(t *testing.T) {
 		Narrate: true, Completions: true, Observe: func(*netsim.Record) { seen++ },
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the observed run: %v", err)
 	}
 	var v cluster.View
 	for at := time.Duration(0); at < s.Config().For; at += 50 * time.Millisecond {
@@ -129,7 +129,7 @@ func TestCloneIsEqualAndIndependent(t *testing.T) {
 			// action.
 			astray := clones[3].Clone()
 			if _, err := astray.Do("crash all"); err != nil {
-				t.Fatal(err)
+				t.Fatalf("run of %v: crashing all servers of a clone: %v", cfg.For, err)
 			}
 			runTo(astray, cfg.For)
 			for i := len(clones) - 1; i >= 0; i-- {
@@ -175,7 +175,7 @@ func TestReplayingAJournalReproducesTheRun(t *testing.T) {
 					s.Step()
 				}
 				if _, err := s.Do(line); err != nil {
-					t.Logf("%s: %v", line, err) // there is no leader, or a fault came first
+					t.Logf("%q was refused, which this test allows: %v", line, err) // there is no leader, or a fault came first
 				}
 			}
 			runTo(s, 6*time.Second)
@@ -194,19 +194,19 @@ func replayed(t *testing.T, code cluster.Code, s *cluster.Session) *cluster.Sess
 	t.Helper()
 	var file bytes.Buffer
 	if _, err := s.Scenario().WriteTo(&file); err != nil {
-		t.Fatal(err)
+		t.Fatalf("seed %d: writing the journal: %v", s.Config().Seed, err)
 	}
 	sc, err := script.Parse(&file, "journal")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("seed %d: parsing the journal: %v", s.Config().Seed, err)
 	}
 	again, err := cluster.Open(code, sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("seed %d: opening the journal's run: %v", s.Config().Seed, err)
 	}
 	runTo(again, s.Now().Duration())
 	for _, sk := range again.Skipped() {
-		t.Errorf("the replay skipped %v, want all steps performed: %v", sk.Step, sk.Err)
+		t.Errorf("seed %d: the replay skipped %v, want all steps performed: %v", s.Config().Seed, sk.Step, sk.Err)
 	}
 	return again
 }

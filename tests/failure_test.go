@@ -57,15 +57,15 @@ func TestSuitesDetectMissingRules(t *testing.T) {
 
 			var file bytes.Buffer
 			if _, err := failure.Scenario.WriteTo(&file); err != nil {
-				t.Fatal(err)
+				t.Fatalf("writing the failure's scenario: %v", err)
 			}
 			sc, err := script.Parse(&file, "failure")
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing the saved scenario: %v", err)
 			}
 			s, err := cluster.Open(ours(), sc, cluster.Options{})
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("opening the saved scenario: %v", err)
 			}
 			runTo(s, sc.Config.For)
 			// The checkers need not find a failure that the users found. The scenario ends after
@@ -89,7 +89,7 @@ func firstFailingRun(t *testing.T, test *suite.Test) *suite.Failure {
 		case errors.As(err, &failure):
 			return failure
 		case err != nil:
-			t.Fatal(err)
+			t.Fatalf("running seed %d: %v", seed, err)
 		}
 	}
 	t.Fatal("the test passed on each of ten seeds, want a failure")
@@ -119,7 +119,7 @@ func BenchmarkTwelve(b *testing.B) {
 		for _, test := range suite.Tests() {
 			res, err := test.Run(ours(), 1)
 			if err != nil {
-				b.Fatal(err)
+				b.Fatalf("running %s: %v", test.Name, err)
 			}
 			virtual += res.Virtual.Seconds()
 			events += float64(res.Events)

@@ -13,7 +13,7 @@ import (
 
 // The sender of an old request may lead the receiver's term when the reply arrives. So a reply with
 // the current term must have nothing from a request of an earlier term, unless it names that term.
-func TestReplyToAnOldTermHasNothingFromTheRequest(t *testing.T) {
+func TestReplyToAnOldTermEchoesNothingFromTheRequest(t *testing.T) {
 	const current = 9
 	rafts := map[string]func() raft.Machine{
 		"core": core.New, "second": secondnode.Implementation().New, "reference": referencenode.Node().New,

@@ -382,9 +382,9 @@ func TestChaosBreaksNothingWhileAllRulesHold(t *testing.T) {
 	})
 }
 
-// TestWithoutARuleOfCostNothingIsViolated checks that there is no violation without a rule of cost.
+// TestDisablingAnOptimisationViolatesNothing checks that there is no violation without a rule of cost.
 // Such a Raft is still correct.
-func TestWithoutARuleOfCostNothingIsViolated(t *testing.T) {
+func TestDisablingAnOptimisationViolatesNothing(t *testing.T) {
 	slow.Test(t, "makes runs without each rule of cost")
 	for _, rule := range rules() {
 		if rule.Kind != raft.Cost {

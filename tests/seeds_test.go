@@ -36,10 +36,10 @@ func otherSeed(rule string, seed uint64, failed bool, first uint64) string {
 		rule, seed, did, seedTable, first, remakeSeeds)
 }
 
-// TestTheHuntFindsEachRuleMissingWithinItsSeeds compares the table of `raftarium rules` with the
+// TestTheHuntDetectsEachMissingRuleAtItsListedSeed compares the table of `raftarium rules` with the
 // hunt. Without a rule, the seed in the table must be the first that fails. With all rules, the
 // same seeds must pass.
-func TestTheHuntFindsEachRuleMissingWithinItsSeeds(t *testing.T) {
+func TestTheHuntDetectsEachMissingRuleAtItsListedSeed(t *testing.T) {
 	slow.Test(t, "hunts for each rule")
 	text, err := os.ReadFile("../" + seedTable)
 	if err != nil {
@@ -49,7 +49,7 @@ func TestTheHuntFindsEachRuleMissingWithinItsSeeds(t *testing.T) {
 	for line := range strings.Lines(string(text)) {
 		if f := strings.Fields(line); len(f) > 2 && f[0] != "#" {
 			if needed[f[0]], err = strconv.ParseUint(f[1], 10, 64); err != nil {
-				t.Fatal(err)
+				t.Fatalf("reading the seed of %s in %s: %v", f[0], seedTable, err)
 			}
 		}
 	}
@@ -74,11 +74,11 @@ func TestTheHuntFindsEachRuleMissingWithinItsSeeds(t *testing.T) {
 				// First try all rules: a failure with all rules on is a bug, whatever the table
 				// says.
 				if r, err := hunting.Try(ours(), with, seed); err != nil || r.Failed() {
-					t.Fatalf("seed %d fails with all rules, which is a bug: %v, %s", seed, err, describeVerdict(r.Verdict))
+					t.Fatalf("seed %d fails with all rules, which is a bug: got the error %v and the verdict %s", seed, err, describeVerdict(r.Verdict))
 				}
 				r, err := hunting.Try(ours(), without, seed)
 				if err != nil {
-					t.Fatal(err)
+					t.Fatalf("running seed %d without the rule: %v", seed, err)
 				}
 				if r.Failed() != (seed == last) {
 					t.Fatal(otherSeed(rule.Name, seed, r.Failed(), last))

@@ -32,11 +32,11 @@ func TestLeaderStaysIfAllDisksAreSlow(t *testing.T) {
 		}
 		sc, err := script.Parse(strings.NewReader(text), "slow disks")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("seed %d: parsing the scenario: %v", seed, err)
 		}
 		s, err := cluster.Open(ours(), sc, cluster.Options{Trace: -1})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("seed %d: opening the scenario: %v", seed, err)
 		}
 		s.Advance(sc.Config.For)
 		if elections := s.Stats().Elections; elections != 1 {

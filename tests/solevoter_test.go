@@ -19,7 +19,7 @@ func TestShrinkingToOneVoterViolatesNothing(t *testing.T) {
 		text := shrinking(seed)
 		sc, err := script.Parse(strings.NewReader(text), "shrinking")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("seed %d: parsing the scenario: %v", seed, err)
 		}
 		result, err := hunting.Run(ours(), sc)
 		if err != nil {

@@ -63,7 +63,7 @@ func twelve(t *testing.T, stated suite.Test) {
 		stated.What = fmt.Sprintf("changed scenario, %d servers and %d clients", stated.Servers, stated.Clients)
 		// Other implementations get the twelve from suite.Tests, so the slow run needs both equal.
 		if slow.On() {
-			t.Errorf("%s differs from its scenario in suite.Tests", t.Name())
+			t.Errorf("%s differs from its scenario in suite.Tests:\n got %+v\nwant %+v", t.Name(), stated, listed)
 		}
 	}
 	judge(t, stated)

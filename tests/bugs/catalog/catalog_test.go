@@ -68,14 +68,14 @@ func TestNoVisibleTextRevealsTheRuleOfABug(t *testing.T) {
 			}
 		}})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("opening the run of %s: %v", b.Name, err)
 		}
 		var v cluster.View
 		told := 0
 		for end := netsim.Time(sc.Config.For); ; {
 			done := s.AdvanceTo(end)
 			s.View(&v)
-			expect.Equal(t, "the view's bug", v.Bug, b.Name)
+			expect.Equal(t, "the bug that the view names", v.Bug, b.Name)
 			if slices.Contains(v.Without, b.Rule) {
 				t.Errorf("%s: the view lists the disabled rules %v, want %s hidden", b.Name, v.Without, b.Rule)
 			}
@@ -95,7 +95,7 @@ func TestNoVisibleTextRevealsTheRuleOfABug(t *testing.T) {
 		var journal bytes.Buffer
 		_, err = s.Scenario().WriteTo(&journal)
 		expect.Equal(t, b.Name+": error from writing the journal", err, nil)
-		expect.Contains(t, "the journal", journal.String(), "bug "+b.Name)
+		expect.Contains(t, b.Name+": the journal", journal.String(), "bug "+b.Name)
 		if strings.Contains(journal.String(), b.Rule) {
 			t.Errorf("%s: the journal names %s, want it hidden:\n%s", b.Name, b.Rule, &journal)
 		}
@@ -106,7 +106,7 @@ func scenario(t *testing.T, code cluster.Code, b *cluster.Bug) *script.Scenario 
 	t.Helper()
 	sc, err := bug.Scenario(code, b)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("loading the scenario of %s: %v", b.Name, err)
 	}
 	return sc
 }
@@ -121,19 +121,19 @@ func property(name string) check.Property {
 	return ""
 }
 
-func TestEachBugBreaksItsPropertyAloneAndHoldsWithTheRule(t *testing.T) {
+func TestEachBugViolatesOnlyItsPropertyAndItsRuleFixesIt(t *testing.T) {
 	code := code()
 	for i := range code.Bugs {
 		b := &code.Bugs[i]
 		sc := scenario(t, code, b)
 		r, err := hunt.Run(code, sc)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("running the scenario of %s: %v", b.Name, err)
 		}
 		expect.DeepEqual(t, b.Name+": violated properties", r.Properties(), []check.Property{property(b.Name)})
 		s, err := bug.Solve(code, b)
 		if err != nil {
-			t.Error(err)
+			t.Errorf("solving %s: %v", b.Name, err)
 			continue
 		}
 		if holds, err := s.Holds(code); err != nil || !holds {
@@ -142,14 +142,14 @@ func TestEachBugBreaksItsPropertyAloneAndHoldsWithTheRule(t *testing.T) {
 	}
 }
 
-func TestOnlyTheWholeAnswerHasAllPoints(t *testing.T) {
+func TestOnlyAFullyCorrectAnswerGetsAllPoints(t *testing.T) {
 	slow.Test(t, "runs all seeded bugs")
 	code := code()
 	for i := range code.Bugs {
 		b := &code.Bugs[i]
 		s, err := bug.Solve(code, b)
 		if err != nil {
-			t.Error(err)
+			t.Errorf("solving %s: %v", b.Name, err)
 			continue
 		}
 		if s.First.ID == 0 || s.First.ID > s.Violation.Event {
@@ -206,7 +206,7 @@ func grade(t *testing.T, s *bug.Solution, code cluster.Code, a bug.Answer) bug.M
 	t.Helper()
 	m, err := s.Grade(code, a)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("grading the answer %+v for the bug in %s: %v", a, s.Rule.Name, err)
 	}
 	return m
 }
@@ -240,13 +240,13 @@ func TestBothChainsOfCausesCount(t *testing.T) {
 		b := &code.Bugs[i]
 		s, err := bug.Solve(code, b)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("solving %s: %v", b.Name, err)
 		}
 		var own, contradicted []netsim.Record
 		if p := s.Violation.Property; p != check.Progress && p != check.ChangeEnds {
 			run, err := cluster.Open(code, scenario(t, code, b), cluster.Options{Trace: int(s.Violation.Event) + 1})
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("opening the run of %s: %v", b.Name, err)
 			}
 			for run.Events() < s.Violation.Event && run.Step() {
 			}
@@ -280,10 +280,10 @@ func TestBugLingAcceptsTheFirstWrongEventOfEitherChain(t *testing.T) {
 	for _, event := range []netsim.EventID{51, 53} {
 		r, err := bug.Mark(code, b, bug.Answer{Event: event}, true)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("marking event %d: %v", event, err)
 		}
 		if r.Event.Points != bug.PointsEvent || r.Solution.Event != 51 {
-			t.Errorf("event %d gets %+v, and the key is %d; want all points and the key 51", event, r.Event, r.Solution.Event)
+			t.Errorf("event %d gets %+v, and the solution names event %d; want all points and event 51", event, r.Event, r.Solution.Event)
 		}
 	}
 }
@@ -300,7 +300,7 @@ func TestARunWithABugIsDeterministic(t *testing.T) {
 		open := func(sc *script.Scenario, twins bool) *cluster.Session {
 			s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, Twins: twins})
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("opening the run of %s with Twins %t: %v", b.Name, twins, err)
 			}
 			return s
 		}
@@ -334,7 +334,7 @@ func TestEnablingTheRuleDoesNotRepairTheBug(t *testing.T) {
 	sc.Steps = append([]script.Step{{Action: script.With{Rules: []string{b.Rule}}}}, sc.Steps...)
 	s, err := cluster.Open(code, sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run of %s with %s switched on: %v", b.Name, b.Rule, err)
 	}
 	if s.AdvanceTo(netsim.Time(sc.Config.For)) {
 		t.Errorf("%s with %s switched on: got no violation, want one", b.Name, b.Rule)

@@ -66,7 +66,7 @@ func TestAnExerciseRepeatsTheChecksOfTheOneThatItBuildsOn(t *testing.T) {
 
 var stepHeading = regexp.MustCompile(`(?m)^### \d+\. .*$`)
 
-func TestTheReadmesHaveTheStepsOfTheCode(t *testing.T) {
+func TestReadmesListTheSameStepsAsTheCode(t *testing.T) {
 	overview := readme(t, "")
 	for _, e := range catalog.All() {
 		var want []string

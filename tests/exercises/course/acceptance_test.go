@@ -17,7 +17,7 @@ func refusalOf(t *testing.T, dir string) string {
 	t.Helper()
 	sources, err := lab.BuiltFiles(dir)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the built files of %s: %v", dir, err)
 	}
 	return rejectionReason(dir, filepath.Base(dir), sources)
 }
@@ -92,6 +92,8 @@ func TestCheckJSONHasTheRefusal(t *testing.T) {
 	expect.Equal(t, "the error for accepted code", printJSON(&accepted, results, ""), nil)
 	expect.Equal(t, "the error for refused code", printJSON(&refused, results, "log.go uses os.Args"), nil)
 
-	expect.Equal(t, "accepted code has a refusal", strings.Contains(accepted.String(), "refused"), false)
+	if strings.Contains(accepted.String(), "refused") {
+		t.Errorf("accepted code's JSON is %s, want no refusal in it", &accepted)
+	}
 	expect.Contains(t, "refused code's JSON", refused.String(), `"name": "a"`, `"refused": "log.go uses os.Args"`)
 }

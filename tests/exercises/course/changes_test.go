@@ -13,7 +13,7 @@ func lines(words string) string {
 	return strings.NewReplacer(" ", "\n", "_", "").Replace(words) + "\n"
 }
 
-func TestChangedPlacesHaveTheLinesOfThePresentFile(t *testing.T) {
+func TestChangedPlacesUseTheCurrentLineNumbers(t *testing.T) {
 	for _, c := range []struct{ name, before, now, want string }{
 		{"unchanged", lines("a b c"), lines("a b c"), ""},
 		{"only white space", "a := 1\nb\n", "\r\n\ta  :=  1\r\n\r\nb", ""},
@@ -77,7 +77,7 @@ func TestChangesCoverExactlyTheNewLines(t *testing.T) {
 	}
 }
 
-func TestMovedDeclarationsHaveNotChanged(t *testing.T) {
+func TestMovedDeclarationsDoNotCountAsChanges(t *testing.T) {
 	const header = "package main\n\nimport (\n\t\"fmt\"\n)\n"
 	for seed := range uint64(200) {
 		random := rand.New(rand.NewPCG(seed, 0))

@@ -57,7 +57,7 @@ func TestARegressionNamesTheChangesSinceTheBestVersion(t *testing.T) {
 	l.next(lines("a b c z"), 1, "2 [node.go:4]")
 }
 
-func TestUnchangedLinesAreNoRegression(t *testing.T) {
+func TestAFailureWithoutChangedLinesIsNotARegression(t *testing.T) {
 	l := newLearner(t)
 	l.next(lines("a b"), 2, "")
 	l.next(lines("a _ b"), 1, "")
@@ -97,7 +97,7 @@ func TestNextWorksAfterLosingItsCheckpoint(t *testing.T) {
 			l := newLearner(t)
 			l.next(lines("a"), 2, "")
 			if err := lose(l); err != nil {
-				t.Fatal(err)
+				t.Fatalf("discarding the checkpoint: %v", err)
 			}
 			l.next(lines("b"), 1, "")
 			l.next(lines("c"), 0, "1 [node.go:1]")
@@ -122,7 +122,7 @@ func TestAnExerciseIsTheSkeletonUntilOneOfItsFilesIsWritten(t *testing.T) {
 func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
 	l := newLearner(t)
 	if err := start(l.exercise, startOptions{}, io.Discard); err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting exercise 2: %v", err)
 	}
 	for _, c := range []struct {
 		added, failed string
@@ -143,7 +143,7 @@ func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
 	}
 }
 
-func TestStartingOverIsNoRegression(t *testing.T) {
+func TestStartingOverIsNotARegression(t *testing.T) {
 	numbered := func(count int) string {
 		var text strings.Builder
 		for i := range count {

@@ -57,7 +57,7 @@ func TestHuntUsesTheFeaturesOfTheExercise(t *testing.T) {
 					}
 					res, err := hunt.Run(code, sc)
 					if err != nil {
-						t.Fatal(err)
+						t.Fatalf("running seed %d: %v", seed, err)
 					}
 					found = slices.Contains(res.Properties(), properties.Contract)
 				}

@@ -60,7 +60,7 @@ func TestTheFinaleTakesTheLatestRaftWithAllPoints(t *testing.T) {
 				files[name+"/node.go"] = raftOf(name)
 			}
 			if err := finaleRoom(t, files, finaleRafts[i:]...).join(t.Context(), startOptions{}); err != nil {
-				t.Fatal(err)
+				t.Fatalf("starting the finale: %v", err)
 			}
 
 			wantInFile(t, "finale/node/node.go", "package node\n\nfunc Node() {} // of "+latest)
@@ -73,7 +73,7 @@ func TestTheFinaleTakesTheLatestRaftWithAllPoints(t *testing.T) {
 	}
 }
 
-func TestTheFinaleNeedsFinishedWorkOfTheStudent(t *testing.T) {
+func TestTheFinaleRefusesUnfinishedWork(t *testing.T) {
 	for want, files := range map[string]map[string]string{
 		"is still the skeleton": {"05-snapshots/node.go": raftOf("5")},
 		"none of your Rafts":    {finaleService + "/server.go": ownService, finaleService + "/node.go": raftOf("7")},
@@ -82,19 +82,19 @@ func TestTheFinaleNeedsFinishedWorkOfTheStudent(t *testing.T) {
 			err := finaleRoom(t, files, "05-snapshots").join(t.Context(), startOptions{})
 			expect.Contains(t, "the error of start", fmt.Sprint(err), want, "--from reference")
 			if written, _ := os.ReadDir(finaleFolder); len(written) > 0 {
-				t.Errorf("start has written %v, want nothing", written)
+				t.Errorf("the refused start wrote %v, want nothing", written)
 			}
 		})
 	}
 }
 
-func TestTheFinaleKeepsTheGivenRaftBelowAnOwnService(t *testing.T) {
+func TestTheFinaleKeepsTheGivenRaftBelowAStudentsService(t *testing.T) {
 	files := map[string]string{finaleService + "/server.go": ownService, "09-membership/node.go": raftOf("9")}
 	j := finaleRoom(t, files, finaleService)
 	var out strings.Builder
 	j.out = &out
 	if err := j.join(t.Context(), startOptions{}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting the finale: %v", err)
 	}
 
 	wantInFile(t, "finale/node/membership.go", "func (n *node) handleChange(")
@@ -109,7 +109,7 @@ func TestTheFinaleReplacesItsCopiesOnlyWithForce(t *testing.T) {
 		return fresh.join(t.Context(), o)
 	}
 	if err := join(startOptions{from: "reference"}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("start --from reference: %v", err)
 	}
 	wantInFile(t, "finale/node/membership.go", "func (n *node) handleChange(")
 	wantInFile(t, "finale/service/sessions.go", "package service\n")
@@ -118,7 +118,7 @@ func TestTheFinaleReplacesItsCopiesOnlyWithForce(t *testing.T) {
 		t.Errorf("a second start gives the error %v, want a request for --force", err)
 	}
 	if err := join(startOptions{from: "02-replication", force: true}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("start --from 02-replication --force: %v", err)
 	}
 	wantInFile(t, "finale/node/node.go", "// of 2")
 	wantInFile(t, "finale/service/server.go", "func Client() {}")
@@ -142,7 +142,7 @@ func TestACopyHasTheFilesThatItsMachinesNeed(t *testing.T) {
 		files[name] = []byte(text)
 	}
 	if err := writePackage(dir, files, "Server"); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying the files that Server needs: %v", err)
 	}
 
 	for name := range files {
@@ -162,7 +162,7 @@ func TestNextPointsToTheFinaleAfterTheServiceAndTheLastRaft(t *testing.T) {
 		s := stepper{ladder: steps, exercise: steps.Exercise(), out: &out, diag: &out}
 		s.print(new(verdict))
 		if got := strings.HasSuffix(out.String(), "go run ./tests/exercises/finale start\n"); got != want {
-			t.Errorf("%s ends with the finale: %t, want %t:\n%s", name, got, want, &out)
+			t.Errorf("%s: the output of next ends with the finale's start command: got %t, want %t:\n%s", name, got, want, &out)
 		}
 	}
 }

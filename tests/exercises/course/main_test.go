@@ -44,7 +44,7 @@ func TestCheckShowsNoFailureForATestThatCouldNotBeGraded(t *testing.T) {
 	}
 	var out strings.Builder
 	if err := printResults(&out, &lab.Exercise{Name: "01-election"}, results, false, nil); err != nil {
-		t.Fatal(err)
+		t.Fatalf("printing the results: %v", err)
 	}
 	const want = `ok     1/1   a: it leads
 ?      -/2   b could not be graded

@@ -39,7 +39,7 @@ func TestEachPrintAppearsOnceWithItsTimeAndServer(t *testing.T) {
 	}
 	e := lab.Exercise{Tests: []lab.Test{test}}
 	if err := e.RunOnce(code, lab.Once{Test: test.Name, Seed: 1, Marks: &output}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("running the test %s with a printing node: %v", test.Name, err)
 	}
 	want := []string{"0.000s  S1  start", "0.000s  S2  start", "0.000s  S3  start", "0.000s  S1* start", "0.500s  S2  start"}
 	if !slices.Equal(output.Lines, want) {
@@ -55,7 +55,7 @@ func TestEachShownPrintTakesOneRow(t *testing.T) {
 	}
 }
 
-func TestAHuntWithoutASavedRunShowsNoPrintsOfAnotherRun(t *testing.T) {
+func TestAHuntWithoutASavedRunSuggestsDebugInsteadOfShowingPrints(t *testing.T) {
 	e := lab.Exercise{Name: "01-election", Tests: []lab.Test{{Name: lab.HuntName}}}
 	hung := lab.Result{Name: lab.HuntName, Seed: 3, Limit: "time"}
 	const want = "01-election debug hunt --seed 3\n"

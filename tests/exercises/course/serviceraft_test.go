@@ -28,7 +28,7 @@ func startService(t *testing.T, o startOptions) (map[string]string, error) {
 
 	paths, err := lab.StudentFiles(serviceFolder)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the student's files after start: %v", err)
 	}
 	files := map[string]string{}
 	for _, path := range paths {
@@ -50,7 +50,7 @@ func TestStartAddsTheStudentsRaftAndKeepsTheService(t *testing.T) {
 
 	files, err := startService(t, startOptions{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting exercise 6: %v", err)
 	}
 	if got, want := slices.Sorted(maps.Keys(files)), []string{"client.go", "node.go", "raft.go", "server.go"}; !slices.Equal(got, want) {
 		t.Errorf("got the files %v, want %v", got, want)

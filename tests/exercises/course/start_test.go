@@ -69,7 +69,7 @@ func TestStartCopiesThePreviousSolution(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := start(e, startOptions{}, &out); err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting exercise 2 from a solved exercise 1: %v", err)
 	}
 	if text, err := os.ReadFile(filepath.Join("02-replication", "node.go")); err != nil || !bytes.Equal(text, mine) {
 		t.Errorf("the copy of node.go is %q (error %v), want %q", text, err, mine)
@@ -118,7 +118,7 @@ func TestStartLeavesOneRaftBelowTheService(t *testing.T) {
 			classroom(t, map[string]string{"node.go": ownRaft}, name)
 			e := lab.Listed(name, lab.Exercise{})
 			if err := start(&e, startOptions{from: from}, io.Discard); err != nil {
-				t.Fatal(err)
+				t.Fatalf("start --from %s: %v", from, err)
 			}
 			files, err := readSolution(name)
 			count := 0
@@ -219,7 +219,7 @@ func startWithNote(t *testing.T, folder, file, note string) (edited, said string
 	}
 	originals, err := lab.StudentFiles(folder)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the student's files in %s: %v", folder, err)
 	}
 	for i, text := range readAll(t, originals) {
 		name := filepath.Base(originals[i])
@@ -234,7 +234,7 @@ func startWithNote(t *testing.T, folder, file, note string) (edited, said string
 
 	var out strings.Builder
 	if err := start(&e, startOptions{from: "."}, &out); err != nil {
-		t.Fatal(err)
+		t.Fatalf("start after adding the note %q to %s: %v", note, file, err)
 	}
 	return edited, out.String()
 }

@@ -24,7 +24,7 @@ func TestTheTryCommandUsesOnlyTheSubmittedFiles(t *testing.T) {
 
 	expect.Equal(t, "the submission needs start", l.needsStart(), false)
 	if code, err := examineCode(l.dir, l.exercise.Name); err != nil || !slices.Equal(code.sources, []string{file}) {
-		t.Errorf("got the files %v and the error %v, want %s", code.sources, err, file)
+		t.Errorf("examineCode returns the files %v and the error %v, want only the submitted %s", code.sources, err, file)
 	}
 
 	expect.Contains(t, "the error of start", fmt.Sprint(start(l.exercise, startOptions{force: true}, io.Discard)), "own copy of the course")

@@ -216,7 +216,7 @@ func TestAFailingRunIsReduced(t *testing.T) {
 	expect.Equal(t, "the failure has a time", res.At != "", true)
 	sc, err := script.Parse(strings.NewReader(res.Scenario), "failure")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the reduced scenario: %v", err)
 	}
 	if len(sc.Steps) > 3 {
 		t.Errorf("the reduced scenario has %d steps, want at most 3:\n%s", len(sc.Steps), res.Scenario)

@@ -13,7 +13,7 @@ import (
 	"raftarium/tests/exercises/internal/spy"
 )
 
-func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
+func TestAViolationPrintsCommandsForTheStudentsProgram(t *testing.T) {
 	e := Exercise{Name: "logs", Judged: Logs, Partly: true, Tests: []Test{{
 		Name: "one-leader", Points: 1,
 		Config: func(c *script.Config) { c.Without = []string{"majority-to-win", "pre-vote"} },
@@ -22,7 +22,7 @@ func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
 	code := builtin.Code()
 	results, dir := e.Run(code, Options{}, nil, nil), filepath.Join(t.TempDir(), "my runs")
 	if err := Keep(dir, func(file string) string { return "try 'a b' logs '" + file + "'" }, results); err != nil {
-		t.Fatal(err)
+		t.Fatalf("saving the failed run: %v", err)
 	}
 	var b strings.Builder
 	Print(&b, &results[0])
@@ -73,7 +73,7 @@ FAIL never, seed 1, at 0.010s: it should happen. But 10ms later, that still isn'
 	}
 }
 
-func TestTheLogsOfAReportHaveTheIndexOfItsMessage(t *testing.T) {
+func TestAReportMarksTheLogIndexThatItsMessageNames(t *testing.T) {
 	e := Exercise{Tests: []Test{{Name: "early", Points: 1, Config: Settings("clients 1"), Play: Steps(func(r *T) {
 		r.Appends(time.Second, 0, 30)
 		r.AtEntry(2, 5).Fatalf("s2 has a wrong entry at index 5")

@@ -32,7 +32,7 @@ func TestOnlyForbiddenImportsAreRefused(t *testing.T) {
 	} {
 		f, err := parser.ParseFile(token.NewFileSet(), "node.go", "package main\n"+c.text+"\n", parser.SkipObjectResolution)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", c.text, err)
 		}
 		if got := MayNotImport(f, c.exercise); got != c.want && (c.want == "" || !strings.Contains(got, c.want)) {
 			t.Errorf("%s with %s: got the refusal %q, want %q in it (empty for no refusal)", c.exercise, c.text, got, c.want)
@@ -72,9 +72,10 @@ func TestOnlyTheOutputStreamsOfOSAreAllowed(t *testing.T) {
 				text := "package main; import " + spec + "; " + strings.ReplaceAll(use, "@", name+"."+member)
 				f, err := parser.ParseFile(token.NewFileSet(), "node.go", text, parser.SkipObjectResolution)
 				if err != nil {
-					t.Fatal(err)
+					t.Fatalf("parsing %q: %v", text, err)
 				}
-				expect.Equal(t, text+" is allowed", MayNotImport(f, "01-election") == "", member == "Stdout" || member == "Stderr")
+				refusal := MayNotImport(f, "01-election")
+				expect.Equal(t, "`"+text+"` is allowed (refusal: `"+refusal+"`)", refusal == "", member == "Stdout" || member == "Stderr")
 			}
 		}
 	}

@@ -15,7 +15,7 @@ func TestThreeWorkersAtTheMemoryLimitEndAnExercise(t *testing.T) {
 	p := Process{Program: self, Args: []string{"hang"}, Limits: Limits{Memory: 1 << 20}}
 	results, err := Supervise(t.Context(), &e, p, Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("supervising workers with 1 MB of memory: %v", err)
 	}
 
 	for _, res := range results {
@@ -42,7 +42,7 @@ func TestAnEarlyStopNamesTheTestsThatWereNotRun(t *testing.T) {
 	p := Process{Program: self, Args: []string{"hang"}, Limits: Limits{Memory: 1 << 20}, StopEarly: true}
 	results, err := Supervise(t.Context(), &e, p, Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("supervising workers with 1 MB of memory: %v", err)
 	}
 
 	var got strings.Builder

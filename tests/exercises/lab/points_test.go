@@ -30,7 +30,7 @@ func (failing outcomes) award(t rapid.TB, e *Exercise) ([]Result, Credit) {
 	results, _ := failing.run(e, Options{})
 	credit, err := e.Award(results, Options{}, failing.run)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("awarding points with the failing tests %v: %v", failing, err)
 	}
 	return results, credit
 }
@@ -92,7 +92,7 @@ func TestAwardChangesNothingWhereStepCreditDoesNotApply(t *testing.T) {
 		change(e, &o, results)
 		want := slices.Clone(results)
 		if _, err := e.Award(results, o, failing.run); err != nil || !reflect.DeepEqual(results, want) {
-			t.Errorf("with %s, got %+v and the error %v, want %+v", name, results, err, want)
+			t.Errorf("with %s, Award leaves the results %+v (error %v), want them unchanged: %+v", name, results, err, want)
 		}
 	}
 }

@@ -84,15 +84,15 @@ func waitingClients(t *testing.T, code cluster.Code, res lab.Result) (n int) {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(res.Scenario), "small")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the reduced scenario: %v", err)
 	}
 	at, err := netsim.ParseDuration(res.At)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the time of the failure: %v", err)
 	}
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the reduced scenario with the node %q: %v", code.Raft.Name, err)
 	}
 	for s.Now().Duration() < at {
 		s.AdvanceTo(netsim.Time(at))

@@ -88,7 +88,7 @@ func TestAnEntryWithoutItsIndexIsNamed(t *testing.T) {
 	}
 	for _, res := range e.Run(builtin.Code(), Options{Whole: true}, nil, nil) {
 		if !strings.Contains(res.Reason, "a rule of Raft") {
-			t.Errorf("with all indexes, got %q, want the reason of the test", res.Reason)
+			t.Errorf("test %s with a correct node: got the reason %q, want the test's own, %q", res.Name, res.Reason, "a rule of Raft")
 		}
 	}
 }

@@ -51,11 +51,11 @@ func violationsOf(t *testing.T, code cluster.Code, scenario string) []check.Viol
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(scenario), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario %q: %v", scenario, err)
 	}
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the scenario %q: %v", scenario, err)
 	}
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}
@@ -75,10 +75,10 @@ func TestTheCheckerWaitsForTheEntriesBeforeARequest(t *testing.T) {
 	for seed := range slow.Count(2, 20) {
 		scenario := fmt.Sprintf("servers 2\nclients 5\nworkload append\nlatency 100ms..125ms\nelection 750ms..1.5s\nfor 60s\nseed %d\n", seed+1)
 		if got := violationsOf(t, code, scenario); len(got) > 0 {
-			t.Errorf("seed %d: got %q, want no violation by a Raft that commits one entry in each round trip", seed+1, got[0].Text)
+			t.Errorf("seed %d: got the violation %q, want none for a Raft that commits one entry in each round trip", seed+1, got[0].Text)
 		}
 		if got := violationsOf(t, deaf, scenario); len(got) == 0 || !strings.HasPrefix(got[0].Text, "C1 got no result") {
-			t.Errorf("seed %d: got %v, want the stall of a client that gets no replies", seed+1, got)
+			t.Errorf("seed %d: got the violations %v, want the stall of a client that gets no replies", seed+1, got)
 		}
 	}
 }
@@ -101,7 +101,7 @@ func TestTheCheckerWaitsForAClientThatPausesButTriesOtherServers(t *testing.T) {
 			for seed := range slow.Count(2, 10) {
 				got := violationsOf(t, code, fmt.Sprintf(scenario, 6*time.Second+16*pause, seed+1))
 				if accused := len(got) > 0; accused != stays {
-					t.Errorf("pauses of %v, seed %d: got the violations %v; want one only if the client stays with s1, which is %t", pause, seed+1, got, stays)
+					t.Errorf("pauses of %v, seed %d, client tries only s1: %t; got the violations %v, want some if and only if it tries only s1", pause, seed+1, stays, got)
 				}
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-func TestOnlyALongRunOnOneSeedIsNoticedAndOnlyOnce(t *testing.T) {
+func TestStillRunningIsReportedOnceAndOnlyForASlowSeed(t *testing.T) {
 	var lasts []reportLine // the last line of the report at each poll
 	stay := func(polls int, l reportLine) { lasts = append(lasts, slices.Repeat([]reportLine{l}, polls)...) }
 	stay(5, reportLine{}) // the worker starts

@@ -80,7 +80,7 @@ func supervised(t *testing.T, behaviour string, p Process) []Result {
 	p.Args = []string{behaviour}
 	results, err := Supervise(t.Context(), misbehaving(behaviour), p, Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("supervising a worker with the behaviour %q: %v", behaviour, err)
 	}
 	return results
 }
@@ -94,7 +94,7 @@ func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
 		expect.Equal(t, behaviour+": ungraded points", got.NotGraded, 0)
 		expect.Contains(t, behaviour+": reason", got.Reason, "did not finish within 300ms")
 		if points, _ := Sum(results); points != 5 {
-			t.Errorf("%s: got %d points, want 5", behaviour, points)
+			t.Errorf("%s: got %d points, want the 5 of the two other tests", behaviour, points)
 		}
 	}
 }
@@ -137,7 +137,7 @@ func TestTheStartOfAWorkerHasItsOwnTimeLimit(t *testing.T) {
 	} {
 		results, err := Supervise(t.Context(), &e, Process{Program: self, Args: []string{c.what}, Limits: c.limits}, Options{})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("supervising a worker with the behaviour %q: %v", c.what, err)
 		}
 		if !strings.Contains(results[0].Reason, c.want) {
 			t.Errorf("with the limits %+v, got the reason %q, want %q in it", c.limits, results[0].Reason, c.want)
@@ -159,7 +159,7 @@ func TestAnExitCostsOnlyItsOwnTest(t *testing.T) {
 	processes := 0
 	p := Process{Program: self, Args: []string{"begin"}, Ended: func(*os.ProcessState) { processes++ }}
 	if _, err := Supervise(t.Context(), &e, p, Options{}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("supervising workers that exit at once: %v", err)
 	}
 	if processes != len(e.Tests) {
 		t.Errorf("got %d processes, want one for each of the %d tests", processes, len(e.Tests))

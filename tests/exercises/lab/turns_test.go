@@ -82,7 +82,7 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 		words := strings.Join(strings.Fields(report.String()), " ")
 		for _, want := range c.want {
 			if !strings.Contains(words, want) {
-				t.Errorf("%s: got%swant %q in it", c.name, &report, want)
+				t.Errorf("%s: want %q in the report, ignoring line breaks, got:%s", c.name, want, &report)
 			}
 		}
 	}
@@ -102,7 +102,7 @@ func TestShorterReportsDropTheOldestEvents(t *testing.T) {
 	for i, form := range forms {
 		hasLastEvent := strings.Contains(form, "event 50")
 		if isShortest := i == len(forms)-1; hasLastEvent == isShortest || !strings.Contains(form, "A rule.") {
-			t.Errorf("form %d is%swant the rule in each form, and the last event in all but the shortest", i, form)
+			t.Errorf("form %d of %d: want the rule in each form, and event 50 in all but the last, got:%s", i+1, len(forms), form)
 		}
 	}
 }

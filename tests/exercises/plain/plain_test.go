@@ -18,7 +18,7 @@ import (
 )
 
 // A correct Raft must get full points even if the course provides no service.
-func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
+func TestTheReferenceRaftPassesWithThePlainService(t *testing.T) {
 	slow.Test(t, "runs several exercises")
 	code := cluster.Code{Raft: node.Node(), Server: plain.Server(), Client: plain.Client()}
 	// The test of the handout's READMEs runs all seeds, and the hunt.
@@ -36,7 +36,7 @@ func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
 }
 
 // Two clients may write the same text, and one client may write it twice.
-func TestThePlainServiceTellsWritesOfOneTextApart(t *testing.T) {
+func TestThePlainServiceDistinguishesIdenticalWrites(t *testing.T) {
 	playPlain(t, `servers 1
 clients 2
 workload none
@@ -55,11 +55,11 @@ func playPlain(t *testing.T, text string) *cluster.Session {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	s, err := cluster.Open(cluster.Code{Raft: node.Node(), Server: plain.Server(), Client: plain.Client()}, sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the scenario: %v", err)
 	}
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}

@@ -28,7 +28,7 @@ func TestTheReferencePassesTheHunt(t *testing.T) {
 	for seed := range uint64(20) {
 		res, err := hunt.Run(code(), hunt.Scenario(o, seed+1))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("running seed %d: %v", seed+1, err)
 		}
 		if v, bad := res.First(); bad {
 			t.Errorf("seed %d: got a violation of %s at %v, want none: %s", seed+1, v.Property, v.At, v.Text)
@@ -53,7 +53,7 @@ func TestEachReferenceHasItsOwnFilesAndNoLaterCode(t *testing.T) {
 	} {
 		files, err := reference.Files(number, "main")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("getting the reference of exercise %d: %v", number, err)
 		}
 		for name := range strings.FieldsSeq(want) {
 			if _, ok := files[name]; !ok {

@@ -26,7 +26,7 @@ func TestAnAddedExerciseHasTheFeaturesOfTheOneThatItContinues(t *testing.T) {
 		}
 		table = append(slices.Clone(ours), Entry{Name: "99-own", Kind: e.Kind, Continues: e.Name})
 		if got, want := Features(99), Features(e.Number()); !slices.Equal(got, want) {
-			t.Errorf("after %s, got the features %q, want %q", e.Name, got, want)
+			t.Errorf("an exercise that continues %s has the features %q, want %q", e.Name, got, want)
 		}
 	}
 }

@@ -146,7 +146,7 @@ func accessibilityTree(t *testing.T, r *rig) {
 		}
 	}
 	if !strings.HasPrefix(first, "button Free play") {
-		t.Errorf("the first control is %q, want the title", first)
+		t.Errorf("the first control is %q, want the title's button, Free play", first)
 	}
 	for _, want := range []string{
 		"/tablist Views/tab Cluster",
@@ -196,7 +196,7 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 	r.ok(r.Key(kb.Tab))
 	const first, last = "button/library", "button/details"
 	if got := focus(); got != first {
-		t.Errorf("Tab leads to %q first, want the title", got)
+		t.Errorf("Tab leads to %q first, want %q", got, first)
 	}
 	r.ok(r.Key(kb.Tab, kb.ArrowRight, kb.ArrowRight))
 	left := focus()
@@ -225,7 +225,7 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 	for i := len(stops) - 2; i >= 0; i-- {
 		r.ok(r.do(chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift))))
 		if got := focus(); got != stops[i] {
-			t.Errorf("Shift+Tab leads to %q, want %q", got, stops[i])
+			t.Errorf("Shift+Tab leads from %q to %q, want %q", stops[i+1], got, stops[i])
 		}
 	}
 

@@ -27,17 +27,17 @@ func readTheBook(_ *testing.T, r *rig) {
 
 	r.read("lesson-6.html")
 	r.part("a figure plays in place", playFigures)
-	r.part("Back and Next play the way to a beat", stepWithButtons)
+	r.part("Back and Next animate to the adjacent beat", stepWithButtons)
 	r.part("the keyboard steps through a film", stepWithKeys)
-	r.part("a choice and a word answer in place", answerAndLookUp)
+	r.part("answers and definitions open in place", answerAndLookUp)
 	r.part("the contents and the search open from the header", openTheHeader)
 	r.read("lesson-5.html")
-	r.part("a chosen run begins where the runs part", chooseARun)
+	r.part("a chosen run begins where the runs diverge", chooseARun)
 
 	r.emulateMedia("prefers-reduced-motion", "reduce")
 	r.read("lesson-8.html")
 	r.part("a remote goes through a presented figure", presentAFigure)
-	r.part("a saved picture is that of its beat", saveAPicture)
+	r.part("a saved picture shows the current beat", saveAPicture)
 
 	r.emulateMedia("prefers-color-scheme", "dark", "prefers-reduced-motion", "reduce")
 	r.read("book.html")
@@ -49,11 +49,11 @@ func readTheBook(_ *testing.T, r *rig) {
 	r.read("lesson-1.html")
 	r.part("two majorities share a server", pickMajorities)
 	r.read("lesson-6.html")
-	r.part("the switch takes a rule away", switchARuleOff)
+	r.part("the switch disables a rule", switchARuleOff)
 	r.read("lesson-2.html")
 	r.part("each timeout keeps its average", compareTimeouts)
 	r.read("lesson-5.html")
-	r.part("paper and a page without scripts show the telling case", showTheTellingCase)
+	r.part("paper and a page without scripts show the default run", showTheTellingCase)
 	r.part("a prediction waits for Next", predictVotes)
 	r.part("a tap near a dot goes to its beat", tapNearDots)
 	r.part("a swipe over a film scrolls the page", swipeOverAFilm)
@@ -109,7 +109,7 @@ func (r *rig) untilIs(expression, want string) {
 	var got string
 	defer func() {
 		if got != want {
-			r.t.Logf("the expression's last value was %q", got)
+			r.t.Logf("the expression's last value: got %q, want %q", got, want)
 		}
 	}()
 	r.until(fmt.Sprintf("%s is %q", expression, want), func() bool {
@@ -121,7 +121,9 @@ func (r *rig) untilIs(expression, want string) {
 func (r *rig) number(expression string) float64 {
 	r.t.Helper()
 	n, err := strconv.ParseFloat(r.js(expression), 64)
-	r.ok(err)
+	if err != nil {
+		r.t.Fatalf("reading %s as a number: %v", expression, err)
+	}
 	return n
 }
 
@@ -158,6 +160,7 @@ func (r *rig) untilFigure(part, selector string) {
 
 // choose picks a run of the page's experiment, counted from 1.
 func (r *rig) choose(n int) {
+	r.t.Helper()
 	r.js(element(experiment) + `.scrollIntoView()`) // a film pauses outside the window
 	r.tapElement(fmt.Sprintf("%s label:nth-child(%d)", experiment, n))
 }
@@ -361,7 +364,10 @@ func pickMajorities(_ *testing.T, r *rig) {
 			r.js(element(fmt.Sprintf(`%s [data-group=%s][value=S%d]`, figure, group, id)) + `.click()`)
 		}
 	}
-	says := func(text string) { r.untilIs(visible(experiment+" [role=status]")+`[0].textContent`, text) }
+	says := func(text string) {
+		r.t.Helper()
+		r.untilIs(visible(experiment+" [role=status]")+`[0].textContent`, text)
+	}
 	picked := visible(".groups label:has(:checked)") + `.length`
 
 	says("Pick 3 servers for the first group.")

@@ -84,10 +84,10 @@ func TestAPhonesKeyboardTypesIntoBothFieldsOfACard(t *testing.T) {
 		t.Errorf("before a tap on a field, the input is %+v, want it inactive", v)
 	}
 	r.tap("card/key")
-	r.until("the input holds the key", func() bool { v := r.typed(); return v.Active && v.Label == "key" && v.Value == "x" })
+	r.until("the input is active and holds the key x", func() bool { v := r.typed(); return v.Active && v.Label == "key" && v.Value == "x" })
 	r.ok(r.Key("k"))
 	r.tap("card/value")
-	r.until("the input holds the value", func() bool { v := r.typed(); return v.Active && v.Label == "value" })
+	r.until("the input is active and labelled value", func() bool { v := r.typed(); return v.Active && v.Label == "value" })
 	r.ok(r.Key("h", "i"))
 	r.tap("card/put")
 	r.state("C3 sends put k hi", func(s State) bool { return s.Clients[2].Op == "put k hi" })

@@ -20,10 +20,10 @@ func TestTheWheelScrollsAndInterruptedGesturesEndCleanly(t *testing.T) {
 	r.leader()
 	r.part("the wheel stops at the end of the feed", wheelOnFeed)
 	r.part("a notch of the wheel moves the logs by two entries", wheelOnLogs)
-	r.part("a button is released outside of the page", releasedOutside)
-	r.part("the window loses the focus while a button is held", interruptedPress)
-	r.part("Control and a click on macOS", controlClick)
-	r.part("the system cancels a touch", cancelledTouch)
+	r.part("releasing the mouse outside the page ends a drag", releasedOutside)
+	r.part("losing the focus cancels a press", interruptedPress)
+	r.part("Ctrl+click on macOS opens a card", controlClick)
+	r.part("a cancelled touch opens no card", cancelledTouch)
 }
 
 // wheel turns the wheel at a place. delta is in pixels. Browsers send about 100 for a notch.

@@ -62,7 +62,7 @@ func (r *rig) swipeUp(x, y, distance float64) {
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchEnd))
 }
 
-func TestInAnEmbedAServerKeepsASwipeAndEmptyGroundScrollsThePage(t *testing.T) {
+func TestASwipeInAnEmbedDragsAServerOrScrollsThePage(t *testing.T) {
 	const hasIslands = `(frames[0].raftarium.mirror(), !!frames[0].document.querySelector('[data-id^="stage/side/"]'))`
 	r := open(t, phone, "")
 	r.openEmbed()

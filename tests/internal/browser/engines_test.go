@@ -87,11 +87,11 @@ func pausedRun(t *testing.T) string {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(quiet), "the run")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the quiet scenario: %v", err)
 	}
 	s, err := cluster.Open(ourCode(), sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the quiet scenario: %v", err)
 	}
 	for range 100 {
 		s.Step()
@@ -105,11 +105,11 @@ func fireShareAndReopen(w *window) {
 	w.click("button/fire")
 	w.until("Fire resumes the run and makes C1 busy", func(r report) bool { return r.State.Clients[0].Busy && r.State.Playing })
 	w.click("button/play") // Fire has resumed time
-	fired := w.until("the pause", func(r report) bool { return !r.State.Playing }).State
+	fired := w.until("a click on Pause pauses the run", func(r report) bool { return !r.State.Playing }).State
 
 	address := share(w)
 	w.navigate(strings.Replace(address, "#", "?shared#", 1))
-	reopened := w.until("the page of the link", func(r report) bool { return r.Page == "?shared" && r.Ready }).State
+	reopened := w.until("the shared link opens", func(r report) bool { return r.Page == "?shared" && r.Ready }).State
 	expect.Equal(w.t, "the time at "+address, reopened.Time, fired.Time)
 	expect.Equal(w.t, "the digest at "+address, reopened.Digest, fired.Digest)
 	expect.Equal(w.t, "C1 is busy at "+address, reopened.Clients[0].Busy, fired.Clients[0].Busy)
@@ -126,7 +126,7 @@ func share(w *window) string {
 	refused := func(r report) bool { return r.node("dialog").Label == "The link was not copied" }
 	for range shareTries {
 		w.click("button/link")
-		r := w.until("a report of the copy", func(r report) bool { return r.announced(copied) || refused(r) })
+		r := w.until("the page says whether the link was copied", func(r report) bool { return r.announced(copied) || refused(r) })
 		if r.announced(copied) {
 			var address string
 			w.until("the link on the clipboard, as the page says", func(report) bool {
@@ -137,7 +137,7 @@ func share(w *window) string {
 		}
 		w.t.Log("the browser refused the copy")
 		w.click("dialog/close")
-		w.until("the end of the dialog", func(r report) bool { return !refused(r) })
+		w.until("the dialog about the refused copy closes", func(r report) bool { return !refused(r) })
 	}
 	w.t.Fatalf("the browser refused %d copies of the link, want one to succeed", shareTries)
 	return ""

@@ -76,16 +76,16 @@ func saveAPicture(t *testing.T, r *rig) {
 	}
 	r.ok(xml.Unmarshal(data, &svg))
 	if want := "lesson-8-figure-1-step-2.svg"; name != want {
-		t.Errorf("the file is called %s, want %s", name, want)
+		t.Errorf("the saved SVG is called %s, want %s", name, want)
 	}
 	if want := r.js(element(firstFilm+" .beat:nth-child(2)") + `.textContent`); svg.Title != want {
-		t.Errorf("the title is %q, want %q", svg.Title, want)
+		t.Errorf("the saved SVG's title is %q, want %q", svg.Title, want)
 	}
 	if got, want := strings.Join(svg.Texts, ""), r.js(element(firstFilm+" .moving > svg")+`.textContent`); got != want || got == "" {
-		t.Errorf("the file has the texts %q, want %q", got, want)
+		t.Errorf("the saved SVG has the texts %q, want %q", got, want)
 	}
 	if len(svg.Rects) == 0 || svg.Rects[0].Fill != "#ffffff" {
-		t.Errorf("the file begins with the rectangles %v, want a white background", svg.Rects)
+		t.Errorf("the saved SVG begins with the rectangles %v, want a white background", svg.Rects)
 	}
 
 	_, data = r.savedFile(firstFilm, "png")

@@ -16,7 +16,7 @@ func TestAFirstVisitShowsALostReplyWithAndWithoutSessions(t *testing.T) {
 	r.tap("button/lose")
 	r.tap(r.saying("tip/next", "Fire 5 Appends"))
 	r.saying("tip", "was applied only once")
-	r.state("no violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
+	r.state("no violation with the session table", func(s State) bool { return len(s.Verdict.Violations) == 0 })
 
 	r.tap(r.saying("tip/next", "without the table"))
 	r.saying("tip", "was applied again")

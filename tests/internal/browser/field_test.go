@@ -59,9 +59,9 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	if !before.Servers[follower-1].Up { // an earlier part has crashed one server
 		follower = follower%5 + 1
 	}
-	gone := func() {
+	gone := func(after string) {
 		t.Helper()
-		r.until("the input is gone and the canvas has the focus", func() bool { v := r.typed(); return v.Hidden && v.Canvas })
+		r.until("the input is gone and the canvas has the focus after "+after, func() bool { v := r.typed(); return v.Hidden && v.Canvas })
 	}
 
 	r.more("faults")
@@ -98,18 +98,18 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	}
 	r.ok(r.Key(kb.ArrowLeft, string(rune('0'+follower)), kb.Delete, "\r"))
 	r.state("the typed action crashes the follower", func(s State) bool { return !s.Servers[follower-1].Up })
-	gone()
+	gone("Enter")
 	// The canvas receives the keys again.
 	r.ok(r.Key("r"))
 	r.state("the key R restarts the follower", func(s State) bool { return s.Servers[follower-1].Up })
 
 	r.more("run")
 	r.tap("button/seed")
-	r.until("the input holds the seed", func() bool { v := r.typed(); return v.Active && v.Value == "7" && v.Mode == "numeric" })
+	r.until("an active numeric input holds the seed 7", func() bool { v := r.typed(); return v.Active && v.Value == "7" && v.Mode == "numeric" })
 	// If the user closes the keyboard, a tap on the field opens it again.
 	_, err = Eval[bool](r.Page, `document.getElementById('typed').blur(), true`)
 	r.ok(err)
-	gone()
+	gone("closing the keyboard")
 	r.tap("field")
 	if v := r.typed(); !v.Active || v.Value != "7" {
 		t.Errorf("after a tap on the field the input is %+v, want it active with the value 7", v)
@@ -117,12 +117,12 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Key("3"))
 	r.tap("dialog/ok")
 	r.state("a run with the typed seed 3", func(s State) bool { return s.Seed == 3 })
-	gone()
+	gone("a tap on OK")
 
 	r.tap("button/seed")
 	r.until("the input has the focus", func() bool { return r.typed().Active })
 	r.ok(r.Key("9", kb.Escape))
-	gone()
+	gone("Escape")
 	if s, err := r.State(); err != nil || s.Seed != 3 {
 		t.Errorf("after Escape the seed is %d (error %v), want 3 as before", s.Seed, err)
 	}
@@ -131,7 +131,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Touch("touchStart", x, y))
 	r.ok(r.Frames(90))
 	r.ok(r.Touch("touchEnd"))
-	gone()
+	gone("a long press")
 	r.ok(r.Touch("touchStart", x, y))
 	r.ok(r.Touch("touchMove", x, y-40))
 	r.ok(r.Touch("touchEnd"))
@@ -151,7 +151,7 @@ func deskKeyboard(t *testing.T, r *rig) {
 		t.Errorf("after the key /, the input is %+v, want it active", v)
 	}
 	r.ok(r.Key("h", "e", "a", "l", "\x1b"))
-	r.until("the field is gone", func() bool {
+	r.until("Escape closes the field", func() bool {
 		v, err := Eval[bool](r.Page, `!document.querySelector('[data-id="field"]')`)
 		r.ok(err)
 		return v

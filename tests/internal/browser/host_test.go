@@ -28,7 +28,7 @@ func twoVersions(t *testing.T) (first, second version) {
 	t.Helper()
 	s, err := site()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building the site: %v", err)
 	}
 	names := []string{s.Build, strings.Repeat("f", len(s.Build))}
 	for _, f := range s.Files {
@@ -140,9 +140,13 @@ func updateOffline(t *testing.T, r *rig) {
 		t.Errorf("after the update the page is of build %s, want %s", got, after)
 	}
 	host.failing.Store(true)
-	r.ok(r.Go(srv.URL + "/index.html"))
+	if err := r.Go(srv.URL + "/index.html"); err != nil {
+		t.Fatalf("the page doesn't start while the host answers 503: %v", err)
+	}
 	host.silent.Store(true)
-	r.ok(r.Go(srv.URL + "/?silent"))
+	if err := r.Go(srv.URL + "/?silent"); err != nil {
+		t.Fatalf("the page doesn't start while the host hangs: %v", err)
+	}
 	host.silent.Store(false)
 	srv.CloseClientConnections()
 	srv.Close()
@@ -163,7 +167,9 @@ func offlineAtEitherAddress(t *testing.T, r *rig) {
 		t.Cleanup(srv.Close)
 		r.ok(r.Go(srv.URL + "/index.html"))
 		_, err := Eval[string](r.Page, fmt.Sprintf(keptBuild, buildOf(t, files)))
-		r.ok(err)
+		if err != nil {
+			t.Fatalf("waiting for the offline copy from a host that %s: %v", name, err)
+		}
 
 		host.failing.Store(true)
 		if err := r.Go(srv.URL + "/index.html?offline"); err != nil {

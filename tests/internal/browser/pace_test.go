@@ -47,8 +47,8 @@ func TestSlowFramesKeepThePaceAndAHiddenPagePauses(t *testing.T) {
 		{"10 frames a second", `play(10, 100)`, 1},
 		{"a suspended laptop", `play(1, 3600e3)`, 0},
 		{"a background tab that gets frames", `hide(true), play(4, 1000)`, 0},
-		{"its return", `hide(false), play(1, 1000)`, 0},
-		{"a short absence", `hide(true), hide(false), play(1, 1000)`, 0},
+		{"the return from the background", `hide(false), play(1, 1000)`, 0},
+		{"a tab that was hidden between two frames", `hide(true), hide(false), play(1, 1000)`, 0},
 		{"2 frames a second again", `play(4, 500)`, 2},
 	} {
 		virtual, err := Eval[float64](r.Page, c.script)

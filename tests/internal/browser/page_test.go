@@ -54,7 +54,7 @@ func mouse(t *testing.T, r *rig) {
 		n := r.node("server/1")
 		x, _ := n.center()
 		r.ok(r.Drag(x-n.W, n.Y+n.H+4, x+n.W, n.Y+n.H+4))
-		s := r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
+		s := r.state("the line below S1 cuts links", func(s State) bool { return len(s.Cuts) > 0 })
 		for _, c := range s.Cuts {
 			if c.From != "s1" && c.To != "s1" {
 				t.Errorf("the line cut %s to %s, want only links of s1 cut", c.From, c.To)
@@ -136,9 +136,9 @@ func keys(t *testing.T, r *rig) {
 		}
 		r.ok(r.Key(fmt.Sprint(digit)))
 		r.ok(r.Key("c"))
-		r.state(fmt.Sprintf("server %d is down", digit), func(s State) bool { return !s.Servers[digit-1].Up })
+		r.state(fmt.Sprintf("the key c crashes the selected S%d", digit), func(s State) bool { return !s.Servers[digit-1].Up })
 		r.ok(r.Key("C"))
-		r.state(fmt.Sprintf("server %d is up", digit), func(s State) bool { return s.Servers[digit-1].Up })
+		r.state(fmt.Sprintf("the key C restarts the selected S%d", digit), func(s State) bool { return s.Servers[digit-1].Up })
 		break
 	}
 	r.ok(r.Key("i"))
@@ -150,7 +150,7 @@ func keys(t *testing.T, r *rig) {
 	r.ok(r.Key("?"))
 	r.labelled("dialog", "")
 	r.ok(r.Key("\x1b"))
-	r.until("the dialog is gone", func() bool {
+	r.until("Escape closes the help dialog", func() bool {
 		list, err := r.Nodes()
 		r.ok(err)
 		for _, n := range list {
@@ -198,16 +198,16 @@ func touch(t *testing.T, r *rig) {
 	r.state("a second tap between two frames pauses the run", func(s State) bool { return !s.Playing })
 
 	r.tap("button/partition")
-	r.state("the leader is cut off", func(s State) bool { return len(s.Cuts) > 0 })
+	r.state("a tap on Partition cuts links", func(s State) bool { return len(s.Cuts) > 0 })
 	r.tap("button/heal")
-	r.state("no link is cut", func(s State) bool { return len(s.Cuts) == 0 })
+	r.state("a tap on Heal removes all cuts", func(s State) bool { return len(s.Cuts) == 0 })
 
 	x, y := r.node(fmt.Sprintf("server/%d", leader)).center()
 	r.ok(r.Touch("touchStart", x, y))
 	r.node("card/crash") // the card opens while the finger is still down
 	r.ok(r.Touch("touchEnd"))
 	r.tap("card/crash")
-	r.state("the leader is down", func(s State) bool { return !s.Servers[leader-1].Up })
+	r.state("a tap on the card's Crash crashes the leader", func(s State) bool { return !s.Servers[leader-1].Up })
 
 	// The finger starts on empty ground beside S1, and passes below it.
 	one := r.node("server/1")
@@ -271,9 +271,9 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 	r.press("button/fire")
 	r.state("a screen reader's press on Fire makes C1 busy", func(s State) bool { return s.Clients[0].Busy })
 	r.press("button/partition")
-	r.state("links are cut", func(s State) bool { return len(s.Cuts) > 0 })
+	r.state("a screen reader's press on Partition cuts links", func(s State) bool { return len(s.Cuts) > 0 })
 	r.press("button/heal")
-	r.state("no link is cut", func(s State) bool { return len(s.Cuts) == 0 })
+	r.state("a screen reader's press on Heal removes all cuts", func(s State) bool { return len(s.Cuts) == 0 })
 	r.until("the status for screen readers mentions the heal", func() bool {
 		text, err := Eval[string](r.Page, `document.getElementById('status').textContent`)
 		r.ok(err)
@@ -289,11 +289,11 @@ func replay(t *testing.T, text string, events uint64) string {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "the run")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the page's scenario %q: %v", text, err)
 	}
 	s, err := cluster.Open(ourCode(), sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the page's scenario %q: %v", text, err)
 	}
 	for uint64(s.Events()) < events && s.Step() {
 	}
@@ -406,6 +406,6 @@ func TestPageLoadsWithoutExternalRequests(t *testing.T) {
 	best = min(best, again)
 	t.Logf("the first frame is there after %s (goal: %s on an idle machine)", best.Round(time.Millisecond), firstFrameGoal)
 	if best > firstFrameLimit {
-		t.Errorf("the first frame is there after %s; it must not take more than %s even on a busy machine", best, firstFrameLimit)
+		t.Errorf("the first frame took %s, want at most %s even on a busy machine", best, firstFrameLimit)
 	}
 }

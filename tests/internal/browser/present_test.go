@@ -101,7 +101,7 @@ func presentAChapter(t *testing.T, r *rig) {
 	steps := r.presentAll("h1, .beat, .question > p:first-child, .choice.right p, blockquote, [data-slide]")
 	question := slices.IndexFunc(steps, func(step string) bool { return strings.Contains(step, "How many disks") })
 	if question < 0 || strings.Contains(steps[question], "is right.") {
-		t.Errorf("step %d has the question, want it without its answer: %q", question, steps)
+		t.Errorf("the question is at step %d (-1 if missing), want a step that shows it without its answer: %q", question, steps)
 	}
 
 	r.pressUntil(".figure")

@@ -57,7 +57,7 @@ func startProbe(t *testing.T) *probe {
 	t.Helper()
 	s, err := site()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building the site: %v", err)
 	}
 	p := &probe{}
 	page := bytes.Replace(s.Find("index.html").Data, []byte("</body>"), []byte(`<script src="probe.js"></script></body>`), 1)

@@ -97,15 +97,15 @@ func openIn(t *testing.T, in *shared, v View, fragment string) *rig {
 	needBrowser(t)
 	base, err := Serve(t.Context())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("serving the site: %v", err)
 	}
 	b, err := in.start()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting Chromium: %v", err)
 	}
 	p, err := b.Open(base+fragment, v)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %s: %v", base+fragment, err)
 	}
 	t.Cleanup(p.Close)
 	return &rig{p, t, base}
@@ -163,7 +163,7 @@ func (r *rig) state(what string, holds func(State) bool) (s State) {
 func (r *rig) node(id string) (n Node) {
 	r.t.Helper()
 	var before Node
-	r.until("a node "+id+" at rest", func() bool {
+	r.until("the node "+id+" is shown, enabled and not moving", func() bool {
 		before = n
 		list, err := r.Nodes()
 		r.ok(err)
@@ -181,7 +181,7 @@ func (r *rig) node(id string) (n Node) {
 // labelled waits for a node with the given role whose label starts with the given text.
 func (r *rig) labelled(role, label string) (n Node) {
 	r.t.Helper()
-	r.until("a "+role+" labelled "+label, func() bool {
+	r.until("a "+role+" whose label starts with `"+label+"`", func() bool {
 		list, err := r.Nodes()
 		r.ok(err)
 		for _, x := range list {

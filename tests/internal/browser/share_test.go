@@ -10,7 +10,7 @@ import (
 	"raftarium/web/link"
 )
 
-func TestTheAddressKeepsTheRunAndACopyIsConfirmed(t *testing.T) {
+func TestTheAddressKeepsTheRunAndCopyingALinkIsConfirmed(t *testing.T) {
 	r := open(t, desk, start("servers 3\nclients 2\nworkload mixed\nfor 0\n"))
 	r.part("time alone does not change the address, and a reload keeps it", addressOfAPlayingRun)
 	r.part("a copy is reported after its result", lateCopy)
@@ -46,7 +46,7 @@ func addressOfAPlayingRun(t *testing.T, r *rig) {
 	r.ok(r.Call("seek", "500ms"))
 	r.ok(r.Call("do", "crash s3"))
 	r.press("button/play")
-	r.until("the action in the address", func() bool {
+	r.until("the address holds a playing run with crash s3", func() bool {
 		l := r.address()
 		return l.Play && strings.Contains(l.Scenario, "crash s3")
 	})
@@ -97,14 +97,14 @@ func lateCopy(t *testing.T, r *rig) {
 	r.press("dialog/close")
 	ask()
 	r.js(`asked.allow()`)
-	r.until("the report of the copy", saysCopied)
+	r.until("the page says Copied after the clipboard allows it", saysCopied)
 }
 
 func TestStartAgainAfterAReloadDropsTheUsersActions(t *testing.T) {
 	r := open(t, desk, start("servers 3\nworkload none\nfor 0\nat 100ms crash s1\n"))
 	r.ok(r.Call("seek", "1s"))
 	r.ok(r.Call("do", "crash s3"))
-	r.until("the action in the address", func() bool { return strings.Contains(r.address().Scenario, "crash s3") })
+	r.until("the address holds crash s3", func() bool { return strings.Contains(r.address().Scenario, "crash s3") })
 
 	r.ok(r.Reload())
 	r.state("S3 is still down after the reload", func(s State) bool { return !s.Servers[2].Up })

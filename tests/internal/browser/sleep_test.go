@@ -51,13 +51,13 @@ func TestAWaitingLessonSleepsUntilSomethingHappens(t *testing.T) {
 		name   string
 		happen func()
 	}{
-		{"the mouse", func() { r.send(chromedp.MouseEvent("mouseMoved", 20, 300)) }},
+		{"a mouse move", func() { r.send(chromedp.MouseEvent("mouseMoved", 20, 300)) }},
 		{"a key", func() { r.ok(r.Key("?")) }},
 		{"a click", func() { r.ok(r.Click(2, 2)) }},
-		{"the theme", func() { r.send(preferLight) }},
-		{"the size", func() { r.send(chromedp.EmulateViewport(800, 600, chromedp.EmulateScale(small))) }},
-		{"the address", func() { r.isTrue(`location.hash = 'lesson-6', true`) }},
-		{"a call", func() { r.isTrue(`raftarium.press('button/details')`) }},
+		{"a theme change", func() { r.send(preferLight) }},
+		{"a resize", func() { r.send(chromedp.EmulateViewport(800, 600, chromedp.EmulateScale(small))) }},
+		{"a new address", func() { r.isTrue(`location.hash = 'lesson-6', true`) }},
+		{"a script's call", func() { r.isTrue(`raftarium.press('button/details')`) }},
 	} {
 		r.fallAsleep()
 		r.isTrue(`programFrames = 0, true`)
@@ -85,6 +85,6 @@ func TestTheTimeAsleepDoesNotPassInTheRun(t *testing.T) {
 	r.ok(err)
 	// The first frame has one tick. Ebitengine adds another to the first frame of a program that has none.
 	if ticks := (after.Time - before.Time) / speed * ticksPerSecond; ticks < 0.5 || ticks > 2.5 {
-		t.Errorf("the run has advanced by %.1f ticks, want 1 or 2", ticks)
+		t.Errorf("after 1 s asleep and a press on Play, the run has advanced by %.1f ticks, want 1 or 2", ticks)
 	}
 }

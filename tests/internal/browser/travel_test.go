@@ -47,10 +47,12 @@ func (r *rig) at(what string, want State) {
 }
 
 func (r *rig) paused() State {
+	r.t.Helper()
 	return r.state("a paused run", func(s State) bool { return !s.Playing })
 }
 
 func (r *rig) futures() (list []struct{ Name string }) {
+	r.t.Helper()
 	r.ok(json.Unmarshal([]byte(r.js("raftarium.futures()")), &list))
 	return list
 }

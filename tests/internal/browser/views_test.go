@@ -46,7 +46,7 @@ func TestMouseAndKeysSwitchPanAndSaveViews(t *testing.T) {
 	r.click("story/close")
 	r.ok(r.Call("seek", "2s"))
 	r.ok(r.Key("%"))
-	r.until("the view in the address", func() bool { return strings.Contains(r.js("location.hash"), "view=futures") })
+	r.until("view=futures in the address", func() bool { return strings.Contains(r.js("location.hash"), "view=futures") })
 	r.ok(r.Reload())
 	expect.Equal(t, "the role of a fact of future B", r.node(r.saying("pair/B/fact/", "x=a, term 2")).Role, "cell")
 }

@@ -120,7 +120,7 @@ func check(code raft.Implementation, level Level) *spy.Mismatch {
 func TestBreakingAPromiseHarmsACluster(t *testing.T) {
 	for _, c := range flaws {
 		if got := c.run(nodeWith(c.flaw)); got != c.harm {
-			t.Errorf("a node that %s: got the harm %q, want %q", c.flaw, got, c.harm)
+			t.Errorf("a cluster with the flaw %q: got the harm %q, want %q", c.flaw, got, c.harm)
 		}
 		flaw, design, _ := strings.Cut(c.flaw, ", ")
 		if got := c.run(nodeWith(design)); got != "" {

@@ -9,7 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-func TestChangesAreNamedAsTheyHappened(t *testing.T) {
+func TestStatusChangesAreDescribedAccurately(t *testing.T) {
 	type status = raft.Status
 	leader := func(peers ...raft.PeerStatus) status { return status{Role: raft.Leader, Peers: peers} }
 	candidate := func(term raft.Term, votes ...raft.ID) status {
@@ -112,7 +112,7 @@ func (n *savingNode) Inspect(st *raft.Status) {
 	st.Log = Log(1)
 }
 
-func TestAJournalOmitsOnlyASavedForASingleSave(t *testing.T) {
+func TestAJournalListsASavedEventOnlyIfItCoversSeveralSaves(t *testing.T) {
 	journal := new(Journal)
 	node := journal.wrapNode(new(savingNode))
 	timeout := new(raft.TimerFired)

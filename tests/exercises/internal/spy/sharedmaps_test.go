@@ -43,7 +43,7 @@ func TestACloneMayShareOnlyAMapThatStaysAsItWasAtTheStart(t *testing.T) {
 
 		err := driver.Catch(func() { p.ExpectOwnMaps("", Fresh(code)) })
 		if passes := err == nil; passes != clonesMaps {
-			t.Errorf("Clone copies the changing map: %t; got the error %v, want one exactly if it doesn't", clonesMaps, err)
+			t.Errorf("with clonesMaps %t, ExpectOwnMaps reports %v; want an error if and only if Clone shares the changing map", clonesMaps, err)
 		}
 	}
 }

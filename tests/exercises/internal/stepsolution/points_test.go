@@ -27,7 +27,7 @@ func expectRisingPoints(t *testing.T, e *lab.Exercise, o lab.Options) {
 		results := grade(e, code, o)
 		run := func(checks *lab.Exercise, o lab.Options) ([]lab.Result, error) { return grade(checks, code, o), nil }
 		if _, err := e.Award(results, o, run); err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: awarding the points after step %d: %v", e.Name, step, err)
 		}
 		sum, _ := lab.Sum(results)
 		points = append(points, sum)
@@ -47,7 +47,7 @@ func TestACorrectStepNeverLowersThePoints(t *testing.T) {
 	}
 }
 
-func TestUntouchedCodePassesTheChecksOfNoStep(t *testing.T) {
+func TestUntouchedCodeFailsEveryStep(t *testing.T) {
 	for _, e := range catalog.All() {
 		if e.CreditsSteps != (len(e.Steps) > 0) {
 			t.Errorf("%s has %d steps, but CreditsSteps is %t; want it true exactly if there are steps", e.Name, len(e.Steps), e.CreditsSteps)

@@ -114,7 +114,7 @@ func TestAFinishedExercisePassesItsHunt(t *testing.T) {
 			for seed := uint64(1); seed <= lastSeed; seed++ {
 				trial, err := hunt.Try(code, hunt.Default(code), seed)
 				if err != nil {
-					t.Fatal(err)
+					t.Fatalf("running seed %d: %v", seed, err)
 				}
 				if v, failed := trial.First(); failed {
 					t.Errorf("seed %d violates %s, want no violation: %s", seed, v.Property, v.Text)
@@ -125,7 +125,7 @@ func TestAFinishedExercisePassesItsHunt(t *testing.T) {
 }
 
 // These checks pass if a run takes another course than planned, so a change of the simulation could disarm them.
-func TestAStepShowsItsDamageInASmallRun(t *testing.T) {
+func TestTheReportOfAMissingStepShowsTheHarmInASmallRun(t *testing.T) {
 	exercises := catalog.All()
 	for _, c := range []struct {
 		exercise, step int

@@ -16,7 +16,7 @@ func TestClientsThatStartTogetherGetDifferentIDs(t *testing.T) {
 		starting.Go(func() {
 			var err error
 			if ids[i], err = newClientID(folder); err != nil {
-				t.Error(err)
+				t.Errorf("getting an ID for client %d of %d: %v", i+1, len(ids), err)
 			}
 		})
 	}

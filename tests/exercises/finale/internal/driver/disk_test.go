@@ -61,7 +61,7 @@ func mustOpen(t *testing.T, folder string) *Disk {
 	t.Helper()
 	d, err := OpenDisk(folder)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the disk: %v", err)
 	}
 	return d
 }
@@ -69,7 +69,7 @@ func mustOpen(t *testing.T, folder string) *Disk {
 func mustWrite(t *testing.T, d *Disk, saves ...raft.Save) {
 	t.Helper()
 	if err := d.write(saves); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the saves %+v: %v", saves, err)
 	}
 }
 
@@ -79,13 +79,13 @@ func TestADiskReturnsTheResultOfAllSaves(t *testing.T) {
 		folder := t.TempDir()
 		m := &model{terms: map[raft.Index]raft.Term{}}
 		d := mustOpen(t, folder)
-		for range 6 {
+		for round := range 6 {
 			for range 1 + r.IntN(3) {
 				mustWrite(t, d, m.randomSave(r), m.randomSave(r))
 			}
 			d = mustOpen(t, folder)
 			if got := contents(d.Saved); got != m.String() || d.CutOff {
-				t.Fatalf("seed %d: the reopened disk has %s with CutOff %t, want %s with CutOff false", seed, got, d.CutOff, m)
+				t.Fatalf("seed %d, round %d: the reopened disk has %s with CutOff %t, want %s with CutOff false", seed, round, got, d.CutOff, m)
 			}
 		}
 	}

@@ -35,15 +35,15 @@ func runCrashTest(ctx context.Context, t *testing.T, flaw string, out io.Writer)
 }
 
 func TestTheCrashTestFindsLostAppends(t *testing.T) {
-	wantError(t, runCrashTest(t.Context(), t, "ignores its disk", io.Discard), "confirmed Appends are lost")
+	wantError(t, "a node that ignores its disk", runCrashTest(t.Context(), t, "ignores its disk", io.Discard), "confirmed Appends are lost")
 }
 
 func TestTheCrashTestFindsRepeatedAppends(t *testing.T) {
-	wantError(t, runCrashTest(t.Context(), t, "numbers each try anew", io.Discard), "taken effect more than once")
+	wantError(t, "a client that renumbers its retries", runCrashTest(t.Context(), t, "numbers each try anew", io.Discard), "taken effect more than once")
 }
 
 func TestTheCrashTestShowsThePanicOfAServer(t *testing.T) {
-	wantError(t, runCrashTest(t.Context(), t, "panics", io.Discard), `(?s)exited unexpectedly.*at program/program_test.go:\d+`)
+	wantError(t, "a node that panics", runCrashTest(t.Context(), t, "panics", io.Discard), `(?s)exited unexpectedly.*at program/program_test.go:\d+`)
 }
 
 // interrupter is an output that interrupts the crash test when that kills the leader.

@@ -77,15 +77,15 @@ func (n flawedNode) Step(ev raft.Event, out *raft.Effects) {
 func temporaryCluster(t *testing.T) driver.Cluster {
 	ports, err := freePorts()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding free ports: %v", err)
 	}
 	return driver.Cluster{Folder: t.TempDir(), Ports: ports}
 }
 
-func wantError(t *testing.T, err error, pattern string) {
+func wantError(t *testing.T, what string, err error, pattern string) {
 	t.Helper()
 	if err == nil || !regexp.MustCompile(pattern).MatchString(err.Error()) {
-		t.Errorf("got the error %v, want one that matches %q", err, pattern)
+		t.Errorf("%s: got the error %v, want one that matches %q", what, err, pattern)
 	}
 }
 
@@ -104,7 +104,7 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 		root := &cobra.Command{Use: "finale", SilenceErrors: true, SilenceUsage: true}
 		root.AddCommand(commands(codeWith(""))...)
 		root.SetArgs(strings.Split(line, " "))
-		wantError(t, root.Execute(), want)
+		wantError(t, "finale "+line, root.Execute(), want)
 	}
 	if files, err := os.ReadDir("."); err != nil || len(files) > 0 {
 		t.Errorf("the commands have left the files %v (error %v), want none", files, err)
@@ -115,10 +115,10 @@ func TestAServerRefusesAFolderOrAPortInUse(t *testing.T) {
 	c := temporaryCluster(t)
 	lock, err := lockServer(filepath.Join(c.Folder, "s1"), 1)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("locking s1's folder: %v", err)
 	}
 	defer lock.Close()
-	wantError(t, serve(t.Context(), codeWith(""), c, 1, io.Discard), "s1 is already running")
+	wantError(t, "serving s1 from a locked folder", serve(t.Context(), codeWith(""), c, 1, io.Discard), "s1 is already running")
 
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -126,19 +126,19 @@ func TestAServerRefusesAFolderOrAPortInUse(t *testing.T) {
 	}
 	defer listener.Close()
 	c.Ports[1] = listener.Addr().(*net.TCPAddr).Port
-	wantError(t, serve(t.Context(), codeWith(""), c, 2, io.Discard), "(?s)s2 cannot use its port.*--port")
+	wantError(t, "serving s2 on a port in use", serve(t.Context(), codeWith(""), c, 2, io.Discard), "(?s)s2 cannot use its port.*--port")
 }
 
 func TestAPanicNamesTheLineOfTheMachine(t *testing.T) {
 	err := serve(t.Context(), codeWith("panics"), temporaryCluster(t), 1, io.Discard)
-	wantError(t, err, `^s1 has stopped: panic: .*index out of range.*\n  at program/program_test.go:\d+, in flawedNode.Step$`)
+	wantError(t, "serving a node that panics", err, `^s1 has stopped: panic: .*index out of range.*\n  at program/program_test.go:\d+, in flawedNode.Step$`)
 }
 
 func TestAWriteWithoutAResultMayTakeEffect(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	_, err := perform(ctx, codeWith(""), temporaryCluster(t), kv.Op{Kind: kv.Append, Key: "x"}, io.Discard)
-	wantError(t, err, "may still take effect")
+	wantError(t, "a cancelled Append", err, "may still take effect")
 }
 
 func TestAServerDescribesItsDisk(t *testing.T) {
@@ -204,7 +204,7 @@ func TestLostRepeatedAndReorderedAppendsAreReported(t *testing.T) {
 	} {
 		var d discrepancies
 		d.add("a0", appended, strings.Fields(found))
-		wantError(t, d.err(), want)
+		wantError(t, "appending [1 2 3] and reading ["+found+"]", d.err(), want)
 	}
 
 	var d discrepancies

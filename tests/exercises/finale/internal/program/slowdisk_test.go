@@ -39,10 +39,10 @@ func TestServeAdvisesDeletingOnlyDamagedData(t *testing.T) {
 	if err := os.MkdirAll(file+".new", 0o777); err != nil { // like a full disk, it keeps the server from writing
 		t.Fatal(err)
 	}
-	wantError(t, serve(t.Context(), codeWith(""), c, 1, io.Discard), "(?s)s1 cannot start.*don't delete any of it")
+	wantError(t, "serving with an unwritable disk", serve(t.Context(), codeWith(""), c, 1, io.Discard), "(?s)s1 cannot start.*don't delete any of it")
 
 	if err := os.WriteFile(file, []byte("garbage\n"), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	wantError(t, serve(t.Context(), codeWith(""), c, 1, io.Discard), "(?s)line 1 of .* is damaged.*stop them and delete")
+	wantError(t, "serving with a damaged file", serve(t.Context(), codeWith(""), c, 1, io.Discard), "(?s)line 1 of .* is damaged.*stop them and delete")
 }
