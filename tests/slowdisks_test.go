@@ -38,7 +38,7 @@ func TestLeaderStaysIfAllDisksAreSlow(t *testing.T) {
 		if err != nil {
 			t.Fatalf("seed %d: opening the scenario: %v", seed, err)
 		}
-		s.Advance(sc.Config.For)
+		runTo(s, sc.Config.For)
 		if elections := s.Stats().Elections; elections != 1 {
 			t.Errorf("got %d elections, want 1, in the scenario:%s", elections, text)
 		}

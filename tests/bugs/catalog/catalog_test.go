@@ -276,7 +276,10 @@ func TestBothChainsOfCausesCount(t *testing.T) {
 // In event 51, the leader sees term 2 and stays leader. Event 53 is the first wrong one in the other chain.
 func TestBugLingAcceptsTheFirstWrongEventOfEitherChain(t *testing.T) {
 	code := code()
-	b, _ := code.Bug("ling")
+	b, ok := code.Bug("ling")
+	if !ok {
+		t.Fatal("the catalog has no bug named ling")
+	}
 	for _, event := range []netsim.EventID{51, 53} {
 		r, err := bug.Mark(code, b, bug.Answer{Event: event}, true)
 		if err != nil {

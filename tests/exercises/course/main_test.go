@@ -25,7 +25,9 @@ func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
 		{"10-find-the-bug", false, true},
 	} {
 		var b strings.Builder
-		printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected, nil)
+		if err := printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected, nil); err != nil {
+			t.Fatalf("printing the results of %s: %v", c.exercise, err)
+		}
 		text := b.String()
 		what := fmt.Sprintf("report of %s, selected tests %t", c.exercise, c.selected)
 		expect.Contains(t, what, text, "first reason", "FAIL   0/1   c")

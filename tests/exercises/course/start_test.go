@@ -163,8 +163,8 @@ func TestStartKeepsWorkThatWasWrittenIntoAPlaceholder(t *testing.T) {
 			t.Fatal(err)
 		}
 		err := start(&lab.Exercise{Number: 2, Name: "02-replication"}, startOptions{}, io.Discard)
-		after, _ := os.ReadFile(file)
-		if kept := string(after) == edited; kept != isWork || (err != nil) != isWork {
+		after := readAll(t, []string{file})[0]
+		if kept := after == edited; kept != isWork || (err != nil) != isWork {
 			t.Errorf("after adding %q: start gives the error %v and keeps the file: %t; want an error and a kept file: %t", addition, err, kept, isWork)
 		}
 	}

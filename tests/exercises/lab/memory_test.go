@@ -18,6 +18,9 @@ func TestThreeWorkersAtTheMemoryLimitEndAnExercise(t *testing.T) {
 		t.Fatalf("supervising workers with 1 MB of memory: %v", err)
 	}
 
+	if len(results) != len(e.Tests) {
+		t.Fatalf("got the results %+v, want one for each of the %d tests", results, len(e.Tests))
+	}
 	for _, res := range results {
 		if res.Limit != memoryLimit || !strings.HasSuffix(res.Reason, "more than 1 MB of memory") {
 			t.Errorf("got the result %+v, want a failure at the memory limit of 1 MB", res)

@@ -61,7 +61,10 @@ func TestEachReferenceHasItsOwnFilesAndNoLaterCode(t *testing.T) {
 			}
 		}
 	}
-	one, _ := reference.Files(1, "main")
+	one, err := reference.Files(1, "main")
+	if err != nil {
+		t.Fatalf("getting the reference of exercise 1: %v", err)
+	}
 	for name, text := range one {
 		expect.Equal(t, "exercise 1: "+name+" starts with package main", strings.HasPrefix(string(text), "package main\n"), true)
 		expect.Equal(t, "exercise 1: "+name+" implements advanceCommit", strings.Contains(string(text), "advanceCommit() {\n"), false)

@@ -90,6 +90,7 @@ func (k *task) grade(t *testing.T, program string) {
 	for _, l := range s.Loses {
 		o.Only = append(o.Only, l.Test)
 	}
+	named := o.Only
 	if *whole {
 		o.Only = nil
 	}
@@ -127,9 +128,9 @@ func (k *task) grade(t *testing.T, program string) {
 			t.Logf("%s loses %s, seed %d: %s", where, res.Name, res.Seed, res.Reason)
 		}
 	}
-	for _, l := range s.Loses {
-		if !slices.ContainsFunc(results, func(r lab.Result) bool { return r.Name == l.Test }) {
-			t.Errorf("%s: %s has no test %s", where, s.Exercise, l.Test)
+	for _, name := range named {
+		if !slices.ContainsFunc(results, func(r lab.Result) bool { return r.Name == name }) {
+			t.Errorf("%s names the test %s, which %s doesn't have", where, name, s.Exercise)
 		}
 	}
 }

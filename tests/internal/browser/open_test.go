@@ -40,7 +40,9 @@ func TestOpenAsksForAFile(t *testing.T) {
 			t.Fatalf("after the %s for Open, no file dialog appears, want one", way)
 		}
 		r.state(way+": the chosen run, with seed 99 and 3 servers", func(s State) bool { return s.Seed == 99 && len(s.Servers) == 3 })
-		r.js(`raftarium.press("button/dice")`) // scripts reach a control that is in a menu
+		if !r.isTrue(`raftarium.press("button/dice")`) {
+			t.Fatalf("%s: a script can't press button/dice, want it reachable although it's in a menu", way)
+		}
 		r.state(way+": the dice start a run with another seed", func(s State) bool { return s.Seed != 99 })
 	}
 }

@@ -386,8 +386,11 @@ func TestPageLoadsWithoutExternalRequests(t *testing.T) {
 		}
 	}
 
-	program := list[slices.IndexFunc(list, func(u string) bool { return strings.Contains(u, ".wasm") })]
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodHead, program, nil)
+	program := slices.IndexFunc(list, func(u string) bool { return strings.Contains(u, ".wasm") })
+	if program < 0 {
+		t.Fatalf("the page requests %q, want a .wasm file among them", list)
+	}
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodHead, list[program], nil)
 	r.ok(err)
 	req.Header.Set("Accept-Encoding", "br")
 	res, err := http.DefaultClient.Do(req)

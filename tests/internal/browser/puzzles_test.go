@@ -13,7 +13,10 @@ import (
 // The shell's tests solve all puzzles, on a laptop and on a phone.
 func TestAPuzzleIsSolvedByClicksAcrossAReload(t *testing.T) {
 	file, _ := scenarios.Find("puzzle-1")
-	_, solution, _ := strings.Cut(file.Text, " solution ")
+	_, solution, found := strings.Cut(file.Text, " solution ")
+	if !found {
+		t.Fatalf("puzzle-1 has the text %q, want a scenario with a solution", file.Text)
+	}
 	solution, _, _ = strings.Cut(solution, "\n")
 	moves := strings.Split(solution, ", ")
 

@@ -79,7 +79,9 @@ func TestTheTimeAsleepDoesNotPassInTheRun(t *testing.T) {
 	r.fallAsleep()
 
 	r.isTrue(`(() => { const later = performance.now() + 1000; performance.now = () => later; return true; })()`)
-	r.isTrue(`raftarium.press('button/play')`)
+	if !r.isTrue(`raftarium.press('button/play')`) {
+		t.Fatal("a script can't press Play on the sleeping page, want the run resumed")
+	}
 	r.ok(r.Frames(5))
 	after, err := r.State()
 	r.ok(err)

@@ -152,12 +152,14 @@ func (forgetfulClient) AppendState(b []byte) []byte { return b }
 
 // A check of AppendState passes if its two machines behave alike, so it could be disarmed without notice.
 func TestEachCheckOfAppendStateFailsWithoutFields(t *testing.T) {
+	checks := 0
 	for _, e := range catalog.All() {
 		l := ladder.Of(&e)
 		for _, rung := range l.Rungs {
 			if !strings.HasPrefix(rung.Test.Name, "state-") {
 				continue
 			}
+			checks++
 			t.Run(fmt.Sprintf("%s/%s", e.Name, rung.Test.Name), func(t *testing.T) {
 				right := course.Complete(stepsolution.After(e.Number, rung.Step.Number))
 				code := right
@@ -171,5 +173,8 @@ func TestEachCheckOfAppendStateFailsWithoutFields(t *testing.T) {
 				}
 			})
 		}
+	}
+	if checks == 0 {
+		t.Error("no check's name starts with state-, want at least one check of AppendState")
 	}
 }

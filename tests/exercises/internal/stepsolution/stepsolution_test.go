@@ -137,7 +137,11 @@ func TestTheReportOfAMissingStepShowsTheHarmInASmallRun(t *testing.T) {
 		{3, 4, []string{"a confirmed write was lost", "S1, S2 and S3 restart"}},
 	} {
 		l := ladder.Of(&exercises[c.exercise])
-		failure, _ := firstFailure(l, c.step-1, lab.Options{Only: l.TestsOf(c.step)})
+		failure, found := firstFailure(l, c.step-1, lab.Options{Only: l.TestsOf(c.step)})
+		if !found {
+			t.Errorf("the tests of step %d.%d pass without its code, want a failure", c.exercise, c.step)
+			continue
+		}
 		var report strings.Builder
 		lab.PrintReport(&report, &failure)
 		for _, want := range c.want {
