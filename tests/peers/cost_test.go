@@ -171,7 +171,7 @@ func parseTurn(line string) (turn, error) {
 func takeTurns(t *testing.T, name string) []turn {
 	c, ok := contests[name]
 	if !ok {
-		t.Fatalf("there is nothing to compare by the name of %q", name)
+		t.Fatalf("-turns names the unknown comparison %q", name)
 	}
 	us := &runner{contender: ours, size: c.size, bytes: c.bytes}
 	them := &runner{contender: etcd, size: c.size, bytes: c.bytes}

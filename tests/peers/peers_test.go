@@ -56,7 +56,7 @@ func (r *runner) renew(tb testing.TB) {
 	}
 	var err error
 	if r.cluster, err = r.contender.new(r.size, r.bytes); err != nil {
-		tb.Fatal(err)
+		tb.Fatalf("starting %s with %d servers: %v", r.contender.name, r.size, err)
 	}
 }
 
@@ -64,7 +64,7 @@ func (r *runner) renew(tb testing.TB) {
 func (r *runner) run(tb testing.TB, s shape) {
 	got, err := r.cluster.commit(s.events, s.each)
 	if err != nil {
-		tb.Fatal(err)
+		tb.Fatalf("%s with %d servers, %s: committing: %v", r.contender.name, r.size, s.name, err)
 	}
 	if want := s.events * s.each; got != want {
 		tb.Fatalf("%s with %d servers, %s: %d of %d commands were applied, want all", r.contender.name, r.size, s.name, got, want)

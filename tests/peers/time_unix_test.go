@@ -27,13 +27,13 @@ func take(t *testing.T, program string, names []string) []turn {
 	var all []turn
 	out, err := exec.Command(program, "-test.run", "^TestCostBesideEtcd$", "-turns", strings.Join(names, ",")).CombinedOutput()
 	if err != nil {
-		t.Fatalf("a process that takes turns: %v: %s", err, out)
+		t.Fatalf("measuring %q in the child process %s: %v: %s", names, program, err, out)
 	}
 	for line := range strings.Lines(string(out)) {
 		if rest, ok := strings.CutPrefix(line, turnPrefix); ok {
 			one, err := parseTurn(rest)
 			if err != nil {
-				t.Fatalf("a turn %q: %v", line, err)
+				t.Fatalf("parsing the measurement %q: %v", line, err)
 			}
 			all = append(all, one)
 		}
@@ -46,7 +46,7 @@ func take(t *testing.T, program string, names []string) []turn {
 func processorTime(t *testing.T) time.Duration {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the processor time: %v", err)
 	}
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }

@@ -38,11 +38,11 @@ func TestACallDuringAnotherGoroutinesWaitIsAnError(t *testing.T) {
 	} {
 		c, err := New()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the cluster: %v", err)
 		}
 		ck, err := c.Client()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the first client: %v", err)
 		}
 		started := ck.StartPut("x", "a")
 
@@ -77,7 +77,7 @@ func TestACallDuringAnotherGoroutinesWaitIsAnError(t *testing.T) {
 func TestGoroutinesNeverCauseAViolation(t *testing.T) {
 	c, err := New()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the cluster: %v", err)
 	}
 	var group sync.WaitGroup
 	for range 3 {

@@ -31,7 +31,7 @@ func TestCheckFailsWithoutAVerdictOnLinearizability(t *testing.T) {
 		return nil
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating a cluster that checks only election safety: %v", err)
 	}
-	contains(t, c.Check(), "could not show that the history is linearizable")
+	contains(t, "Check's error", c.Check(), "could not show that the history is linearizable")
 }

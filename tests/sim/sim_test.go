@@ -23,13 +23,9 @@ import (
 	"raftarium/tests/secondnode"
 )
 
-func contains(t *testing.T, got any, want ...string) {
+func contains(t *testing.T, what string, got any, want ...string) {
 	t.Helper()
-	for _, w := range want {
-		if !strings.Contains(fmt.Sprint(got), w) {
-			t.Errorf("got %v\nwant %q in it", got, w)
-		}
-	}
+	expect.Contains(t, what, fmt.Sprint(got), want...)
 }
 
 func TestConcurrentAppendsApplyOnceAndRepeat(t *testing.T) {
@@ -69,23 +65,23 @@ func TestErrorsTellWhetherAnOperationMayTakeEffect(t *testing.T) {
 	ck, ctx := c.Client(), t.Context()
 	canceled, cancel := context.WithCancel(ctx)
 	cancel()
-	wantError := func(err, cause error, maybe bool, text string) {
+	wantError := func(step string, err, cause error, maybe bool, text string) {
 		t.Helper()
 		if cause != nil && !errors.Is(err, cause) || errors.Is(err, kv.ErrMaybe) != maybe {
-			t.Errorf("got the error %v, want the cause %v (nil for any), and errors.Is(err, kv.ErrMaybe) = %t", err, cause, maybe)
+			t.Errorf("%s: got the error %v, want the cause %v (nil for any), and errors.Is(err, kv.ErrMaybe) = %t", step, err, cause, maybe)
 		}
-		contains(t, err, text)
+		contains(t, step+": the error", err, text)
 	}
-	wantError(ck.Client.Append(canceled, "x", "canceled"), context.Canceled, false, "canceled")
+	wantError("an Append with a canceled context", ck.Client.Append(canceled, "x", "canceled"), context.Canceled, false, "canceled")
 	_, err := ck.Client.StartAppend("x", "a").Wait(canceled)
-	wantError(err, context.Canceled, true, "may have taken effect")
+	wantError("a canceled wait for an Append", err, context.Canceled, true, "may have taken effect")
 	c.Wait(time.Second)
 	reader := c.Client()
 	c.Partition(ck, reader)
-	wantError(ck.Client.Append(ctx, "x", "b"), ErrTimeout, true, "c1 is cut off from s1 s2 s3")
-	wantError(ck.Client.Append(ctx, "x", "queued"), ErrTimeout, false, `queued behind "append x b"`)
+	wantError("an Append while cut off", ck.Client.Append(ctx, "x", "b"), ErrTimeout, true, "c1 is cut off from s1 s2 s3")
+	wantError("a queued Append", ck.Client.Append(ctx, "x", "queued"), ErrTimeout, false, `queued behind "append x b"`)
 	_, err = reader.Client.Get(ctx, "x")
-	wantError(err, ErrTimeout, false, "no effect")
+	wantError("a Get while cut off", err, ErrTimeout, false, "no effect")
 	expect.Equal(t, "the time after four waits of 1s", c.Now(), 4*time.Second)
 	c.Heal()
 	if got := ck.Get("x"); got != "ab" {
@@ -97,7 +93,7 @@ func TestErrorsTellWhetherAnOperationMayTakeEffect(t *testing.T) {
 	c.Do("expire %v", ck)
 	c.Heal()
 	_, err = call.Wait(ctx)
-	wantError(err, nil, true, "session expired")
+	wantError("an Append whose session expires", err, nil, true, "session expired")
 }
 
 // recorder is a TB that collects the output of a test.
@@ -132,7 +128,7 @@ func TestFailuresNameTheirCause(t *testing.T) {
 		"1 to 25": Servers(0), "latency": Set("latenzy", "1ms"), "above 0": Timeout(0),
 		"need a duration": Set("faults", "crash"), "needs a Raft": Raft(raft.Implementation{}),
 	} {
-		contains(t, failure(t, func(*TestCluster) {}, option), want)
+		contains(t, "the report on an invalid option", failure(t, func(*TestCluster) {}, option), want)
 	}
 	for want, steps := range map[string]func(*TestCluster){
 		`action "restart s9"`:      func(c *TestCluster) { c.Restart(9) },
@@ -141,12 +137,12 @@ func TestFailuresNameTheirCause(t *testing.T) {
 		"a leader timed out":       func(c *TestCluster) { c.Crash(1, 2); c.Leader() },
 		"`expect s1 leads` failed": func(c *TestCluster) { c.Do("expect s1 leads") },
 	} {
-		contains(t, failure(t, steps), want, "\n  open     raftarium ", "\nthe test has failed, at ")
+		contains(t, "the report on a failed step", failure(t, steps), want, "\n  open     raftarium ", "\nthe test has failed, at ")
 	}
 	broken := Raft(raft.Implementation{New: func() raft.Machine { panic("my bug") }})
-	contains(t, failure(t, func(*TestCluster) {}, broken), "machine contract is violated", "my bug", "PROGRAM")
+	contains(t, "the report on a Raft that panics", failure(t, func(*TestCluster) {}, broken), "machine contract is violated", "my bug", "PROGRAM")
 	out := failure(t, func(c *TestCluster) { c.Client().Put("x", "a") }, Set("without", "majority-to-commit"))
-	if contains(t, out, "--at violation", "\nviolation of acknowledged means durable at 0.", "^^^ only 1 of 3", "^ majority-to-commit is off"); strings.Count(out, "is violated") != 1 {
+	if contains(t, "the report on a violation", out, "--at violation", "\nviolation of acknowledged means durable at 0.", "^^^ only 1 of 3", "^ majority-to-commit is off"); strings.Count(out, "is violated") != 1 {
 		t.Errorf("want the violation exactly once in the output, got:\n%s", out)
 	}
 }
@@ -155,7 +151,7 @@ func TestLogNamesTheEndOfRandomFaults(t *testing.T) {
 	for length, want := range map[string]string{"2s": "too short for random faults", "2.2s": "too short", "20s": "end at 16s"} {
 		r := &recorder{}
 		Test(r, Set("faults", "crash"), Set("for", length))
-		contains(t, r.String(), want)
+		contains(t, "the log of a run of "+length, r.String(), want)
 	}
 }
 
@@ -168,11 +164,11 @@ func TestFailedTestSavesItsRun(t *testing.T) {
 		state = fmt.Sprint(c.run.Stats().Messages, c.run.AppendState(nil))
 		c.t.Errorf("an assertion of the user")
 	}, Set("faults", "crash"), Set("for", "10s"), Set("loss", "5%"))
-	contains(t, out, "seed 7\n", "TestMine-a-case-seed7")
+	contains(t, "the report", out, "seed 7\n", "TestMine-a-case-seed7")
 	text, _ := os.ReadFile(regexp.MustCompile(`raftarium "?(.*\.raft)`).FindStringSubmatch(out)[1])
 	sc, err := script.Parse(strings.NewReader(string(text)), "saved")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the saved file %q: %v", text, err)
 	}
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 	if err != nil {
@@ -202,7 +198,7 @@ func wantPrintableReports(t *testing.T, key, value string) {
 		"down, term": func(c *TestCluster) { c.Crash(1, 2); c.Client().Put(key, value) },
 	} {
 		out := failure(t, steps, Set("without", "session-table"))
-		contains(t, out, want)
+		contains(t, "the report", out, want)
 		if !utf8.ValidString(out) || strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && unicode.IsControl(r) }) {
 			t.Errorf("got the report %q, want valid UTF-8 without control codes", out)
 		}

@@ -41,13 +41,13 @@ func TestCompareAndSwapNeedsAnOptIn(t *testing.T) {
 	} {
 		c, err := New(option)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating a cluster without the opt-in in %s: %v", status, err)
 		}
 		ck, err := c.Client()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating a client without the opt-in in %s: %v", status, err)
 		}
 		_, err = ck.CompareAndSwap(t.Context(), "x", "", "1")
-		contains(t, err, "has no compare-and-swap", status, "had no effect")
+		contains(t, "CompareAndSwap's error without the opt-in in "+status, err, "has no compare-and-swap", status, "had no effect")
 	}
 }

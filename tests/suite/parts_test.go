@@ -30,7 +30,7 @@ func TestOnePartitionPrintsAPassForEachOfItsParts(t *testing.T) {
 	test, _ := Named("TestOnePartition")
 	res, passed, err := test.run(ours, 1)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("running %s on our Raft: %v", test.Name, err)
 	}
 	want := []string{
 		"Test: Progress in majority ...", "  ... Passed",
@@ -59,7 +59,7 @@ func TestAFailureNamesItsPart(t *testing.T) {
 	_, passed, err := test.run(ours, 1)
 	var failure *Failure
 	if !errors.As(err, &failure) || !strings.Contains(err.Error(), ": No progress in minority: ") {
-		t.Errorf("the error is %v, want one in the second part", err)
+		t.Errorf("the error is %v, want a *Failure that names the part \"No progress in minority\"", err)
 	}
 	if got, want := printed(passed), []string{"Test: Progress in majority ...", "  ... Passed"}; !slices.Equal(got, want) {
 		t.Errorf("before the failure it printed %q, want %q", got, want)
@@ -92,7 +92,7 @@ func TestEachTestPrintsTheCoursesTitleLine(t *testing.T) {
 	test, _ := Named("TestUnreliableOneKey")
 	_, passed, err := test.run(ours, 1)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("running %s on our Raft: %v", test.Name, err)
 	}
 	expect.DeepEqual(t, "the output of "+test.Name, printed(passed), []string{want[test.Name], "  ... Passed"})
 }

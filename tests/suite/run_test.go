@@ -39,7 +39,7 @@ func TestAStallNamesTheMissingEntryOfTheLeadersTerm(t *testing.T) {
 			then:    func(r *run, index raft.Index) { r.awaitApplied(index, 3, time.Millisecond) },
 			says:    "was applied by 0 servers", blames: true,
 		},
-		"the failure is no stall": {
+		"the failure isn't a stall": {
 			without: []string{"leader-noop"},
 			then:    func(r *run, _ raft.Index) { r.expectNoLeader() },
 			says:    "without a majority",

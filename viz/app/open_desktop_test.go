@@ -37,7 +37,7 @@ func TestScenarioFilesAreListedNewestFirstAndCanBeRead(t *testing.T) {
 	}
 	saved, err := h.Save("run.txt", "seed 8\n")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("saving run.txt: %v", err)
 	}
 	folder, names, err := h.Scenarios()
 	if want := []string{"run.txt", "new.TXT", "old.raft"}; err != nil || !slices.Equal(names, want) {

@@ -221,6 +221,3 @@ func exportedReceiver(d *ast.FuncDecl) bool {
 		}
 	}
 }
-
-// A file has one purpose, and a long file usually has several. Tests may be longer, because they
-// consist of tables and sequences of steps.

@@ -29,6 +29,8 @@ func typeName(receiver ast.Expr) string {
 	return ""
 }
 
+// A file has one purpose, and a long file usually has several. Tests may be longer, because they
+// consist of tables and sequences of steps.
 func TestNoFileIsTooLong(t *testing.T) {
 	_, all := files(t)
 	for _, f := range all {

@@ -49,7 +49,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 			}
 		}
 	})
-	part("a key heals", func(w *window) {
+	part("H heals the network", func(w *window) {
 		w.key("h")
 		w.until("no link is cut", func(s state) bool { return len(s.Cuts) == 0 })
 	})
@@ -75,7 +75,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		defer w.press("button/more")
 		n := w.byID("slider/clients").Rect
 		w.drag(n[0]+n[2]*0.5, n[1]+n[3]/2, n[0]+n[2]*0.99, n[1]+n[3]/2)
-		w.until("nine clients", func(s state) bool { return len(s.Clients) == 9 })
+		w.until("the slider sets nine clients", func(s state) bool { return len(s.Clients) == 9 })
 	})
 	part("a button fires Appends", func(w *window) {
 		x, y := w.byID("button/fire").center()
@@ -132,13 +132,13 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		}
 		w.key("Escape")
 	})
-	part("S saves the run, which makes the same run again", func(w *window) {
+	part("S saves a file that replays the same run", func(w *window) {
 		before, err := w.read()
 		w.ok(err)
 		w.key("s")
 		name := filepath.Join(w.home, "raftarium-7.txt")
 		var sc *script.Scenario
-		w.until("a file "+name, func(state) bool {
+		w.until("a valid scenario in "+name, func(state) bool {
 			f, err := os.Open(name)
 			if err != nil {
 				return false
@@ -148,14 +148,16 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 			return err == nil
 		})
 		s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
-		w.ok(err)
+		if err != nil {
+			w.t.Fatalf("opening the saved run: %v", err)
+		}
 		for uint64(s.Events()) < before.Events && s.Step() {
 		}
 		if got := fmt.Sprintf("%016x", s.Digest()); got != before.Digest {
 			w.t.Errorf("the saved run has digest %s, want the window's %s", got, before.Digest)
 		}
 	})
-	part("F12 keeps a picture of the window, though nothing moves", func(w *window) {
+	part("F12 saves a screenshot, even while nothing moves", func(w *window) {
 		w.key("F12")
 		w.until("raftarium.png with 900 by 640 pixels", func(state) bool {
 			f, err := os.Open(filepath.Join(w.home, "raftarium.png"))
@@ -191,7 +193,7 @@ func TestTheWindowClosesOnASignal(t *testing.T) {
 		// HOME is different there, so set the caches explicitly.
 		out, err := exec.CommandContext(t.Context(), "go", "env", "GOCACHE", "GOMODCACHE").Output()
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("go env: %v", err)
 		}
 		caches := strings.Split(strings.TrimSpace(string(out)), "\n")
 		env := []string{"GOCACHE=" + caches[0], "GOMODCACHE=" + caches[1]}

@@ -36,19 +36,19 @@ func TestFourClicksShowAPartitionInTheWindow(t *testing.T) {
 		}
 		return n
 	}
-	count("a leader", 1, leaders)
+	count("exactly one leader", 1, leaders)
 	w.press("button/fire")
-	count("five Appends", 5, waiting)
-	count("their replies", 0, waiting)
+	count("five busy clients after the first Appends", 5, waiting)
+	count("no busy client after the first Appends", 0, waiting)
 	w.press("button/partition")
 	w.byID("button/heal")
 	w.press("button/fire")
 	// Whether the leaders overlap depends on the instant of the click. The shell's tests check both cases.
-	count("five more Appends", 5, waiting)
-	count("the replies of the majority", 1, waiting)
+	count("five busy clients during the partition", 5, waiting)
+	count("one busy client after the majority has replied", 1, waiting)
 	w.saying("log/", "will be overwritten")
 	w.press("button/heal")
 	w.saying("cell/", "replaced")
-	count("the reply to the retry", 0, waiting)
+	count("no busy client after the heal", 0, waiting)
 	w.saying("verdict", "safe")
 }

@@ -176,7 +176,7 @@ func launchIn(t *testing.T, dir, home string, env []string, program string, args
 			t.Logf("the program said: %q", said.String())
 		}
 	})
-	w.until("the window is there", func(s state) bool { return len(s.Screen.Nodes) > 0 })
+	w.until("the window's first screen", func(s state) bool { return len(s.Screen.Nodes) > 0 })
 	w.id = strings.Fields(w.xdotool("search", "--sync", "--onlyvisible", "--name", "^raftarium( |$)"))[0]
 	w.xdotool("windowfocus", w.id)
 	return w
@@ -220,7 +220,7 @@ func (w *window) until(what string, holds func(state) bool) state {
 			return s
 		}
 		if err != nil && !errors.Is(err, os.ErrNotExist) {
-			w.t.Fatal(err)
+			w.t.Fatalf("reading the state file while waiting for %q: %v", what, err)
 		}
 		if time.Now().After(end) {
 			s.Screen.Nodes = nil
@@ -247,7 +247,7 @@ func (w *window) node(what string, is func(node) bool) (n node) {
 
 func (w *window) byID(id string) node {
 	w.t.Helper()
-	return w.node(id, func(n node) bool { return n.ID == id })
+	return w.node("the enabled node "+id, func(n node) bool { return n.ID == id })
 }
 
 func place(x, y float64) []string {
@@ -275,7 +275,7 @@ func (w *window) endGlide() {
 	const glideTicks = 30
 	now, err := w.read()
 	w.ok(err)
-	w.until("the end of the glide", func(s state) bool { return s.Tick > now.Tick+glideTicks })
+	w.until("the end of the servers' animation", func(s state) bool { return s.Tick > now.Tick+glideTicks })
 }
 
 // click clicks n times with a button of the mouse.
@@ -318,7 +318,7 @@ func (w *window) key(name string) {
 // leader returns the leader of a paused run that opened at a later time.
 func (w *window) leader() (id int) {
 	w.t.Helper()
-	s := w.until("a leader in a run that stands still", func(s state) bool {
+	s := w.until("a leader in a paused run", func(s state) bool {
 		return !s.Playing && slices.ContainsFunc(s.Servers, leads)
 	})
 	return 1 + slices.IndexFunc(s.Servers, leads)
@@ -334,7 +334,7 @@ func (w *window) press(id string) {
 	if math.Hypot(x-w.lastX, y-w.lastY) <= samePlace {
 		now, err := w.read()
 		w.ok(err)
-		w.until("a click is a separate one", func(s state) bool { return s.Tick > now.Tick+doubleClickTicks })
+		w.until("the end of the double-click interval", func(s state) bool { return s.Tick > now.Tick+doubleClickTicks })
 	}
 	w.lastX, w.lastY = x, y
 	w.click(x, y, "1", 1)
@@ -343,7 +343,7 @@ func (w *window) press(id string) {
 // saying waits for a node with a prefix of its ID and a text, and returns the ID.
 func (w *window) saying(prefix, text string) string {
 	w.t.Helper()
-	return w.node(prefix+" with "+text, func(n node) bool {
+	return w.node(fmt.Sprintf("a node %s* with the text %q", prefix, text), func(n node) bool {
 		return strings.HasPrefix(n.ID, prefix) && strings.Contains(n.Label+" "+n.Value, text) && n.Rect[3] > 10
 	}).ID
 }

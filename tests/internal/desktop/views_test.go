@@ -33,10 +33,10 @@ func TestTheWindowSwitchesPansAndSavesViews(t *testing.T) {
 	w.press(w.saying("space/event/", "from S5 to S1 (down): vote for me in term 5"))
 	w.saying("story/", "This event: lost")
 	x, y := w.byID("plot").center()
-	for _, gesture := range []func(){func() { w.click(x, y, "4", 1) }, func() { w.drag(x, y, x+100, y) }, func() { w.key("0") }} {
+	for i, gesture := range []func(){func() { w.click(x, y, "4", 1) }, func() { w.drag(x, y, x+100, y) }, func() { w.key("0") }} {
 		before := w.byID("plot").Value
 		gesture()
-		w.node("another range than "+before, func(n node) bool { return n.ID == "plot" && n.Value != before })
+		w.node("a plot that "+[]string{"the wheel", "a drag", "the key 0"}[i]+" has moved away from "+before, func(n node) bool { return n.ID == "plot" && n.Value != before })
 	}
 
 	w.xdotool("type", "$")

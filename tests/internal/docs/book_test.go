@@ -39,7 +39,7 @@ func TestTheBookQuotesTheSource(t *testing.T) {
 		}
 		text := string(data)
 		if got, want := len(codeIn.FindAllString(text, -1)), strings.Count(text, "<!-- begin code"); got != want {
-			t.Errorf(`%s: %d of %d quotes have the form <!-- begin code: FILE, from "TEXT", 9 lines --> ... <!-- end code -->`, chapter, got, want)
+			t.Errorf(`%s: only %d of %d quotes have the required form <!-- begin code: FILE, from "TEXT", 9 lines --> ... <!-- end code -->`, chapter, got, want)
 			continue
 		}
 
@@ -63,7 +63,7 @@ func TestTheBookQuotesTheSource(t *testing.T) {
 			continue
 		}
 		if !*update {
-			t.Errorf("%s: quoted code differs from its source; renew it, and check the text around it: go test ./tests/internal/docs -run Book -update", chapter)
+			t.Errorf("%s: quoted code differs from its source; regenerate it, and check the text around it: go test ./tests/internal/docs -run Book -update", chapter)
 		} else if err := os.WriteFile(chapter, []byte(renewed), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -163,7 +163,7 @@ func TestTheSlidesOfALongRuleHaveAllItsSentences(t *testing.T) {
 				rest = covered.ReplaceAllString(rest, "")
 			}
 			if rest = strings.Trim(rest, "> \n"); passage.MatchString(text) && rest != "" {
-				t.Errorf("%s: no slide has this part of the rule: %s", chapter, rest)
+				t.Errorf("%s: this part of a rule is on no slide, want it inside <span data-slide>: %s", chapter, rest)
 			}
 		}
 	}
@@ -190,7 +190,7 @@ func TestWrongLinksOfTheBookAreFound(t *testing.T) {
 	const lesson = root + "/docs/scenarios/lesson-6.txt"
 	for _, fragment := range []string{"step=0", "step=99", "view=logs", "step=4&views=logs", "step=3"} {
 		if checkStopLink("Question", lesson, fragment) == nil {
-			t.Errorf("a question at %s is accepted, want an error", fragment)
+			t.Errorf("the Question link lesson-6.txt#%s is accepted, want an error", fragment)
 		}
 	}
 	if err := checkStopLink("Question", lesson, "step=4&view=logs,service"); err != nil {

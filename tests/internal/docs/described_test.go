@@ -172,7 +172,7 @@ func (s *source) list(dir, typ, prefix string) []string {
 		if f.Tag != nil {
 			tag, err := strconv.Unquote(f.Tag.Value)
 			if err != nil {
-				s.t.Fatal(err)
+				s.t.Fatalf("reading the field tag %s of %s: %v", f.Tag.Value, typ, err)
 			}
 			name, _, _ = strings.Cut(reflect.StructTag(tag).Get("json"), ",")
 		}

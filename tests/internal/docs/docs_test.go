@@ -163,7 +163,7 @@ func TestNamedPagesExist(t *testing.T) {
 		return err
 	})
 	if err != nil || found == 0 {
-		t.Errorf("found %d names of pages (error: %v), want some", found, err)
+		t.Errorf("found %d paths like docs/NAME.md in the source (error: %v), want some and no error", found, err)
 	}
 }
 

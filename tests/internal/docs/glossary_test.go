@@ -29,7 +29,7 @@ func glossaryPage() string {
 	return page
 }
 
-func TestThePageOfTheGlossaryIsCurrent(t *testing.T) {
+func TestTheGlossaryPageIsUpToDate(t *testing.T) {
 	const file = root + "/docs/reference/glossary.md"
 	if *update {
 		if err := os.WriteFile(file, []byte(glossaryPage()), 0o644); err != nil {

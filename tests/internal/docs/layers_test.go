@@ -63,7 +63,7 @@ func roundedSize(n int) string {
 }
 
 // A size may be off by a tenth, so that an ordinary change need not touch the README.
-func TestTheReadmeHasTheSizesOfTheLayers(t *testing.T) {
+func TestTheReadmeStatesEachLayersSize(t *testing.T) {
 	const readme = root + "/README.md"
 	text, err := os.ReadFile(readme)
 	if err != nil {
@@ -81,7 +81,7 @@ func TestTheReadmeHasTheSizesOfTheLayers(t *testing.T) {
 		}
 		stated, _ := strconv.Atoi(strings.ReplaceAll(string(cells[2]), ",", ""))
 		if math.Abs(float64(stated-size)) > float64(size)/10 {
-			t.Errorf("%s has %d lines, but the README says %s; regenerate it: go test ./tests/internal/docs -update", layer, size, cells[2])
+			t.Errorf("the layer %q has %d lines, but the README says %s; regenerate it: go test ./tests/internal/docs -update", layer, size, cells[2])
 		}
 	}
 

@@ -55,7 +55,7 @@ func run(t *testing.T, args ...string) string {
 	out, err := cmd.Output()
 	var status *exec.ExitError
 	if err != nil && !errors.As(err, &status) {
-		t.Fatal(err)
+		t.Fatalf("running raftarium %q: %v", args, err)
 	}
 	return string(out)
 }
@@ -64,7 +64,7 @@ func run(t *testing.T, args ...string) string {
 // first quoted line, and the number of lines.
 var outputIn = regexp.MustCompile(`(?s)<!-- begin output: (raftarium [^\n]*), from "([^"\n]+)", (\d+) lines -->\n(.*?)<!-- end output -->`)
 
-func TestTheRunsOfTheReadmeFitOnAScreen(t *testing.T) {
+func TestTheOutputOfReadmeCommandsFitsOnAScreen(t *testing.T) {
 	const screen = 22 // lines of a terminal, without its prompt
 	data, err := os.ReadFile(root + "/README.md")
 	if err != nil {
@@ -85,7 +85,7 @@ func TestTheRunsOfTheReadmeFitOnAScreen(t *testing.T) {
 	}
 }
 
-func TestQuotedOutputIsThatOfTheProgram(t *testing.T) {
+func TestQuotedOutputMatchesTheProgram(t *testing.T) {
 	found := 0
 	for _, page := range pages(t) {
 		data, err := os.ReadFile(page)
@@ -99,7 +99,7 @@ func TestQuotedOutputIsThatOfTheProgram(t *testing.T) {
 			lines := strings.Split(strings.TrimRight(run(t, strings.Fields(m[1])[1:]...), "\n"), "\n")
 			first := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), m[2]) })
 			if first < 0 || first+count > len(lines) {
-				t.Fatalf("%s: the output of %q has no %d lines that start with %q", page, m[1], count, m[2])
+				t.Fatalf("%s: want %d lines starting at %q in the output of %q, got:\n%s", page, count, m[2], m[1], strings.Join(lines, "\n"))
 			}
 			quoted := lines[first : first+count]
 			if first+count < len(lines) {
@@ -107,7 +107,7 @@ func TestQuotedOutputIsThatOfTheProgram(t *testing.T) {
 			}
 			want := "```\n$ " + m[1] + "\n...\n" + strings.Join(quoted, "\n") + "\n```\n"
 			if m[4] != want && !*update {
-				t.Errorf("%s: the output of %q differs; regenerate it: go test ./tests/internal/docs -update", page, m[1])
+				t.Errorf("%s: the output of %q differs; regenerate it: go test ./tests/internal/docs -update\nquoted:\n%sprinted:\n%s", page, m[1], m[4], want)
 			}
 			text = strings.Replace(text, m[0], strings.Replace(m[0], m[4]+"<!-- end", want+"<!-- end", 1), 1)
 		}

@@ -69,7 +69,7 @@ func lessonTable(t *testing.T) string {
 	return table
 }
 
-func TestThePageOfQuestionsIsCurrent(t *testing.T) {
+func TestTheQuestionsPageIsUpToDate(t *testing.T) {
 	const page = root + "/docs/reference/questions.md"
 	data, err := os.ReadFile(page)
 	if err != nil {

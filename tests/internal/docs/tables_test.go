@@ -121,7 +121,7 @@ func settings(t *testing.T) string {
 	t.Helper()
 	var saved strings.Builder
 	if _, err := (&script.Scenario{Config: script.DefaultConfig()}).WriteTo(&saved); err != nil {
-		t.Fatal(err)
+		t.Fatalf("saving the default scenario: %v", err)
 	}
 	defaults := map[string]string{}
 	for line := range strings.Lines(saved.String()) {
@@ -238,7 +238,7 @@ func commands(t *testing.T) string {
 	return list.String() + flags.String()
 }
 
-func TestTheTablesOfTheReferenceAreThoseOfTheProgram(t *testing.T) {
+func TestReferenceTablesMatchTheProgram(t *testing.T) {
 	for name, want := range tables(t) {
 		renewTable(t, name, func(string) string { return want })
 	}
@@ -253,7 +253,7 @@ func TestTheTablesOfTheReferenceAreThoseOfTheProgram(t *testing.T) {
 	}
 }
 
-func TestTheTablesOfTheCommandsAreThoseOfTheirHelp(t *testing.T) {
+func TestCommandTablesMatchTheHelp(t *testing.T) {
 	want := commands(t)
 	renewTable(t, "commands", func(string) string { return want })
 }
@@ -288,5 +288,5 @@ func renewTable(t *testing.T, name string, generate func(old string) string) {
 		}
 		return
 	}
-	t.Errorf("none of %v has a place for the table %q", referencePages, name)
+	t.Errorf("none of %v has the markers %q and %q for a generated table", referencePages, begin, end)
 }

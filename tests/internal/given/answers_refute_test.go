@@ -49,7 +49,9 @@ func (r *hostileRun) disturb(actions []string) {
 func (r *hostileRun) refute(format string, args ...any) {
 	var file strings.Builder
 	_, err := r.session.Scenario().WriteTo(&file)
-	must(r.t, err)
+	if err != nil {
+		r.t.Fatalf("saving the run that refutes an answer: %v", err)
+	}
 	r.t.Fatalf("event %d refutes an answer: %s\n%s", r.session.Events(), fmt.Sprintf(format, args...), &file)
 }
 
@@ -85,12 +87,12 @@ func (r *hostileRun) examine(counts tally) {
 		}
 		for e, proof := range r.safe {
 			if index := raft.Index(e[0]); wins && index >= st.FirstIndex() && termAt(st, index) != e[1] {
-				r.refute("%v can win without the entry. %s", st.ID, proof)
+				r.refute("%v can win without entry %d of term %d, which was proved safe: %s", st.ID, e[0], e[1], proof)
 			}
 		}
 		for e, proof := range r.doomed {
 			if index := raft.Index(e[0]); wins && termAt(st, index) == e[1] || int(r.session.Judge().CommittedTerm(index)) == e[1] {
-				r.refute("%v can commit the entry. %s", st.ID, proof)
+				r.refute("%v can commit entry %d of term %d, which was proved uncommittable: %s", st.ID, e[0], e[1], proof)
 			}
 		}
 		for _, entry := range st.Log {
@@ -147,7 +149,7 @@ func TestHostileRunsRefuteNoProof(t *testing.T) {
 			}
 			if r.examine(counts); len(r.servers) == n {
 				if c := r.disks().Contradiction(n); c != nil {
-					r.refute("reachable logs are refused: %v\n%v", c, r.disks())
+					r.refute("the run reached logs that are called impossible: %v\n%v", c, r.disks())
 				}
 			}
 		}

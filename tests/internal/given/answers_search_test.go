@@ -232,7 +232,9 @@ func compare(t *testing.T, found *search, st state, ahead int, counts tally) {
 		for i, term := range termsOf(log) {
 			if !asked[log[:i+1]] {
 				a, err := s.Committable(raft.Index(i+1), term)
-				must(t, err)
+				if err != nil {
+					t.Fatalf("logs and term %v: asking whether entry %d of term %d can be committed: %v", st, i+1, term, err)
+				}
 				counts["commit "+string(a.Decision)]++
 				if leads := func(terms int) bool { return strings.Contains(found.winners(st, terms), ","+log[:i+1]) }; a.Decision == cluster.No && leads(2) || a.Decision != cluster.No && (a.Decision == cluster.Yes) != leads(1) {
 					t.Fatalf("logs and term %v: %s\ngot %v\nbut in the search, a log with the entry leads within one term: %t, within two: %t",

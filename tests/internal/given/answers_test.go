@@ -21,31 +21,30 @@ import (
 
 var code = builtin.Code()
 
-func must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func parse(t testing.TB, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "test")
-	must(t, err)
+	if err != nil {
+		t.Fatalf("parsing %q: %v", text, err)
+	}
 	return sc
 }
 
 func start(t testing.TB, sc *script.Scenario) *cluster.Session {
 	t.Helper()
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
-	must(t, err)
+	if err != nil {
+		t.Fatalf("opening a run with %+v: %v", sc.Config, err)
+	}
 	return s
 }
 
 func fact(t testing.TB, text string) script.Fact {
 	t.Helper()
 	a, err := script.ParseAction("expect " + text)
-	must(t, err)
+	if err != nil {
+		t.Fatalf("parsing the fact %q: %v", text, err)
+	}
 	return a.(script.Expect).Fact
 }
 
@@ -55,7 +54,9 @@ type tally map[string]int
 func (c tally) ask(t testing.TB, s *cluster.Session, f script.Fact) cluster.Answer {
 	t.Helper()
 	a, err := s.Answer(f)
-	must(t, err)
+	if err != nil {
+		t.Fatalf("seed %d, event %d: asking about %q: %v", s.Config().Seed, s.Events(), f, err)
+	}
 	question := "win "
 	if f.Kind == script.FactSafe {
 		question = "lose "
@@ -80,7 +81,9 @@ func replay(t *testing.T, sc *script.Scenario, d *cluster.Demo, f script.Fact) {
 	t.Helper()
 	var file strings.Builder
 	_, err := sc.WriteTo(&file)
-	must(t, err)
+	if err != nil {
+		t.Fatalf("saving the demonstration %q: %v", d.Title, err)
+	}
 	s := start(t, parse(t, file.String()))
 	for s.Events() < d.Stops[len(d.Stops)-1].Event && s.Step() {
 	}
@@ -194,7 +197,7 @@ func TestAStaleLeaderCanTurnHalfIntoAMajority(t *testing.T) {
 	expect.Equal(t, "the committed term at index 2", s.Judge().CommittedTerm(2), 1)
 }
 
-func TestAnAmbiguousEntryGetsAnExample(t *testing.T) {
+func TestTheErrorForAnAmbiguousOrMissingEntryListsTheTerms(t *testing.T) {
 	for f, want := range map[[2]int]string{{2, 0}: "the terms 2 and 3 at index 2: write the term that you mean, like safe:2:2", {3, 7}: "only term 4"} {
 		_, err := start(t, parse(t, figure8c)).Answer(script.Fact{Kind: script.FactSafe, N: f[0], Term: raft.Term(f[1])})
 		if err == nil || !strings.Contains(err.Error(), want) {
@@ -204,16 +207,18 @@ func TestAnAmbiguousEntryGetsAnExample(t *testing.T) {
 }
 
 // Section 5.4.2 is about old entries on a majority of the disks. Copies in memory are another matter.
-func TestUnsavedCopiesAreNoMajority(t *testing.T) {
+func TestUnsavedCopiesDoNotProtectAnEntry(t *testing.T) {
 	s := start(t, parse(t, "workload none\nservers 3\nat 0s timeout s1\nat 100ms disk 100ms\nat 100ms put c1 x a via s1\n"))
 	s.Advance(140 * time.Millisecond)
 	a := tally{}.ask(t, s, fact(t, "safe 2 1"))
 	expect.Equal(t, "the entry can be lost", a.Decision, cluster.Yes)
 	expect.Contains(t, "the reason", a.Reason, "are saved")
-	expect.Equal(t, "the reason cites §5.4.2", strings.Contains(a.Reason, "§5.4.2"), false)
+	if strings.Contains(a.Reason, "§5.4.2") {
+		t.Errorf("got the reason %q, want no mention of §5.4.2, which is about saved copies", a.Reason)
+	}
 }
 
-func TestFactsTriggerAndNeedFormat4(t *testing.T) {
+func TestSafeAndElectableTriggerWhenStepsAndNeedFormat4(t *testing.T) {
 	for _, line := range []string{"when safe 2 2 note x", "when not s5 electable note x"} {
 		sc := parse(t, "workload none\n"+figure8c+"at 0s isolate s5\nat 0s timeout s1\nat 0s "+line)
 		s := start(t, sc)
@@ -222,12 +227,14 @@ func TestFactsTriggerAndNeedFormat4(t *testing.T) {
 		}
 		var file strings.Builder
 		_, err := parse(t, "at 0s "+line).WriteTo(&file)
-		must(t, err)
+		if err != nil {
+			t.Fatalf("saving a scenario with %q: %v", line, err)
+		}
 		expect.Contains(t, "the saved file", file.String(), "format 4", line)
 	}
 	for _, bad := range []string{"safe", "safe 2", "safe 0 1", "safe 1 0", "s1 safe 1 1", "electable", "c1 electable"} {
 		if _, err := script.ParseAction("expect " + bad); err == nil {
-			t.Errorf("%q is accepted, want an error", bad)
+			t.Errorf("the malformed fact %q is accepted, want an error", bad)
 		}
 	}
 }
@@ -283,7 +290,9 @@ func TestDemonstrationsReplayFromSavedFutures(t *testing.T) {
 		servers := 3 + 2*(seed%3)
 		faults := []string{"at 400ms isolate s1 s2", "at 400ms crash s2", "faults crash,partition,pause", "loss 5%"}[seed%4]
 		run, err := travel.Open(code, parse(t, fmt.Sprintf("servers %d\nclients 2\nseed %d\n%s\n", servers, seed, faults)), travel.Options{})
-		must(t, err)
+		if err != nil {
+			t.Fatalf("seed %d: opening the run: %v", seed, err)
+		}
 		run.AdvanceTo(travel.Moment{Events: 1 << 30, At: netsim.Time(time.Duration(350+seed*37%500) * time.Millisecond)}, 1<<30)
 		f := script.Fact{Kind: script.FactElectable, Server: raft.ID(1 + seed/3%servers)}
 		for _, id := range script.FirstServers(servers) {
@@ -292,7 +301,9 @@ func TestDemonstrationsReplayFromSavedFutures(t *testing.T) {
 			}
 		}
 		if a := counts.ask(t, run.Session(), f); a.Demo != nil {
-			must(t, run.Show(a.Demo))
+			if err := run.Show(a.Demo); err != nil {
+				t.Fatalf("seed %d: showing the demonstration about %q: %v", seed, f, err)
+			}
 			replay(t, run.Saved(), a.Demo, f)
 			counts["replayed"]++
 		}
@@ -308,7 +319,9 @@ func TestPracticeQuestionsAreConsistentAndRepeatable(t *testing.T) {
 	counts, n := tally{}, 600
 	for number := range uint64(n) {
 		q, err := practice.New(code, number)
-		must(t, err)
+		if err != nil {
+			t.Fatalf("generating question %d: %v", number, err)
+		}
 		counts[fmt.Sprint("kind ", number%3, " ", q.Answer.Decision)]++
 		if impossible := (script.Given{Logs: q.Logs}).Contradiction(len(q.Logs)) != nil; impossible != (q.Scenario == "") {
 			t.Fatalf("question %d: the logs %v are contradictory: %t; want a scenario exactly if they aren't. The answer is %v",
@@ -352,7 +365,9 @@ func BenchmarkAnswer(b *testing.B) {
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			s, err := cluster.Open(code, parse(b, c.scenario), cluster.Options{Narrate: true})
-			must(b, err)
+			if err != nil {
+				b.Fatalf("opening the run: %v", err)
+			}
 			s.Advance(c.after)
 			for b.Loop() {
 				tally{}.ask(b, s, fact(b, c.about))
@@ -368,7 +383,10 @@ func TestTheReasonSaysWhetherAnEntrysCopiesProtectIt(t *testing.T) {
 		"log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3": "does not commit it (§5.4.2)",
 	} {
 		a, err := start(t, parse(t, logs+"\nworkload none")).Answer(fact(t, "safe 2 2"))
-		if must(t, err); !strings.Contains(a.String(), want) {
+		if err != nil {
+			t.Fatalf("%q: asking whether entry 2 of term 2 can be lost: %v", logs, err)
+		}
+		if !strings.Contains(a.String(), want) {
 			t.Errorf("%q: can entry 2 of term 2 be lost? Got %q, want %q in it", logs, &a, want)
 		}
 	}

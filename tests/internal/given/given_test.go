@@ -25,7 +25,7 @@ func open(t *testing.T, code cluster.Code, sc *script.Scenario) *cluster.Session
 	t.Helper()
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with %+v: %v", sc.Config, err)
 	}
 	return s
 }
@@ -91,7 +91,7 @@ func TestSampleOfFigure7RunsWithAnyRaftAndSaves(t *testing.T) {
 		}
 		var saved strings.Builder
 		if _, err := s.Scenario().WriteTo(&saved); err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: saving the run: %v", code.Raft.Name, err)
 		}
 		if want := `"needs raftarium format 4"`; !strings.HasPrefix(saved.String(), want) {
 			t.Errorf("want %s at the start of the saved file, got:\n%s", want, &saved)
@@ -105,7 +105,7 @@ func TestOverwriteIsAViolationOnlyForCommittedEntries(t *testing.T) {
 		text := header("11/11/1") + fmt.Sprintf("committed %d\nfor 1s\nworkload none\nwithout election-restriction pre-vote\nat 0s timeout s3\n", committed)
 		s := play(t, builtin.Code(), parse(t, text))
 		if v := s.Final(); v.OK() != ok {
-			t.Errorf("entry 2 is overwritten with commit index %d: the verdict is OK: %t, want %t: %+v", committed, v.OK(), ok, v)
+			t.Errorf("entry 2 is overwritten with commit index %d: got OK() = %t, want %t; verdict: %+v", committed, v.OK(), ok, v)
 		}
 		expect.Equal(t, fmt.Sprintf("committed %d: S1's term at index 2", committed), s.Judge().TermAt(1, 2), 2)
 	}

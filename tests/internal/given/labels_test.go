@@ -68,7 +68,7 @@ func TestTheExampleEndsWithTheLabelledLeaders(t *testing.T) {
 	}
 }
 
-func TestTextBesideTheTermsCountsOrGetsItsOwnNote(t *testing.T) {
+func TestAnnotationsInPastedLogsAffectTheAnswerOrGetARemark(t *testing.T) {
 	const behind = "S1: 1\nS2: 1 2\nS3: 1 2\n"
 	for _, c := range []struct {
 		text string
@@ -107,9 +107,10 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	sc := parse(t, rows)
 	sc.Config.For /= 100
 	s := play(t, builtin.Code(), sc)
-	leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2})
-	expect.Equal(t, "S2 leads in place of the crashed S1", leads, true)
-	if expect.Equal(t, fmt.Sprintf("the number of the steps %v", sc.Steps), len(sc.Steps), 1) {
+	if leads, actual := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2}); !leads {
+		t.Errorf("want S2 to lead in place of the crashed S1, but %s", actual)
+	}
+	if expect.Len(t, "steps that the label adds", sc.Steps, 1) {
 		expect.Equal(t, "the step that the label adds", sc.Steps[0].Action.String(), "crash s1")
 	}
 	pasted, _ := script.ReadLogs(rows)

@@ -141,7 +141,7 @@ func originOf(t *testing.T, sc *script.Scenario) script.Origin {
 	t.Helper()
 	o, err := sc.Origin()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("%ssearching for a run that produces these logs: %v", sc.Config.Given, err)
 	}
 	if o.Possible {
 		checkRun(t, sc.Config.Given, o)
@@ -178,13 +178,13 @@ func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 			}
 			// A "yes" has a checked run, so it may need more terms than the exhaustive search has.
 			if want := reachable[highest][key(logs)]; fixed.Possible != want || fixed.Impossible == want {
-				t.Errorf("%s with the default terms: got %+v, want Possible %t and Impossible %t", key(logs), fixed, want, !want)
+				t.Errorf("logs %s with the default terms: got %+v, want Possible %t and Impossible %t", key(logs), fixed, want, !want)
 			}
 			if free.Possible == free.Impossible {
-				t.Errorf("%s with any terms: got %+v, want either Possible or Impossible", key(logs), free)
+				t.Errorf("logs %s with any terms: got %+v, want either Possible or Impossible", key(logs), free)
 			}
 			if !free.Possible && reachable[len(reachable)-1][key(logs)] {
-				t.Errorf("%s with any terms: got %+v, want Possible, since the search reaches it", key(logs), free)
+				t.Errorf("logs %s with any terms: got %+v, want Possible, since the search reaches it", key(logs), free)
 			}
 			if pictures++; fixed.Possible {
 				withDefault++
@@ -265,7 +265,7 @@ func BenchmarkPossible(b *testing.B) {
 		b.Run(strings.ReplaceAll(picture, "/", ","), func(b *testing.B) {
 			for b.Loop() {
 				if _, err := cluster.Possible(builtin.Code(), scenarioOf(strings.Split(picture, "/"))); err != nil {
-					b.Fatal(err)
+					b.Fatalf("asking whether the logs are possible: %v", err)
 				}
 			}
 		})

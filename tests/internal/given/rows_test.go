@@ -13,7 +13,7 @@ import (
 	"raftarium/tests/builtin"
 )
 
-func TestShowMeProducesTheLogsFromItsFile(t *testing.T) {
+func TestASavedExampleReplaysToTheGivenLogs(t *testing.T) {
 	pictures, random := slices.Clone(figures), rand.New(rand.NewPCG(1, 1))
 	for n := 1; n <= slow.Count(3, 4); n++ {
 		eachPicture(n, func(logs []string) {
@@ -26,14 +26,14 @@ func TestShowMeProducesTheLogsFromItsFile(t *testing.T) {
 		sc := scenarioOf(strings.Split(picture, "/"))
 		a, err := cluster.Possible(builtin.Code(), sc)
 		if err != nil || (a.Decision == cluster.Yes) != (a.Demo != nil) {
-			t.Fatalf("%s: got the answer %v (error %v), want an example exactly if it is yes", picture, &a, err)
+			t.Fatalf("logs %s: got the answer %v (error %v), want an example exactly if it is yes", picture, &a, err)
 		}
 		if a.Demo == nil {
 			continue
 		}
 		var file strings.Builder
 		if _, err := a.Demo.Scenario.WriteTo(&file); err != nil {
-			t.Fatal(err)
+			t.Fatalf("logs %s: saving the example: %v", picture, err)
 		}
 		s := play(t, builtin.Code(), parse(t, file.String()))
 		for _, id := range script.FirstServers(sc.Config.Servers) {
@@ -43,10 +43,10 @@ func TestShowMeProducesTheLogsFromItsFile(t *testing.T) {
 				log = append(log, term)
 			}
 			if want := sc.Config.Given.Log(id); !slices.Equal(log, want) {
-				t.Fatalf("%s: %v ends the example with the log %v, want %v", picture, id, log, want)
+				t.Fatalf("logs %s: %v ends the example with the log %v, want %v", picture, id, log, want)
 			}
 			if found := s.Judge().Violations(); len(found) > 0 {
-				t.Fatalf("%s: the example has the violations %v, want none", picture, found)
+				t.Fatalf("logs %s: the example has the violations %v, want none", picture, found)
 			}
 		}
 	}

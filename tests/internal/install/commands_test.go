@@ -49,7 +49,9 @@ func (r *rig) servePage() string {
 	})
 
 	line, err := bufio.NewReader(out).ReadString('\n')
-	r.ok(err)
+	if err != nil {
+		r.t.Fatalf("reading the address that raftarium web prints, after %q: %v", line, err)
+	}
 	url := regexp.MustCompile(`http://\S+/`).FindString(line)
 	page := r.get(url)
 	if !strings.Contains(string(page), `<img alt="" src="data:`) {
@@ -57,7 +59,7 @@ func (r *rig) servePage() string {
 	}
 	wasm := regexp.MustCompile(`raftarium\.[0-9a-f]+\.wasm`).Find(page)
 	if program := r.get(url + string(wasm)); !strings.HasPrefix(string(program), "\x00asm") {
-		r.t.Errorf("the page's program %q is no WebAssembly", wasm)
+		r.t.Errorf("the page's program %q starts with %.20q, want the WebAssembly header", wasm, program)
 	}
 	return url
 }

@@ -46,7 +46,7 @@ func newRig(t *testing.T) *rig {
 	r := &rig{t: t, home: testdir.For(t, "home"), env: os.Environ()}
 	out, err := exec.CommandContext(t.Context(), "go", "env", "GOCACHE", "GOMODCACHE", "GOPROXY").Output()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("go env: %v", err)
 	}
 	values := strings.Split(string(out), "\n")
 	r.set("GOCACHE="+values[0], "GOMODCACHE="+values[1], "GOPROXY="+values[2], "GOFLAGS=", "GOENV=off",
@@ -76,7 +76,7 @@ func (r *rig) runWith(env []string, status int, dir, program string, args ...str
 	cmd.Stdout, cmd.Stderr = &out, &out
 	err := cmd.Run()
 	if cmd.ProcessState == nil || cmd.ProcessState.ExitCode() != status {
-		r.t.Fatalf("%s %s: %v, want status %d\n%s", filepath.Base(program), strings.Join(args, " "), err, status, out.String())
+		r.t.Fatalf("%s %s: got the error %v, want exit status %d\n%s", filepath.Base(program), strings.Join(args, " "), err, status, out.String())
 	}
 	return out.String()
 }
@@ -137,7 +137,7 @@ func renamed(t *testing.T, text []byte, old, module string) []byte {
 	set := token.NewFileSet()
 	f, err := parser.ParseFile(set, "", text, parser.ImportsOnly)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the imports of %q: %v", text, err)
 	}
 	for _, imp := range slices.Backward(f.Imports) {
 		path, err := strconv.Unquote(imp.Path.Value)
@@ -157,7 +157,9 @@ func renamed(t *testing.T, text []byte, old, module string) []byte {
 func (r *rig) submission() string {
 	r.t.Helper()
 	files, err := reference.Files(1, "main")
-	r.ok(err)
+	if err != nil {
+		r.t.Fatalf("getting the reference solution of exercise 1: %v", err)
+	}
 	dir := r.path("class", "alice")
 	for name, text := range files {
 		r.write(filepath.Join(dir, "01-election", name), text)

@@ -50,7 +50,7 @@ func (r *rig) site() {
 		r.t.Error("the page has no poster, want an inline image")
 	}
 	if !strings.Contains(string(page), `"og:image" content="https://example.org/raft/preview.`) {
-		r.t.Error("the page has no absolute address of its preview")
+		r.t.Error("index.html has no og:image below the --url https://example.org/raft, want one")
 	}
 	if list, err := filepath.Glob(filepath.Join(dir, "raftarium.*.wasm")); err != nil || len(list) != 1 {
 		r.t.Errorf("the site has the programs %v (error %v), want one", list, err)

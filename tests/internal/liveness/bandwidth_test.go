@@ -55,7 +55,7 @@ func catchUp(t *testing.T, sc *script.Scenario) (sent, distinct int, took time.D
 	}
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run: %v", err)
 	}
 	var v cluster.View
 	commit := func(after time.Duration, server int) raft.Index {

@@ -176,7 +176,7 @@ func (o *outage) run(t *testing.T) (v check.Verdict, waited bool) {
 	return s.Final(), s.Expectations()[0].OK
 }
 
-func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
+func TestExtraFaultsDoNotTurnALongWaitIntoConfirmedProgress(t *testing.T) {
 	runs, compared := slow.Count(6, 600), 0
 	for seed := range uint64(runs) {
 		r := rand.New(rand.NewPCG(seed, 2))
@@ -202,7 +202,7 @@ func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
 		}
 	}
 	if compared < runs*2/3 {
-		t.Errorf("the faults left only %d of %d waits as they were, want at least two thirds", compared, runs)
+		t.Errorf("with the added faults, the client still waited in only %d of %d runs, want at least two thirds", compared, runs)
 	}
 }
 
@@ -225,7 +225,7 @@ func TestSlowButWorkingClusterGetsYes(t *testing.T) {
 	}
 }
 
-func TestReasonDescribesTheWait(t *testing.T) {
+func TestUnknownProgressNamesTheCauseOfTheWait(t *testing.T) {
 	for name, want := range map[string]string{
 		"outage-with-a-slow-majority.txt": "durable writes up to 30s",
 		"outage-of-a-distant-client.txt":  "usually needs",

@@ -243,7 +243,7 @@ func TestGeneratedClientStallsOnlyIfItStopsRetrying(t *testing.T) {
 		const steps = "servers 5\nclients 1\nworkload none\nat 0s timeout s5\nat 0s crash s2 s3\nat 1s put c1 x last\n"
 		s := play(t, d.change(reference()), parse(t, "for 62s\n"+steps))
 		if v := s.Final(); !v.OK() || s.Busy(1) {
-			t.Errorf("%+v: got the violations %+v and a waiting client: %t, want neither", d, v.Violations, s.Busy(1))
+			t.Errorf("the correct client %+v: got the violations %+v and busy = %t, want none and false", d, v.Violations, s.Busy(1))
 		}
 		for _, broken := range d.breaks() {
 			if v := play(t, broken.change(reference()), parse(t, "for 22s\n"+steps)).Final(); v.Progress != check.No {
@@ -258,11 +258,11 @@ func TestGeneratedClientLosesPointsOnlyIfItStopsRetrying(t *testing.T) {
 	eachDesign(t, len(timerStyles), func(t *testing.T, d clientDesign) {
 		for _, exercise := range []lab.Exercise{exam6.Exercise(), exam7.Exercise()} {
 			if failed := firstFailure(&exercise, d); failed != nil {
-				t.Errorf("%+v fails %s of %s, want all points: %s", d, failed.Name, exercise.Name, failed.Reason)
+				t.Errorf("the correct client %+v fails %s of %s, want all points: %s", d, failed.Name, exercise.Name, failed.Reason)
 			}
 			for _, broken := range d.breaks() {
 				if firstFailure(&exercise, broken) == nil {
-					t.Errorf("%+v gets all points of %s, want fewer", broken, exercise.Name)
+					t.Errorf("the client %+v never retries, but gets all points of %s, want fewer", broken, exercise.Name)
 				}
 			}
 		}

@@ -54,7 +54,7 @@ func TestYieldingIsNarrated(t *testing.T) {
 	sc := load(t, "disks/slow-leader.txt")
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening slow-leader.txt: %v", err)
 	}
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}

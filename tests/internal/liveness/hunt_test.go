@@ -144,13 +144,13 @@ func TestDefaultHuntFindsStalls(t *testing.T) {
 }
 
 // Default timeouts on these slow links would stall correct code too.
-func TestReducedStallNeedsTheFault(t *testing.T) {
+func TestCorrectCodePassesTheReducedRunOfAStall(t *testing.T) {
 	slow.Test(t, "reduces a run")
 	code := withClient(func(c kv.Client) kv.Client { return registersAgain{c} })
 	sc := parse(t, "servers 2\nclients 1\nsessions 1\nlatency 400ms..500ms\nelection 3s..6s\nfor 100s")
 	small, err := hunt.Minimize(code, sc, check.Progress, hunt.DefaultEffort, nil)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reducing the stalled run: %v", err)
 	}
 	if v := play(t, builtin.Code(), small.Scenario).Final(); !v.OK() {
 		t.Errorf("correct code gets the violations %+v in the reduced run, want none", v.Violations)

@@ -131,7 +131,7 @@ func withAllRules(sc *script.Scenario) *script.Scenario {
 	return &c
 }
 
-func TestIdleFaultsDoNotHideAStall(t *testing.T) {
+func TestUnrelatedFaultsDoNotHideAStall(t *testing.T) {
 	slow.Test(t, "simulates many long runs")
 	for name, base := range stalls(t) {
 		t.Run(name, func(t *testing.T) {
@@ -143,7 +143,7 @@ func TestIdleFaultsDoNotHideAStall(t *testing.T) {
 					if line := b.idleFault(r, &sc.Config); line != "" {
 						a, err := script.ParseAction(line)
 						if err != nil {
-							t.Fatal(err)
+							t.Fatalf("parsing the fault %q: %v", line, err)
 						}
 						sc.Steps = append(sc.Steps, script.Step{At: sc.Steps[len(sc.Steps)-1].At, Action: a})
 					}
@@ -153,11 +153,11 @@ func TestIdleFaultsDoNotHideAStall(t *testing.T) {
 				}
 				added := sc.Steps[len(base.Steps):]
 				if v := firstViolation(t, builtin.Code(), &sc); v.Progress != check.No || !v.Safety {
-					t.Errorf("with %v: got %+v, want a safe run that violates progress", added, v)
+					t.Errorf("seed %d, with the added faults %v: got %+v, want a safe run that violates progress", seed, added, v)
 				}
 				sc.Config.For = min(sc.Config.For, base.Config.For+4*time.Second)
 				if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
-					t.Errorf("with all rules and %v: got %+v, want no violation", added, v)
+					t.Errorf("seed %d, with all rules and the added faults %v: got %+v, want no violation", seed, added, v)
 				}
 			}
 		})
@@ -178,7 +178,7 @@ func harmlessFaults(t *testing.T, r *rand.Rand, sc *script.Scenario, b *bystande
 		for line := range strings.SplitSeq(faults[i%len(faults)], ";") {
 			a, err := script.ParseAction(line)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing the fault %q: %v", line, err)
 			}
 			sc.Steps = append(sc.Steps, script.Step{At: at, Action: a})
 		}
@@ -213,7 +213,7 @@ func TestHarmlessFaultsDoNotTurnAStallIntoYes(t *testing.T) {
 func firstViolation(t *testing.T, code cluster.Code, sc *script.Scenario) check.Verdict {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with %+v: %v", sc.Config, err)
 	}
 	s.AdvanceTo(netsim.Time(sc.Config.For))
 	return s.Final()

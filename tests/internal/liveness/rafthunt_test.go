@@ -143,7 +143,7 @@ func (g generated) hunt(t *testing.T, kind defectKind, seed uint64) hunt.Trial {
 	o.Servers = []int{3, 4, 5}[seed%3]
 	trial, err := hunt.Try(code, o, seed)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("hunting with seed %d (Raft: %s): %v", seed, kind, err)
 	}
 	return trial
 }
@@ -151,7 +151,7 @@ func (g generated) hunt(t *testing.T, kind defectKind, seed uint64) hunt.Trial {
 func textOf(t *testing.T, sc *script.Scenario) string {
 	var text strings.Builder
 	if _, err := sc.WriteTo(&text); err != nil {
-		t.Fatal(err)
+		t.Fatalf("saving the failed run: %v", err)
 	}
 	return text.String()
 }

@@ -148,7 +148,7 @@ func checkRepair(t *testing.T, design raftDesign, plan repairPlan, kind defectKi
 	bug := new(defect)
 	s, err := cluster.Open(design.code(bug), parse(t, plan.settings), cluster.Options{Trace: -1, NoHistory: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with %q: %v", plan.settings, err)
 	}
 	r := repairRun{Session: s, t: t, plan: plan}
 	if kind == stopsGoingBack || kind == goesBackInCircle {
@@ -175,7 +175,7 @@ func checkRepair(t *testing.T, design raftDesign, plan repairPlan, kind defectKi
 		got = "neither a stall nor the end of the repair, want the follower to catch up"
 	}
 	if got != "" {
-		t.Errorf("%s: got %s\ndesign %+v\nplan %+v\n%s", kind, got, design, r.plan, strings.Join(r.actions, "\n"))
+		t.Errorf("Raft variant %q: got %s\ndesign %+v\nplan %+v\n%s", kind, got, design, r.plan, strings.Join(r.actions, "\n"))
 	}
 	return v.Progress
 }

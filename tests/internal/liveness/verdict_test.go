@@ -22,7 +22,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), t.Name())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", text, err)
 	}
 	return sc
 }
@@ -40,7 +40,7 @@ func play(t *testing.T, code cluster.Code, sc *script.Scenario) *cluster.Session
 	t.Helper()
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with %+v: %v", sc.Config, err)
 	}
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}
@@ -60,7 +60,7 @@ func passes(t *testing.T, code cluster.Code, sc *script.Scenario, progress check
 	}
 	for _, e := range s.Expectations() {
 		if !e.OK {
-			t.Errorf("seed %d: expected %v, but %s", sc.Config.Seed, e.Fact, e.Actual)
+			t.Errorf("seed %d, at %v: expected %v, but %s", sc.Config.Seed, e.At, e.Fact, e.Actual)
 		}
 	}
 }
@@ -189,7 +189,7 @@ func TestUnjudgedStallNamesItsCause(t *testing.T) {
 	} {
 		v := play(t, builtin.Code(), parse(t, scenario)).Final()
 		expect.Equal(t, scenario+"\nprogress", v.Progress, check.Unknown)
-		expect.Equal(t, scenario+"\nhas a stall", v.Stall != "", want != "")
+		expect.Equal(t, scenario+"\nthe verdict describes a stall (`"+v.Stall+"`)", v.Stall != "", want != "")
 		expect.Contains(t, scenario+"\nthe stall", v.Stall, want)
 	}
 }

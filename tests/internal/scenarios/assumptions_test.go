@@ -30,11 +30,11 @@ func playPastViolations(t *testing.T, text string) *cluster.Session {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "test.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", text, err)
 	}
 	s, err := cluster.Open(code, sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %q: %v", text, err)
 	}
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}
@@ -144,7 +144,7 @@ func TestAViolationNamesTheLostDisksThatMayHaveCausedIt(t *testing.T) {
 			got = all[0].Text
 		}
 		if !strings.HasSuffix(got, "Raft assumes stable storage, but "+want) {
-			t.Errorf("%s: the first violation is %q, want it to end with %q", steps, got, want)
+			t.Errorf("%s: the first violation is %q, want it to end with %q", steps, got, "Raft assumes stable storage, but "+want)
 		}
 	}
 }

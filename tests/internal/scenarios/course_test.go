@@ -56,8 +56,10 @@ func TestTheLibraryBeginsWithTheCourse(t *testing.T) {
 		want := i < len(course)
 		expect.Equal(t, s.Name+" is a lesson", s.Lesson(), want)
 		if want {
-			expect.Equal(t, "the next lesson", s.Name, fmt.Sprint("lesson-", i+1))
-			expect.Equal(t, s.Name+" has at least two hints", len(s.Hints()) >= 2, true)
+			expect.Equal(t, fmt.Sprintf("file %d after the introduction", i+1), s.Name, fmt.Sprint("lesson-", i+1))
+			if len(s.Hints()) < 2 {
+				t.Errorf("%s has the hints %q, want at least two", s.Name, s.Hints())
+			}
 		}
 	}
 }
@@ -94,7 +96,7 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 				}
 				next := slices.IndexFunc(sc.Steps[i:], func(st script.Step) bool { return st.Action.Verb() == "note" })
 				if next < 0 || len(asked) == len(l.otherwise) {
-					t.Fatalf("line %d: want a note after this question, and an action for it in the table course", ask.Line)
+					t.Fatalf("line %d: want a note after this question, and an action for it in the course table", ask.Line)
 				}
 				other := sc
 				other.Steps = slices.Concat(
@@ -103,7 +105,7 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 				if line := l.otherwise[len(asked)]; line == "" {
 					other = switched(other, l.rule)
 				} else if a, err := script.ParseAction(line); err != nil {
-					t.Fatal(err)
+					t.Fatalf("parsing %q from the course table: %v", line, err)
 				} else {
 					other.Steps[len(other.Steps)-next].Action = a
 				}
@@ -114,7 +116,7 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 			}
 		}
 		if len(asked) != len(l.otherwise) {
-			t.Errorf("the lesson has %d questions, want %d as in the table course", len(asked), len(l.otherwise))
+			t.Errorf("the lesson has %d questions, want %d as in the course table", len(asked), len(l.otherwise))
 		}
 	})
 }
@@ -196,7 +198,7 @@ func checkAttempt(t *testing.T, name string, p solve.Position) {
 	t.Helper()
 	const mostButtons = 13
 	if n := len(p.Offered()); n > mostButtons {
-		t.Fatalf("%v offers %d moves, want at most %d", p, n, mostButtons)
+		t.Fatalf("after the moves %q, the task offers %d moves, want at most %d", p, n, mostButtons)
 	}
 	breaksRaft := name == "lesson-9" || name == "lesson-14"
 	if violations := p.Judge().Violations(); len(violations) > 0 && !breaksRaft {
@@ -210,7 +212,7 @@ func checkAttempt(t *testing.T, name string, p solve.Position) {
 		t.Fatalf("the attempt %v wins, want no win shorter than the solution %q", p, p.Task.Solution)
 	}
 	if p.DeadEnd != "" {
-		t.Fatalf("%v wins after the dead end %q, want no win after a dead end", p, p.DeadEnd)
+		t.Fatalf("the attempt %v wins after the dead end %q, want no win after a dead end", p, p.DeadEnd)
 	}
 	w := win{moves: p.Names()}
 	p.View(&w.View)
@@ -228,7 +230,7 @@ func TestTheSolutionOfEachLessonWins(t *testing.T) {
 		}
 		checkAttempt(t, file.Name, end)
 		if len(task.Solution) < 2 {
-			t.Errorf("%v wins with one click, want a task that needs the lesson", end)
+			t.Errorf("the attempt %v wins with one click, want a task that needs the lesson", end)
 		}
 		if task.IsPuzzle() {
 			t.Errorf("the task has the flaw %q, want none", task.Flaw.Text)
@@ -250,7 +252,7 @@ func TestLesson6IsHopelessOnceS5Leads(t *testing.T) {
 	file, _ := shipped.Find("lesson-6")
 	lost := follow(t, firstPosition(t, taskIn(t, file), false), "Time out S5", "Time out S5")
 	if !strings.HasPrefix(lost.DeadEnd, "S5 overwrote v=a") {
-		t.Fatalf("%v has the dead end %q, want that of S5", lost, lost.DeadEnd)
+		t.Fatalf("the attempt %v has the dead end %q, want one that starts with \"S5 overwrote v=a\"", lost, lost.DeadEnd)
 	}
 	search(t, lost, slow.Count(3, 5), func(p solve.Position) { checkAttempt(t, file.Name, p) })
 }
@@ -270,12 +272,12 @@ func TestATaskThatNeedsAWriteInPlaceOfTheNoOpSaysSo(t *testing.T) {
 		needsClient := slices.ContainsFunc(taskIn(t, file).Solution, func(move string) bool { return strings.HasPrefix(move, "C1 ") })
 		task := stops[len(stops)-1].Text
 		if want := lacksNoOp && needsClient; strings.Contains(task, "doesn't add an entry until a client writes") != want {
-			t.Errorf("%s has the task %q; want a word on the missing no-op: %v", file.Name, task, want)
+			t.Errorf("%s: the task %q mentions the missing no-op: got %t, want %t", file.Name, task, !want, want)
 		}
 	}
 }
 
-func TestTheClientsOfASetUpLeaveBeforeTheFirstStop(t *testing.T) {
+func TestSetupClientsLeaveBeforeTheFirstStop(t *testing.T) {
 	for _, name := range []string{"lesson-4", "lesson-5", "figure-7"} {
 		file, _ := shipped.Find(name)
 		s := start(t, futures(t, file, 0)[0])

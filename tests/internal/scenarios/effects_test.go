@@ -33,7 +33,7 @@ func TestNarrationDescribesTheEffectOfAMove(t *testing.T) {
 		var got string
 		for name := range strings.SplitSeq(c.moves, ", ") {
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("%s, %s: before the move %q: %v", c.file, c.moves, name, err)
 			}
 			played = append(played, lecture.Find(task.Offered(s, played), name))
 			got, err = task.Narrate(s, played[len(played)-1])

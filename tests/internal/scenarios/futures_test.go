@@ -32,9 +32,9 @@ func figure8Futures(r *run) {
 	}
 	expect("terms in the logs at 1.755s", logs, "[[1 1 2 2] [1 1 2 2] [1 1 2 2] [1 1 2 3] [1 1 2 3]]")
 	expect("leaders and their terms at 1.755s", leaders, "[S1:4 S5:3]")
-	expect("commit index of S1", r.server(1).Raft.Commit, "0")
-	expect("overwritten entries of S3", len(r.server(3).Overwritten), "1")
-	expect("committed while S3 is down", r.to(1920*ms).Stats.Committed, "3")
+	expect("S1's commit index at 1.755s", r.server(1).Raft.Commit, "0")
+	expect("S3's overwritten entries at 1.755s", len(r.server(3).Overwritten), "1")
+	expect("committed entries at 1.92s, while S3 is down", r.to(1920*ms).Stats.Committed, "3")
 
 	var answered []time.Duration
 	for n, term := range []string{"2", "2", "3"} {

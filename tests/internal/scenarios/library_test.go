@@ -39,7 +39,7 @@ func start(t testing.TB, sc script.Scenario) *cluster.Session {
 	t.Helper()
 	s, err := cluster.Open(code, &sc, cluster.Options{Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with %+v: %v", sc.Config, err)
 	}
 	return s
 }
@@ -73,7 +73,7 @@ func TestEveryExpectationHoldsOnTwentySeeds(t *testing.T) {
 			for i, sc := range futures(t, file, seed) {
 				s, where := play(t, sc), fmt.Sprintf("%s, future %d, seed %d", file.Name, i+1, sc.Config.Seed)
 				for _, e := range failures(s) {
-					t.Errorf("%s: at %v expect %v, but %s", where, e.At, e.Fact, e.Actual)
+					t.Errorf("%s: at %v, expected %v, but %s", where, e.At, e.Fact, e.Actual)
 				}
 				// A puzzle may start before anything has happened. The test of its solution checks that future.
 				isChecked := len(s.Expectations()) > 0 || slices.ContainsFunc(sc.Steps, isFlaw)

@@ -116,14 +116,14 @@ func (z puzzle) checkMoment(t *testing.T, moves []string) *lecture.Moment {
 	t.Helper()
 	m, err := z.Moment(code, moves)
 	if err != nil {
-		t.Fatalf("%q: cannot find the moment: %v", moves, err)
+		t.Fatalf("moves %q: cannot find the moment at which the rule matters: %v", moves, err)
 	}
 	if m == nil || m.Server == raft.None {
-		t.Fatalf("%q has the moment %v, want one with a deciding server", moves, m)
+		t.Fatalf("the moves %q have the moment %v, want one with a deciding server", moves, m)
 	}
 	name := strings.ToUpper(m.Server.String())
 	if !strings.Contains(m.Without.Text, name) || !strings.Contains(m.With.Text, name) {
-		t.Fatalf("%q: got %q and %q, want two sentences about %s", moves, m.Without.Text, m.With.Text, name)
+		t.Fatalf("moves %q: got %q and %q, want two sentences about %s", moves, m.Without.Text, m.With.Text, name)
 	}
 	if !momentClaims[z.file.Name](decision{m, m.Without.View.Server(m.Server), m.With.View.Server(m.Server)}) {
 		t.Fatalf("moves %q: in move %d, the servers' state contradicts %q or %q, want both true (see momentClaims)", moves, m.Move+1, m.Without.Text, m.With.Text)

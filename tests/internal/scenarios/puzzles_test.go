@@ -156,7 +156,7 @@ func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 		t.Fatalf("the attempt %v wins, want no win shorter than the solution %q", p, z.Solution)
 	}
 	if p.DeadEnd != "" {
-		t.Fatalf("%v wins after the dead end %q, want no win after a dead end", p, p.DeadEnd)
+		t.Fatalf("the attempt %v wins after the dead end %q, want no win after a dead end", p, p.DeadEnd)
 	}
 
 	s, err := z.Start(code, cluster.Options{Trace: -1, Narrate: true}, false)
@@ -164,7 +164,7 @@ func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 		err = z.Play(s, p.Played[i])
 	}
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("replaying the attempt %v with narration: %v", p, err)
 	}
 	w := win{moves: p.Names()}
 	w.notes, _ = s.Notes(0)
@@ -178,7 +178,7 @@ func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 
 func checkRealRaft(t *testing.T, p solve.Position) {
 	if violations := p.Judge().Violations(); p.Won || len(violations) > 0 {
-		t.Fatalf("%v on real Raft: won is %v, violations: %v; want no win and no violation", p, p.Won, violations)
+		t.Fatalf("the attempt %v on real Raft: won is %v, violations: %v; want no win and no violation", p, p.Won, violations)
 	}
 }
 
@@ -191,14 +191,14 @@ func TestEachPuzzleIsCompleteAndItsSolutionWins(t *testing.T) {
 		z.checkWin(t, end)
 
 		expect.Equal(t, "the file's topic", z.file.Topic(), shipped.Puzzles)
-		expect.Equal(t, fmt.Sprintf("the number of the hints %q", z.file.Hints()), len(z.file.Hints()), 2)
+		expect.Len(t, "hints", z.file.Hints(), 2)
 		expect.Equal(t, "the task counts as a puzzle", z.IsPuzzle(), true)
 		for _, rule := range z.Rules {
 			name, _ := shipped.PuzzleFor(rule)
 			lesson, _ := shipped.LessonFor(rule)
 			expect.Equal(t, "the puzzle for "+rule, name, z.file.Name)
 			if _, found := shipped.Find(lesson); !found || !strings.HasPrefix(lesson, "lesson-") {
-				t.Errorf("%s leads to %q, want an existing lesson", rule, lesson)
+				t.Errorf("the lesson for the rule %s is %q, want an existing lesson", rule, lesson)
 			}
 		}
 	})

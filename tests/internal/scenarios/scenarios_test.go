@@ -92,7 +92,7 @@ func open(t testing.TB, name string, seed uint64, change ...func(*script.Scenari
 	}
 	s, err := cluster.Open(code, sc, cluster.Options{Narrate: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %s with seed %d: %v", name, sc.Config.Seed, err)
 	}
 	return &run{session: s, t: t, name: name, seed: seed}
 }
@@ -126,7 +126,7 @@ func (r *run) wantCleanEnd() {
 	}
 	for _, s := range r.view.Servers {
 		expect.Equal(r.t, s.ID.String()+" is up at the end", s.Up, true)
-		expect.Equal(r.t, s.ID.String()+"'s final commit index, against s1's", s.Raft.Commit, r.view.Servers[0].Raft.Commit)
+		expect.Equal(r.t, s.ID.String()+"'s final commit index, which must equal s1's", s.Raft.Commit, r.view.Servers[0].Raft.Commit)
 	}
 	for _, c := range r.view.Clients {
 		if c.Busy {
@@ -171,7 +171,7 @@ func election(r *run) {
 	for _, id := range []raft.ID{2, 4} {
 		expect.Equal(r.t, id.String()+"'s role after the split vote", r.server(id).Raft.Role, raft.Candidate)
 		expect.Equal(r.t, id.String()+"'s term after the split vote", r.server(id).Raft.Term, 1)
-		expect.Equal(r.t, id.String()+"'s votes after the split vote", len(r.server(id).Raft.Votes), 2)
+		expect.Len(r.t, id.String()+"'s votes after the split vote", r.server(id).Raft.Votes, 2)
 	}
 	r.to(1900 * time.Millisecond)
 	first := r.view.Leader()
@@ -238,7 +238,7 @@ func appends(r *run) {
 	}
 	r.wantCleanEnd()
 	won := r.notes(cluster.NoteLeader, 700*time.Millisecond, 1200*time.Millisecond)
-	if expect.Equal(r.t, "elections won after the crash", len(won), 1) {
+	if expect.Len(r.t, "elections won after the crash", won, 1) {
 		expect.Equal(r.t, "the new leader", won[0].Server, 3)
 		expect.Equal(r.t, "the new leader's term", won[0].Term, 2)
 	}

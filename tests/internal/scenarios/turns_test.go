@@ -25,11 +25,11 @@ func taskIn(t testing.TB, file shipped.Scenario) *lecture.Task {
 	}
 	stops, err := lecture.Stops(code, sc)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the stops of %s: %v", file.Name, err)
 	}
 	last := stops[len(stops)-1]
 	if last.Turns == nil || last.Failed != "" {
-		t.Fatalf("%s does not end with a task in turns: %s", file.Name, last.Failed)
+		t.Fatalf("%s ends with the stop %q and the failed expectation %q, want a turn-based task and no failure", file.Name, last.Text, last.Failed)
 	}
 	return last.Turns
 }
@@ -39,7 +39,7 @@ func firstPosition(t testing.TB, task *lecture.Task, real bool) solve.Position {
 	t.Helper()
 	p, err := solve.Start(code, task, real)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting the task (on real Raft: %t): %v", real, err)
 	}
 	return p
 }
@@ -54,7 +54,7 @@ func follow(t testing.TB, p solve.Position, names ...string) solve.Position {
 		}
 		var err error
 		if p, err = p.After(m); err != nil {
-			t.Fatal(err)
+			t.Fatalf("playing the move %q of %q: %v", name, names, err)
 		}
 	}
 	return p
@@ -68,7 +68,7 @@ func search(t testing.TB, first solve.Position, depth int, visit func(solve.Posi
 		return nil
 	}}
 	if err := s.Run(first); err != nil {
-		t.Fatal(err)
+		t.Fatalf("searching %d moves ahead: %v", depth, err)
 	}
 }
 

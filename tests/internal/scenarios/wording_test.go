@@ -21,7 +21,7 @@ func courseStops(t *testing.T) (lessons [][]lecture.Stop) {
 		}
 		stops, err := lecture.Stops(code, sc)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("finding the stops of %s: %v", file.Name, err)
 		}
 		lessons = append(lessons, stops)
 	}
@@ -51,7 +51,7 @@ func TestPublishedStopsKeepTheirNumbers(t *testing.T) {
 	}
 }
 
-func TestNotesUseTheNamesOfThePaper(t *testing.T) {
+func TestLessonNotesUseThePapersTerms(t *testing.T) {
 	stops := slices.Concat(courseStops(t)...)
 	for _, name := range []string{
 		"AppendEntries", "RequestVote", "InstallSnapshot", "nextIndex", "matchIndex", "Log Matching", "Leader Completeness",

@@ -30,7 +30,7 @@ func encoded(t *testing.T, img image.Image) []byte {
 	}
 	data, err := quantizePNG(file.Bytes())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("quantizing the picture: %v", err)
 	}
 	return data
 }
@@ -44,7 +44,7 @@ func label(text string, background uint8) *image.RGBA {
 	return img
 }
 
-func TestNoiseIsNoVisibleChange(t *testing.T) {
+func TestAPictureWithEdgeNoiseLooksTheSame(t *testing.T) {
 	for _, name := range []string{"burst-wide-light.png", "space-time-wide-dark.png"} {
 		old, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "pictures", name))
 		if err != nil {
@@ -52,7 +52,7 @@ func TestNoiseIsNoVisibleChange(t *testing.T) {
 		}
 		decoded, err := png.Decode(bytes.NewReader(old))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("decoding %s: %v", name, err)
 		}
 
 		// Disturb the edges of shapes, as another version of the browser does.
@@ -84,10 +84,10 @@ func TestOnlyAChangedOrNamedPictureIsWritten(t *testing.T) {
 	} {
 		path := filepath.Join(t.TempDir(), "picture.png")
 		if err := save(path, old, false); err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: saving the old picture: %v", name, err)
 		}
 		if err := save(path, encoded(t, test.fresh), test.named); err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: saving the new picture: %v", name, err)
 		}
 		now, err := os.ReadFile(path)
 		if err != nil {

@@ -24,7 +24,7 @@ func TestWriteTableReplacesALaterFailingSeedWithTheFirst(t *testing.T) {
 	const other = "retry-elsewhere 3 progress\n"
 	var table strings.Builder
 	if err := s.writeTable(&table, map[string]string{rule: lines[1], "retry-elsewhere": other}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the table of seeds: %v", err)
 	}
 	if want := lines[0] + other; !strings.HasSuffix(table.String(), want) {
 		t.Errorf("the table is\n%swant at its end\n%s", &table, want)

@@ -25,7 +25,7 @@ func open(t testing.TB, code cluster.Code, sc *script.Scenario) *cluster.Session
 	t.Helper()
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, Narrate: true, VerifyMessages: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run with seed %d: %v", sc.Config.Seed, err)
 	}
 	return s
 }
@@ -40,7 +40,7 @@ func play(t *testing.T, code cluster.Code, text string) *cluster.Session {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), t.Name())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", text, err)
 	}
 	s := open(t, code, sc)
 	advance(s, sc.Config.For)
@@ -173,10 +173,11 @@ func TestRandomRunsRepeat(t *testing.T) {
 		first, second := open(t, Code(), sc), open(t, Code(), sc)
 		advance(first, sc.Config.For)
 		advance(second, sc.Config.For/2)
-		for _, s := range []*cluster.Session{second.Clone(), second} {
+		for i, s := range []*cluster.Session{second.Clone(), second} {
+			which := []string{"clone", "second run"}[i]
 			advance(s, sc.Config.For)
-			expect.Equal(t, fmt.Sprintf("seed %d: the repeated run's digest", seed), s.Digest(), first.Digest())
-			expect.Equal(t, fmt.Sprintf("seed %d: the final states are equal", seed), bytes.Equal(s.AppendState(nil), first.AppendState(nil)), true)
+			expect.Equal(t, fmt.Sprintf("seed %d: the %s's digest", seed, which), s.Digest(), first.Digest())
+			expect.Equal(t, fmt.Sprintf("seed %d: the %s ends in the first run's state", seed, which), bytes.Equal(s.AppendState(nil), first.AppendState(nil)), true)
 		}
 		if verdict := first.Final(); !verdict.OK() {
 			t.Errorf("seed %d: got the violations %v, want none", seed, verdict.Violations)

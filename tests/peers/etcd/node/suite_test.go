@@ -9,7 +9,7 @@ import (
 
 // The twelve tests, and the other suites of the course. With -short, the service's tests with
 // snapshots run only on the unreliable network, where they have far fewer operations.
-func TestCourse(t *testing.T) {
+func TestEtcdPassesTheCourseSuites(t *testing.T) {
 	snapshots := slices.DeleteFunc(suite.SnapshotTests(), func(test suite.Test) bool { return testing.Short() && !test.Unreliable })
 	for _, test := range slices.Concat(suite.Tests(), suite.ServiceTests(), snapshots, suite.RaftTests(), suite.RaftSnapshotTests()) {
 		t.Run(test.Name, func(t *testing.T) {
