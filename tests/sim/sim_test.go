@@ -165,7 +165,14 @@ func TestFailedTestSavesItsRun(t *testing.T) {
 		c.t.Errorf("an assertion of the user")
 	}, Set("faults", "crash"), Set("for", "10s"), Set("loss", "5%"))
 	contains(t, "the report", out, "seed 7\n", "TestMine-a-case-seed7")
-	text, _ := os.ReadFile(regexp.MustCompile(`raftarium "?(.*\.raft)`).FindStringSubmatch(out)[1])
+	path := regexp.MustCompile(`raftarium "?(.*\.raft)`).FindStringSubmatch(out)
+	if path == nil {
+		t.Fatalf("want the path of a .raft file in the report, got:\n%s", out)
+	}
+	text, err := os.ReadFile(path[1])
+	if err != nil {
+		t.Fatal(err)
+	}
 	sc, err := script.Parse(strings.NewReader(string(text)), "saved")
 	if err != nil {
 		t.Fatalf("parsing the saved file %q: %v", text, err)

@@ -23,7 +23,7 @@ func (*namedLog) Name() string { return "TestMine/one" }
 func TestTheReplayCommandOmitsSeedFlagsThatThePackageLacks(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	t.Setenv("TMP", t.TempDir()) // for Windows
-	test, _ := Named("TestBasicAgree")
+	test := mustFind(t, "TestBasicAgree")
 	test.Without = []string{"majority-to-commit"}
 	var log namedLog
 	test.Judge(&log, ours, 1)
@@ -33,7 +33,7 @@ func TestTheReplayCommandOmitsSeedFlagsThatThePackageLacks(t *testing.T) {
 func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	t.Setenv("TMP", t.TempDir()) // for Windows
-	test, _ := Named("TestBasicAgree")
+	test := mustFind(t, "TestBasicAgree")
 	test.Without = []string{"majority-to-commit"}
 	for node, program := range map[string]string{"raftarium": "go run ./cmd/raftarium", "mine": "PROGRAM"} {
 		code := builtin.Code()

@@ -12,6 +12,15 @@ import (
 
 var ours = builtin.Code()
 
+func mustFind(t *testing.T, name string) Test {
+	t.Helper()
+	test, found := Named(name)
+	if !found {
+		t.Fatalf("the suites have no test named %s", name)
+	}
+	return test
+}
+
 // printed returns what Judge prints for parts that passed, without the statistics.
 func printed(passed []part) []string {
 	var b strings.Builder
@@ -27,7 +36,7 @@ func printed(passed []part) []string {
 }
 
 func TestOnePartitionPrintsAPassForEachOfItsParts(t *testing.T) {
-	test, _ := Named("TestOnePartition")
+	test := mustFind(t, "TestOnePartition")
 	res, passed, err := test.run(ours, 1)
 	if err != nil {
 		t.Fatalf("running %s on our Raft: %v", test.Name, err)
@@ -54,7 +63,7 @@ func TestOnePartitionPrintsAPassForEachOfItsParts(t *testing.T) {
 }
 
 func TestAFailureNamesItsPart(t *testing.T) {
-	test, _ := Named("TestOnePartition")
+	test := mustFind(t, "TestOnePartition")
 	test.Without = []string{"reads-through-log"}
 	_, passed, err := test.run(ours, 1)
 	var failure *Failure
@@ -89,7 +98,7 @@ func TestEachTestPrintsTheCoursesTitleLine(t *testing.T) {
 			t.Errorf("%s prints %q, want %q", test.Name, got, want[test.Name])
 		}
 	}
-	test, _ := Named("TestUnreliableOneKey")
+	test := mustFind(t, "TestUnreliableOneKey")
 	_, passed, err := test.run(ours, 1)
 	if err != nil {
 		t.Fatalf("running %s on our Raft: %v", test.Name, err)

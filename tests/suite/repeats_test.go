@@ -40,7 +40,7 @@ func (s editedServer) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 func unchanged(value []byte) []byte { return value }
 
 func TestAWriteMayTakeEffectTwiceButMustTakeEffect(t *testing.T) {
-	test, _ := Named("TestUnreliableOneKey")
+	test := mustFind(t, "TestUnreliableOneKey")
 	for name, c := range map[string]struct {
 		edit func([]byte) []byte
 		want string

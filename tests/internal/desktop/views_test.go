@@ -16,7 +16,10 @@ func TestTheWindowSwitchesPansAndSavesViews(t *testing.T) {
 	slow.Test(t, "opens one more window")
 	canShow(t)
 	home := t.TempDir()
-	figure, _ := scenarios.Find("figure-8")
+	figure, found := scenarios.Find("figure-8")
+	if !found {
+		t.Fatal("the library has no scenario figure-8")
+	}
 	if err := os.WriteFile(filepath.Join(home, "run.raft"), []byte(figure.Text), 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -22,8 +22,8 @@ import (
 func chapters(t *testing.T) []string {
 	t.Helper()
 	list, err := filepath.Glob(root + "/docs/book/*.md")
-	if err != nil {
-		t.Fatal(err)
+	if err != nil || len(list) == 0 {
+		t.Fatalf("got no chapters in docs/book (error: %v), want some", err)
 	}
 	return list
 }
@@ -173,16 +173,21 @@ func TestTheSlidesOfALongRuleHaveAllItsSentences(t *testing.T) {
 var stopLinkIn = regexp.MustCompile(`\[([^\]]*)\]\(([^)\s#]+\.txt)#([^)\s]*)(?: "[^"]*")?\)`)
 
 func TestTheBookNamesStopsThatExist(t *testing.T) {
+	found := 0
 	for _, page := range pages(t) {
 		data, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, m := range stopLinkIn.FindAllStringSubmatch(string(data), -1) {
+			found++
 			if err := checkStopLink(m[1], filepath.Join(filepath.Dir(page), m[2]), m[3]); err != nil {
 				t.Errorf("%s has the invalid link %s: %v", page, m[0], err)
 			}
 		}
+	}
+	if found == 0 {
+		t.Error("found no link to a stop in any page, want some: does stopLinkIn still match?")
 	}
 }
 

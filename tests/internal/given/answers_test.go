@@ -342,7 +342,9 @@ func TestPracticeQuestionsAreConsistentAndRepeatable(t *testing.T) {
 				t.Errorf("question %d: %s, want the log %v", number, actual, log)
 			}
 		}
-		if again, _ := practice.New(code, number); !slices.EqualFunc(again.Logs, q.Logs, slices.Equal) {
+		if again, err := practice.New(code, number); err != nil {
+			t.Errorf("generating question %d again: %v", number, err)
+		} else if !slices.EqualFunc(again.Logs, q.Logs, slices.Equal) {
 			t.Errorf("question %d has the logs %v the second time, want %v", number, again.Logs, q.Logs)
 		}
 	}

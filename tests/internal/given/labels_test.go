@@ -113,7 +113,10 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	if expect.Len(t, "steps that the label adds", sc.Steps, 1) {
 		expect.Equal(t, "the step that the label adds", sc.Steps[0].Action.String(), "crash s1")
 	}
-	pasted, _ := script.ReadLogs(rows)
+	pasted, err := script.ReadLogs(rows)
+	if err != nil {
+		t.Fatalf("reading the pasted logs %q: %v", rows, err)
+	}
 	expect.Contains(t, "the remarks on pasted logs", strings.Join(pasted.Remarks, " "), "doesn't crash S1")
 	expect.Contains(t, "the remarks on a file with steps", strings.Join(parse(t, rows+"at 1s heal").Remarks(), " "), "doesn't crash S1")
 }

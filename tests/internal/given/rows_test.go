@@ -22,6 +22,7 @@ func TestASavedExampleReplaysToTheGivenLogs(t *testing.T) {
 			}
 		})
 	}
+	replayed := 0
 	for _, picture := range pictures {
 		sc := scenarioOf(strings.Split(picture, "/"))
 		a, err := cluster.Possible(builtin.Code(), sc)
@@ -31,6 +32,7 @@ func TestASavedExampleReplaysToTheGivenLogs(t *testing.T) {
 		if a.Demo == nil {
 			continue
 		}
+		replayed++
 		var file strings.Builder
 		if _, err := a.Demo.Scenario.WriteTo(&file); err != nil {
 			t.Fatalf("logs %s: saving the example: %v", picture, err)
@@ -49,5 +51,8 @@ func TestASavedExampleReplaysToTheGivenLogs(t *testing.T) {
 				t.Fatalf("logs %s: the example has the violations %v, want none", picture, found)
 			}
 		}
+	}
+	if replayed == 0 {
+		t.Errorf("none of %d sets of logs has an example, want some to replay", len(pictures))
 	}
 }

@@ -53,6 +53,9 @@ func (r *rig) servePage() string {
 		r.t.Fatalf("reading the address that raftarium web prints, after %q: %v", line, err)
 	}
 	url := regexp.MustCompile(`http://\S+/`).FindString(line)
+	if url == "" {
+		r.t.Fatalf("raftarium web first prints %q, want its address", line)
+	}
 	page := r.get(url)
 	if !strings.Contains(string(page), `<img alt="" src="data:`) {
 		r.t.Error("the page has no poster, want an inline image")

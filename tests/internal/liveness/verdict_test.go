@@ -241,7 +241,10 @@ func TestALostWritesViolationNamesTheServerThatAppliedIt(t *testing.T) {
 
 // A leader that has applied its whole log is not blamed for the entries in its log.
 func TestAStallAfterLostEntriesNamesTheLoss(t *testing.T) {
-	file, _ := scenarios.Find("election-restriction")
+	file, found := scenarios.Find("election-restriction")
+	if !found {
+		t.Fatal("the library has no scenario election-restriction")
+	}
 	violations := play(t, builtin.Code(), parse(t, file.Text)).Final().Violations
 	i := slices.IndexFunc(violations, func(v check.Violation) bool { return v.Property == check.Progress })
 	if i < 0 || !strings.Contains(violations[i].Text, "its leader lacked some of the 5 committed entries") {

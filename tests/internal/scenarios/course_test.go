@@ -249,7 +249,7 @@ func TestEveryShortAttemptAtALessonGetsTrueFeedback(t *testing.T) {
 }
 
 func TestLesson6IsHopelessOnceS5Leads(t *testing.T) {
-	file, _ := shipped.Find("lesson-6")
+	file := mustFind(t, "lesson-6")
 	lost := follow(t, firstPosition(t, taskIn(t, file), false), "Time out S5", "Time out S5")
 	if !strings.HasPrefix(lost.DeadEnd, "S5 overwrote v=a") {
 		t.Fatalf("the attempt %v has the dead end %q, want one that starts with \"S5 overwrote v=a\"", lost, lost.DeadEnd)
@@ -279,9 +279,12 @@ func TestATaskThatNeedsAWriteInPlaceOfTheNoOpSaysSo(t *testing.T) {
 
 func TestSetupClientsLeaveBeforeTheFirstStop(t *testing.T) {
 	for _, name := range []string{"lesson-4", "lesson-5", "figure-7"} {
-		file, _ := shipped.Find(name)
+		file := mustFind(t, name)
 		s := start(t, futures(t, file, 0)[0])
 		for len(s.Stops()) == 0 && s.Step() {
+		}
+		if len(s.Stops()) == 0 {
+			t.Fatalf("%s ends without a stop, want at least one", name)
 		}
 		var v cluster.View
 		if s.View(&v); len(v.Clients) > 0 {

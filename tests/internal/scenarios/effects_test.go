@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -26,7 +25,7 @@ func TestNarrationDescribesTheEffectOfAMove(t *testing.T) {
 		{"lesson-10", "Time out S4", "it has 0 of the 3 old voters and 2 of the 5 new voters, but needs"},
 		{"lesson-12", "Restart S1", "a snapshot up to entry 12 and entries 13-"},
 	} {
-		file, _ := shipped.Find(c.file)
+		file := mustFind(t, c.file)
 		task := taskIn(t, file)
 		s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, false)
 		var played []*lecture.Move
@@ -35,8 +34,12 @@ func TestNarrationDescribesTheEffectOfAMove(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%s, %s: before the move %q: %v", c.file, c.moves, name, err)
 			}
-			played = append(played, lecture.Find(task.Offered(s, played), name))
-			got, err = task.Narrate(s, played[len(played)-1])
+			move := lecture.Find(task.Offered(s, played), name)
+			if move == nil {
+				t.Fatalf("%s, %s: the move %q is not offered", c.file, c.moves, name)
+			}
+			played = append(played, move)
+			got, err = task.Narrate(s, move)
 		}
 		expect.Equal(t, c.file+", "+c.moves+": the last move's error", err, nil)
 		expect.Contains(t, c.file+", "+c.moves+": the last move's narration", got, c.want)

@@ -13,7 +13,7 @@ import (
 )
 
 func TestTheIntroductionTellsTheSameStoryOnEverySeed(t *testing.T) {
-	file, _ := shipped.Find(shipped.Intro)
+	file := mustFind(t, shipped.Intro)
 	for seed := range slow.Count(10, 200) {
 		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 		if err != nil {

@@ -17,6 +17,15 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
+func mustFind(t testing.TB, name string) shipped.Scenario {
+	t.Helper()
+	file, found := shipped.Find(name)
+	if !found {
+		t.Fatalf("the library has no scenario %s", name)
+	}
+	return file
+}
+
 // futures returns each future of a file as a scenario. Seed 0 selects the seed in the file.
 func futures(t testing.TB, s shipped.Scenario, seed int) (list []script.Scenario) {
 	t.Helper()

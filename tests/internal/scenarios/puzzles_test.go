@@ -141,7 +141,7 @@ type puzzle struct {
 
 func eachPuzzle(t *testing.T, test func(*testing.T, puzzle)) {
 	for i, damage := range damages {
-		file, _ := shipped.Find(fmt.Sprint("puzzle-", i+1))
+		file := mustFind(t, fmt.Sprint("puzzle-", i+1))
 		t.Run(file.Name, func(t *testing.T) {
 			t.Parallel()
 			test(t, puzzle{taskIn(t, file), file, damage})
@@ -222,6 +222,9 @@ func TestAPuzzleMentionsTheNoOpOnlyIfItChangesTheReplay(t *testing.T) {
 
 		withNoOp := z.file
 		withNoOp.Text = strings.Replace(withNoOp.Text, "without leader-noop", "without", 1)
+		if withNoOp.Text == z.file.Text {
+			t.Fatal(`the puzzle lacks "without leader-noop", so this test cannot switch the no-op on`)
+		}
 		withNoOp.Text = expectations.ReplaceAllString(withNoOp.Text, "")
 		want := outcome(z.Task) != outcome(taskIn(t, withNoOp))
 		if got := strings.Contains(z.Flaw.Rule, "no-op"); got != want {

@@ -12,6 +12,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"golang.org/x/image/font"
@@ -118,7 +119,7 @@ func TestAnimationsAreComparedFrameByFrame(t *testing.T) {
 }
 
 func TestAnUnknownNameIsRefused(t *testing.T) {
-	if err := run(t.TempDir(), []string{"puzzle", "pizzle"}); err == nil {
-		t.Error("got no error for the unknown picture pizzle, want one")
+	if err := run(t.TempDir(), []string{"puzzle", "pizzle"}); err == nil || !strings.Contains(err.Error(), "pizzle") {
+		t.Errorf("got the error %v, want one that names the unknown picture pizzle", err)
 	}
 }
