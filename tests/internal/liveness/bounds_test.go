@@ -27,7 +27,7 @@ func TestRunsNearTheTimeLimitsGetTheRightVerdictOnProgress(t *testing.T) {
 			sc := load(t, "bounds/"+name)
 			for seed := range uint64(slow.Count(1, 20)) {
 				sc.Config.Seed = seed + 1
-				passes(t, builtin.Code(), sc, progress)
+				wantNoSkippedSteps(t, passes(t, builtin.Code(), sc, progress))
 			}
 		})
 	}

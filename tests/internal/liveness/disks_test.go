@@ -31,6 +31,7 @@ func TestClustersServeBesideBadDisks(t *testing.T) {
 				for _, reads := range []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease} {
 					sc.Config.Seed, sc.Config.Reads = seed+1, reads
 					s := play(t, builtin.Code(), sc)
+					wantNoSkippedSteps(t, s)
 					if v := s.Final(); !v.OK() {
 						t.Errorf("seed %d, reads %v: got %+v, want no violation", seed+1, reads, v)
 					}

@@ -47,8 +47,18 @@ func play(t *testing.T, code cluster.Code, sc *script.Scenario) *cluster.Session
 	return s
 }
 
-// passes checks that a scenario has no violation, meets its expectations, and gets a verdict.
-func passes(t *testing.T, code cluster.Code, sc *script.Scenario, progress check.Answer) {
+// wantNoSkippedSteps checks that the run had all the faults that its scenario lists. Random faults may be refused.
+func wantNoSkippedSteps(t *testing.T, s *cluster.Session) {
+	t.Helper()
+	for _, skipped := range s.Skipped() {
+		if !skipped.Random {
+			t.Errorf("seed %d: the step %q was skipped, want it performed: %v", s.Config().Seed, skipped.Step, skipped.Err)
+		}
+	}
+}
+
+// passes checks that a scenario has no violation, meets its expectations, and gets a verdict. It returns the run.
+func passes(t *testing.T, code cluster.Code, sc *script.Scenario, progress check.Answer) *cluster.Session {
 	t.Helper()
 	s := play(t, code, sc)
 	v := s.Final()
@@ -63,6 +73,7 @@ func passes(t *testing.T, code cluster.Code, sc *script.Scenario, progress check
 			t.Errorf("seed %d, at %v: expected %v, but %s", sc.Config.Seed, e.At, e.Fact, e.Actual)
 		}
 	}
+	return s
 }
 
 func TestScenariosPassOnTwentySeeds(t *testing.T) {
@@ -76,7 +87,7 @@ func TestScenariosPassOnTwentySeeds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			sc := load(t, "faults/"+name)
 			for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(2, 20)); sc.Config.Seed++ {
-				passes(t, builtin.Code(), sc, progress)
+				wantNoSkippedSteps(t, passes(t, builtin.Code(), sc, progress))
 			}
 		})
 	}
@@ -100,7 +111,7 @@ func TestKnownLimitationsLeaveProgressUnknown(t *testing.T) {
 			sc := load(t, "limits/"+f.Name())
 			for seed := range uint64(slow.Count(1, 20)) {
 				sc.Config.Seed = seed + 1
-				passes(t, builtin.Code(), sc, check.Unknown)
+				wantNoSkippedSteps(t, passes(t, builtin.Code(), sc, check.Unknown))
 			}
 		})
 	}
