@@ -162,7 +162,10 @@ func TestALinkShowsAViolationThatOnlyTheEndReveals(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	start, _ := failure.First(code, sc, check.Progress)
+	start, number := failure.First(code, sc, check.Progress)
+	if number == 0 {
+		t.Fatal("the slow network doesn't violate progress, want a violation to link to")
+	}
 	r := open(t, wide)
 	r.OpenAddress(start.Encode(), true)
 	if r.settle(); r.player.Violations != 0 || len(r.explanation.Job().Lines) == 0 {

@@ -27,7 +27,11 @@ func openChart(t testing.TB, size draw.Point, name, at, key string) *rig {
 	if file, ok := scenarios.Find(name); ok {
 		text = file.Text
 	}
+	before := r.travel
 	r.Apply(Open{"test", text})
+	if r.travel == before {
+		t.Fatalf("opening the scenario %q: %s", name, r.message.Text)
+	}
 	r.Apply(navigation.Leave{})
 	r.must(r.Seek(at))
 	r.screen.DismissToast()
@@ -279,7 +283,7 @@ func TestChartsOfALargeRunLimitTheirShapesAndShowDetailWhenZoomedIn(t *testing.T
 
 // A jump to a stop leaves checkpoints within a page of the chart.
 func TestEveryViewComesToRestAtEveryStop(t *testing.T) {
-	partition, _ := scenarios.Find("partition")
+	partition := libraryFile(t, "partition")
 	all := append([]scenarios.Scenario{partition}, scenarios.Library()...)
 	for _, sc := range all[:slow.Count(1, len(all))] {
 		t.Run(sc.Name, func(t *testing.T) {

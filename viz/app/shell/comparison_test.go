@@ -52,12 +52,14 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 
 func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 	actions := []string{"fire 3 x", "timeout s2 s3", "isolate leader", "heal", "crash leader", "restart all", "remove s1 s2 joint"}
+	checked := 0
 	for seed := range uint64(slow.Count(3, 30)) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		r := open(t, []draw.Point{laptop, handset, {X: 360, Y: 640}}[seed%3]).lead()
 		check := func() {
 			r.Layout()
 			if c := r.head.cover.Comparison; c != nil {
+				checked++
 				r.checkCardTextFits(cards.ID)
 				if got := r.textsIn(r.node("card/comparison").Rect); !slices.Contains(got, cmp.Or(c.Answer, "in flight")) {
 					t.Errorf("seed %v, size %v: the comparison shows %q, want the answer of %q", seed, r.size, got, c)
@@ -81,6 +83,9 @@ func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 				check()
 			}
 		}
+	}
+	if checked == 0 {
+		t.Error("no card had a comparison, want at least one to check")
 	}
 }
 

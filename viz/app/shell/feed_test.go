@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/story"
 )
@@ -36,7 +35,7 @@ func TestTheEventLogFoldsRetriesFiltersAndJumpsToAClickedEvent(t *testing.T) {
 
 func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 	r := open(t, wide)
-	sc, _ := scenarios.Find("partition")
+	sc := libraryFile(t, "partition")
 	r.Apply(openFromLibrary{Scenario: &sc})
 	r.must(r.Seek("6s"))
 	s := r.server(1)

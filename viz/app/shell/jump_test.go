@@ -140,7 +140,7 @@ func TestInvalidDurationShowsAnExample(t *testing.T) {
 // The address of a page may contain a run with an error that the user wants to correct.
 func TestTheAddressOfAnUnopenedRunStaysUntilTheUserActs(t *testing.T) {
 	for name, act := range map[string]func(*rig){
-		"an action":        func(r *rig) { _ = r.Do("crash s1") },
+		"an action":        func(r *rig) { r.mustDo("crash s1") },
 		"another seed":     func(r *rig) { r.Apply(newSeed{7}) },
 		"another scenario": func(r *rig) { r.Apply(Open{"x", "servers 3\n"}) },
 	} {

@@ -13,6 +13,16 @@ import (
 	"raftarium/viz/internal/frame/onscreen"
 )
 
+// libraryFile returns the built-in scenario with the given name.
+func libraryFile(t *testing.T, name string) scenarios.Scenario {
+	t.Helper()
+	file, ok := scenarios.Find(name)
+	if !ok {
+		t.Fatalf("the test needs the scenario %q, but the library lacks it", name)
+	}
+	return file
+}
+
 // coverHost records the calls of CoverRun.
 type coverHost struct {
 	Host
@@ -175,7 +185,7 @@ func TestTheLibraryAndEachEndLeadToTheBook(t *testing.T) {
 }
 
 func TestAnEmptySearchInACourseOfLessonsOpensNothing(t *testing.T) {
-	lesson, _ := scenarios.Find("lesson-1")
+	lesson := libraryFile(t, "lesson-1")
 	for _, query := range []string{"", "  "} {
 		r := openWith(t, laptop, Options{Library: []scenarios.Scenario{scenarios.New("mine", lesson.Text)}})
 		if problem := searchForm.submit(r.model, query); problem == "" {

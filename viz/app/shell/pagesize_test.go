@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
@@ -67,7 +66,7 @@ func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
 func TestANewLessonClosesTheDrawer(t *testing.T) {
 	r := open(t, handset)
 	r.tapOn("button/more")
-	lesson, _ := scenarios.Find("lesson-6")
+	lesson := libraryFile(t, "lesson-6")
 	r.Apply(Open{lesson.File(), lesson.Text})
 	r.settle()
 	r.node("logs")

@@ -72,7 +72,7 @@ func TestPointingAtAMessageKeepsTheSpeedWhilePaused(t *testing.T) {
 func TestDisabledControlsGiveAReason(t *testing.T) {
 	for _, size := range []draw.Point{wide, phone} {
 		r := open(t, size).lead()
-		_ = r.Do("clients 0")
+		r.mustDo("clients 0")
 		r.tick(1)
 		n := r.node("button/fire")
 		when := fmt.Sprintf("size %v, without clients", size)

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -94,7 +93,7 @@ func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
 func TestOnlyAPartitionMovesTheServersOfFigures7And8(t *testing.T) {
 	for _, name := range []string{"figure-7", "figure-8"} {
 		for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
-			file, _ := scenarios.Find(name)
+			file := libraryFile(t, name)
 			r := open(t, size)
 			r.Apply(openFromLibrary{&file, 1})
 			r.settle()

@@ -104,8 +104,11 @@ func TestNoInputPassesAnOpenQuestion(t *testing.T) {
 		for range 40 {
 			switch rng.IntN(8) {
 			case 0:
-				if err := errors.Join(r.Pass(time.Second), r.Seek("900ms")); !errors.Is(err, errQuestion) {
-					t.Fatalf("seed %v: Pass and Seek beyond the question give %v, want %v", seed, err, errQuestion)
+				if err := r.Pass(time.Second); !errors.Is(err, errQuestion) {
+					t.Fatalf("seed %v: Pass beyond the question gives the error %v, want %q", seed, err, errQuestion)
+				}
+				if err := r.Seek("900ms"); !errors.Is(err, errQuestion) {
+					t.Fatalf("seed %v: Seek beyond the question gives the error %v, want %q", seed, err, errQuestion)
 				}
 			case 1:
 				r.click("timeline")

@@ -12,12 +12,7 @@ func TestTheTutorialLeadsToTheCausesOfItsViolation(t *testing.T) {
 	r.OpenAddress("open=election-restriction&step=2", true)
 	r.settle()
 	r.click("verdict")
-	for _, n := range r.tree.Nodes {
-		if n.Label == "Go to the first violation" {
-			r.click(n.ID)
-			break
-		}
-	}
+	r.click(r.find("dialog/ok", "Go to the first violation").ID)
 	r.settle()
 
 	v := r.player.Violation()

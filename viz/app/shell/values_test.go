@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
@@ -140,7 +139,7 @@ func TestAnAppendThatIsAppliedTwiceIsRedInTheServiceView(t *testing.T) {
 }
 
 func TestLesson8ShowsASkippedEntryInTheServiceView(t *testing.T) {
-	file, _ := scenarios.Find("lesson-8")
+	file := libraryFile(t, "lesson-8")
 	for _, size := range pageSizes {
 		r := open(t, size)
 		r.Apply(openFromLibrary{&file, 6})
@@ -170,8 +169,13 @@ func TestADroppedMessageIsLostWhilePaused(t *testing.T) {
 	r.perform("append c1 x B", "5ms")
 	id := r.find("message/", "Request").ID
 	r.click(id)
-	r.perform(fmt.Sprint("drop ", r.selected.Message))
+	message := r.selected
+	r.perform(fmt.Sprint("drop ", message.Message))
 	r.wantValues(id, "lost: dropped by an action")
+
+	r.size = wide // so that all of the inspector's rows fit
+	r.Apply(Select{message})
+	expect.Contains(t, "the inspector's row about the loss", r.details().inspected("lost"), "dropped by an action")
 	for _, n := range r.tree.Nodes {
 		if n.Label == "arrives" {
 			t.Errorf("the inspector says that it arrives at %s, want no arrival for a dropped message", n.Value)
@@ -202,7 +206,7 @@ func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
 }
 
 func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
-	file, _ := scenarios.Find("lesson-8")
+	file := libraryFile(t, "lesson-8")
 	r := open(t, pageSizes[0])
 	r.Apply(openFromLibrary{&file, 7})
 	r.settle()
