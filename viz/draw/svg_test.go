@@ -59,7 +59,7 @@ func attr(e xml.StartElement, name string) string {
 func TestSVGHoldsEveryCommandInOrder(t *testing.T) {
 	var b strings.Builder
 	if err := WriteSVG(&b, sample(), 100, 80, RGB(0x0f141b)); err != nil {
-		t.Fatal(err)
+		t.Fatalf("WriteSVG: %v", err)
 	}
 	es, text := elements(t, b.String())
 	var names []string
@@ -92,7 +92,7 @@ func TestSVGTextIsAsWideAsInTheEmbeddedFace(t *testing.T) {
 	l.Text(Point{0, 20}, "0123456789", Mono, 10, Left, RGB(0))
 	var b strings.Builder
 	if err := WriteSVG(&b, &l, 100, 40, 0); err != nil {
-		t.Fatal(err)
+		t.Fatalf("WriteSVG: %v", err)
 	}
 	es, _ := elements(t, b.String())
 	if len(es) != 2 {

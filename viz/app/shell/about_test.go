@@ -51,7 +51,7 @@ func TestVerdictExplainsItsLinesAndCallsNothingUnknown(t *testing.T) {
 	expect.Contains(t, "an idle cluster's verdict: text", r.node("dialog/text").Label, "Progress: no client is waiting")
 	r.key("Escape")
 	for _, line := range []string{"crash all", "put c1 x a"} {
-		r.must(r.Do(line))
+		r.mustDo(line)
 	}
 	r.tick(2)
 	r.click("verdict")

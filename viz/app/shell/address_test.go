@@ -46,7 +46,7 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 	}
 }
 
-func TestABadLinkKeepsTheRun(t *testing.T) {
+func TestABadLinkShowsAnErrorAndKeepsTheRun(t *testing.T) {
 	good := eventfulRun(t, wide).copied()
 	for cause, fragment := range map[string]string{
 		"cut": good[:len(good)*3/4], "fly": "s=at%201s%20fly",
@@ -55,9 +55,9 @@ func TestABadLinkKeepsTheRun(t *testing.T) {
 		before := r.travel
 		r.OpenAddress(fragment, false)
 		r.settle()
-		expect.Equal(t, "the link with the fault "+cause+": the run is kept", r.travel == before, true)
-		expect.Equal(t, "the link with the fault "+cause+": the time", r.view.Now, 1e9)
-		expect.Contains(t, "the link with the fault "+cause+": the dialog's text", r.message.Text, cause)
+		expect.Equal(t, "the bad link ("+cause+"): the run is kept", r.travel == before, true)
+		expect.Equal(t, "the bad link ("+cause+"): the time", r.view.Now, 1e9)
+		expect.Contains(t, "the bad link ("+cause+"): the dialog's text", r.message.Text, cause)
 	}
 }
 
@@ -66,7 +66,9 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 	old.key("2")
 	old.key("#")
 	want, err := link.Parse(old.copied())
-	old.must(err)
+	if err != nil {
+		t.Fatalf("parsing the copied link: %v", err)
+	}
 	for _, events := range []uint64{want.Events / 2, want.Events * 2} {
 		for _, first := range []bool{true, false} {
 			foreign, r := want, open(t, wide).lead()
@@ -75,7 +77,7 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 			r.OpenAddress(foreign.Encode(), first)
 			r.settle()
 			got := r.currentLink()
-			when := fmt.Sprintf("event %v, first address %v", events, first)
+			when := fmt.Sprintf("a link to event %v, opened at startup %v", events, first)
 			expect.Equal(t, when+": the time", got.At, want.At)
 			expect.Equal(t, when+": the view", got.View, want.View)
 			expect.Equal(t, when+": the selection", got.Select, want.Select)
@@ -122,10 +124,10 @@ func TestBackKeepsNewerFutures(t *testing.T) {
 	}
 }
 
-func TestAFileReplacesALongLink(t *testing.T) {
+func TestARunTooLongForALinkIsOfferedAsAFile(t *testing.T) {
 	r := open(t, wide)
 	for i := range uint64(400) {
-		r.must(r.Do(fmt.Sprintf("note %x", netsim.Mix(i, 1))))
+		r.mustDo(fmt.Sprintf("note %x", netsim.Mix(i, 1)))
 	}
 	if r.copied() != "" {
 		t.Fatalf("a link of %d characters was copied, want none", len(r.host.copied))
@@ -160,7 +162,7 @@ func TestAHundredActionsFitALink(t *testing.T) {
 func TestALinkShowsAViolationThatOnlyTheEndReveals(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader("latency 200ms..400ms\nfor 10s\n"), "slow")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	start, number := failure.First(code, sc, check.Progress)
 	if number == 0 {
@@ -169,7 +171,7 @@ func TestALinkShowsAViolationThatOnlyTheEndReveals(t *testing.T) {
 	r := open(t, wide)
 	r.OpenAddress(start.Encode(), true)
 	if r.settle(); r.player.Violations != 0 || len(r.explanation.Job().Lines) == 0 {
-		t.Fatalf("before the violation: %v, with the story %v; want no violation yet, and a story", r.view.Verdict, r.explanation.Job().Lines)
+		t.Fatalf("before the violation: %v, with the explanation %v; want no violation yet, and an explanation", r.view.Verdict, r.explanation.Job().Lines)
 	}
 	r.key("ArrowRight")
 	expect.Equal(t, "one event later: the alarm is on", r.player.Alarm, true)

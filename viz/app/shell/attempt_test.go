@@ -8,7 +8,7 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
-func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
+func TestPageUpAndPageDownUndoEachOtherAfterLeavingAnAttempt(t *testing.T) {
 	for away, back := range map[string]string{"PageDown": "PageUp", "PageUp": "PageDown"} {
 		r := openTask(t, laptop, "open=timed-4&present=1")
 		press := func(key string) {
@@ -16,7 +16,7 @@ func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
 			r.settle()
 		}
 		task := r.guide.Current()
-		r.must(r.Do("timeout s2"))
+		r.mustDo("timeout s2")
 		r.must(r.Pass(time.Second))
 		attempt := r.player.Playhead()
 		for range r.origin.file.Hints() {
@@ -24,10 +24,10 @@ func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
 		}
 		press(away)
 		if r.guide.InUnscriptedFuture() {
-			t.Fatalf("after %s: in an experiment: got true, want false", away)
+			t.Fatalf("after %s: the run is still in the user's attempt, want it back in the lesson's script", away)
 		}
 		if !r.guide.At(task) {
-			t.Fatalf("after %s: at the start of the task: got false, want true", away)
+			t.Fatalf("after %s: the run is at %v, want it at the start of the task", away, r.view.Now)
 		}
 		r.find("caption/lead", strings.Replace(back, "Page", "Page ", 1)+" returns to your attempt")
 		press(back)
@@ -37,7 +37,7 @@ func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
 		press(away)
 		press(away)
 		if r.origin.file.Name == "timed-4" && r.guide.Current() == task {
-			t.Errorf("a second %s does not leave the task", away)
+			t.Errorf("a second %s stays at the task, want it to leave", away)
 		}
 	}
 }
@@ -45,10 +45,10 @@ func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
 func TestTryAgainGivesUpTheAttempt(t *testing.T) {
 	r := openTask(t, laptop, "open=timed-4&present=1")
 	task := r.guide.Current()
-	r.must(r.Do("timeout s2"))
+	r.mustDo("timeout s2")
 	r.key("PageUp")
 	r.settle()
-	r.must(r.Do("timeout s3"))
+	r.mustDo("timeout s3")
 	r.pressNodes("stops/again")
 	r.settle()
 	r.key("PageDown")

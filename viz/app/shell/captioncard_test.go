@@ -44,7 +44,7 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 		place.H += r.areas.Top.H
 	}
 	if card.Intersect(place) != card {
-		r.t.Errorf("%s: the card of %s at %v leaves the place of the caption, %v", r.where(), id, card, place)
+		r.t.Errorf("%s: the card of %s at %v sticks out, want it within the caption's area %v", r.where(), id, card, place)
 	}
 	r.checkCardTextFits(cards.ID)
 	checkLayout(r.t.(*testing.T), r)
@@ -74,7 +74,7 @@ func (r *rig) checkCardTextFits(id string) {
 		}
 		overlaps := func(other draw.Rect) bool { return !box.Intersect(other).Empty() }
 		if box.Y+box.H > card.Y+card.H || slices.ContainsFunc(taken, overlaps) {
-			r.t.Errorf("%s: %q at %v leaves the card at %v, or covers another text", r.where(), c.Text, box, card)
+			r.t.Errorf("%s: %q at %v leaves the card at %v, or covers another text; want it inside and clear of the others", r.where(), c.Text, box, card)
 		}
 		taken = append(taken, box)
 		runs = append(runs, c.Text)
@@ -119,7 +119,7 @@ func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 		r.must(r.Advance("1s"))
 		r.wantCard("F will be overwritten.")
 
-		r.must(r.Do("heal"))
+		r.mustDo("heal")
 		r.must(r.Advance("1s"))
 		r.wantCard("F was overwritten at index 7, retried, and applied once at index 12. The no-op of term 3 is committed at index 7.")
 		r.must(r.Seek("1.56s"))
@@ -293,7 +293,7 @@ func TestAClickOnAnOverwrittenEntryAsksAboutThatEntry(t *testing.T) {
 	about := r.explanation.About()
 	expect.Equal(t, "the explained index", about.Index, 7)
 	expect.Equal(t, "the explained term", about.Term, 1)
-	expect.Equal(t, "steps/outlook is on screen", r.tree.Find("steps/outlook") != nil, false)
+	expect.Equal(t, "the overwritten entry's explanation offers an exam question", r.tree.Find("steps/outlook") != nil, false)
 
 	r.key("Escape")
 	r.click(cell)
@@ -340,7 +340,7 @@ func TestTheCrashButtonTargetsTheLeaderAgainAfterAServersCardCloses(t *testing.T
 		closeCard(r)
 		r.tick(2)
 		if got := r.node("button/crash").Label; got != "Crash leader" {
-			t.Errorf("after %s, the button says %q, want Crash leader", name, got)
+			t.Errorf("after closing S1's card with %s, the Crash button says %q, want Crash leader", name, got)
 		}
 	}
 }

@@ -35,12 +35,12 @@ func TestSpaceTimeNamesVotesAndCutLinks(t *testing.T) {
 	expect.Equal(t, "S2's role while the playhead is out of view", r.shows("Escape").node("server/2").Value, "")
 }
 
-func TestATipCoversNoLaneOfAPhone(t *testing.T) {
+func TestASpaceTimeTooltipCoversNoLaneOnAPhone(t *testing.T) {
 	r := openChart(t, draw.Point{X: 360, Y: 740}, "election", "125ms", "#")
 	r.move(r.find("space/event/", "S3 gets from S2").Rect.Center())
 	r.written("may be related")
 	if at := r.written(" · S"); at.Y > r.charts.Plot().Area.Y {
-		t.Errorf("the tip is at %v, want it above the plot at %v", at, r.charts.Plot().Area)
+		t.Errorf("the event's tooltip is at %v, want it above the plot at %v", at, r.charts.Plot().Area)
 	}
 }
 
@@ -75,7 +75,7 @@ func TestTwoFuturesClaimNoEqualityBeforeTheComparison(t *testing.T) {
 	slow.Test(t, "needs a large run")
 	r := openChart(t, wide, "for 1s", "1s", "Escape")
 	r.must(r.Seek("500ms"))
-	r.must(r.Do("crash all"))
+	r.mustDo("crash all")
 	r.must(r.Seek("15s"))
 	for r.key("%"); r.dirty; r.tick(1) {
 		if n := r.tree.Find("pair/equal"); n != nil {

@@ -177,7 +177,7 @@ at 1010ms without session-table
 		r := openChart(t, size, scenario, "2s", "%")
 		left, right := r.node("pair/A/cell/5/3").Rect, r.node("pair/B/cell/5/3").Rect
 		if left.Y != right.Y || left.H != right.H {
-			t.Errorf("at %v, the last rows have the cells %v and %v, want them side by side", size, left, right)
+			t.Errorf("size %v, the last rows have the cells %v and %v, want them side by side", size, left, right)
 		}
 	}
 }
@@ -195,7 +195,7 @@ func TestTwoFuturesComparesTheEndingsOfFigure8(t *testing.T) {
 	r.settle()
 	r.find("pair/B/name", "(e)")
 	if !slices.ContainsFunc(r.explanation.Job().Lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
-		t.Errorf("the story of entry 2 in (e) is %v, want a commit in it", r.explanation.Job().Lines)
+		t.Errorf("the explanation of entry 2 in (e) is %v, want a commit in it", r.explanation.Job().Lines)
 	}
 	r.shows("$").find("history/operation/", `no result, number 2 in the order, after which the value is "a"`)
 }
@@ -229,7 +229,7 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 func TestPresentedViewsHaveLargeText(t *testing.T) {
 	for _, name := range []string{"figure-8", "servers 9\nclients 9\nworkload none\nat 1s fire 9"} {
 		r := openChart(t, draw.Point{X: 1280, Y: 720}, name, "2.1s", "ArrowLeft")
-		r.must(r.Do("restart all"))
+		r.mustDo("restart all")
 		r.key("F2")
 		for _, key := range []string{"#", "$", "%"} {
 			texts := 0
@@ -259,7 +259,9 @@ func TestEachViewIsSavedAsAPicture(t *testing.T) {
 			r.Apply(saveView(".png"))
 			r.tick(1)
 			_, err := png.Decode(strings.NewReader(r.host.saved))
-			r.must(err)
+			if err != nil {
+				t.Fatalf("decoding %s: %v", r.host.name, err)
+			}
 		}
 		r.shows("V")
 	}

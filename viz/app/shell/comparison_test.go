@@ -89,7 +89,7 @@ func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 	}
 }
 
-func TestTheCardOfAWaitingEntryCountsUntilTheCommit(t *testing.T) {
+func TestAnEntrysCardCountsConfirmationsUntilItCommits(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.perform(fmt.Sprintf("append c1 x A via s%d", r.leader()), "20ms")
 	r.click(fmt.Sprintf("cell/%d/2", r.leader()))
@@ -125,7 +125,7 @@ func TestTheStopsOfLessonsDrawTheirDecisions(t *testing.T) {
 	}
 }
 
-func TestAutoGivesASecondToEachDecisionAndAction(t *testing.T) {
+func TestAutoSpeedShowsEachDecisionAndActionForASecond(t *testing.T) {
 	for _, lesson := range []string{"lesson-4", "lesson-5", "lesson-6"} {
 		r := lessonStop(t, laptop, lesson, 1)
 		for stop := 1; stop < len(r.guide.Stops()); stop++ {

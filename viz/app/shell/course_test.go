@@ -47,7 +47,7 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 						r.find("caption/more/1", choice.Reply)
 					}
 					if lead := r.node("caption/lead").Label; strings.HasPrefix(lead, "Correct") != choice.Right {
-						t.Errorf("%q gets %q; want \"Correct\": %v", choice.Text, lead, choice.Right)
+						t.Errorf("stop %d: the choice %q gets the feedback %q; want it to start with \"Correct\": %v", i+1, choice.Text, lead, choice.Right)
 					}
 				}
 			}
@@ -81,7 +81,7 @@ func (r *rig) solve(task int) {
 			for to := r.view.Now.Add(d); r.view.Now < to; {
 				r.must(r.Pass(to.Sub(r.view.Now)))
 			}
-			r.must(r.Do(action))
+			r.mustDo(action)
 		}
 		praise, _ := r.guide.Task()
 		r.player.Playing = praise == ""
@@ -117,7 +117,7 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 				}
 			}
 			if !strings.HasPrefix(strings.ReplaceAll(sentence, " ", ""), strings.ReplaceAll(stop.Text, " ", "")) {
-				t.Errorf("%s, step %d: the sentence is %q, want %q in large type", sc.Name, i+1, sentence, stop.Text)
+				t.Errorf("%s, step %d: the caption is %q, want %q in large type", sc.Name, i+1, sentence, stop.Text)
 			}
 		}
 	}
@@ -135,7 +135,7 @@ func (r *rig) scrollToTile(id string) string {
 		r.do(wheel)
 		r.tick(1)
 	}
-	r.t.Fatalf("the library does not scroll to %s", id)
+	r.t.Fatalf("%s: want the tile %q in the library, but scrolling never reveals it", r.where(), id)
 	return ""
 }
 

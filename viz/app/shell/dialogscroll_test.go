@@ -34,7 +34,7 @@ func TestEveryRuleIsTwoClicksAwayOnALaptop(t *testing.T) {
 
 func TestAClosedTopicSaysThatARuleIsOff(t *testing.T) {
 	r := open(t, laptop)
-	r.must(r.Do("without session-table"))
+	r.mustDo("without session-table")
 	r.key("M")
 	expect.Equal(t, "the session table's topic", r.node("rules/topic/Exactly once").Value, "1 of 6 off")
 	expect.Equal(t, "another topic", r.node(votesTopic).Value, "6 rules")

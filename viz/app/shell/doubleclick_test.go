@@ -56,7 +56,7 @@ func TestOneClickTooManyOnNextDoesNotActInTheTask(t *testing.T) {
 	next := r.node("stops/next").Rect.Center()
 	for clicks := 0; r.tree.Find("button/fire") == nil; clicks++ {
 		if clicks == 10 {
-			t.Fatal("quick clicks on Next do not reach the task")
+			t.Fatal("10 quick clicks on Next don't reach the task, want each click to advance the lesson")
 		}
 		r.clickAgain(next)
 	}

@@ -23,18 +23,18 @@ func TestOnlyAnActionWithAnEffectProposesPlay(t *testing.T) {
 		}
 		for _, before := range []string{"heal", "crash all", "pause all", "fill all", "fill s2"} {
 			r := open(t, laptop).lead()
-			r.must(r.Do(before))
+			r.mustDo(before)
 			r.must(r.Pass(time.Millisecond))
 			affectsAServer := slices.ContainsFunc([]string{" s1", " s2"}, func(server string) bool {
 				one := open(t, laptop).lead()
-				one.must(one.Do(before))
+				one.mustDo(before)
 				return one.Do(verb.Name+server) == nil
 			})
 			if r.Do(line) != nil {
 				continue
 			}
 			if got := r.currentCaption(); (got.Next == voice.Play) != affectsAServer {
-				t.Errorf("after %q and %q, the sentence is %q; want it to propose Play: %v", before, line, got.Text, affectsAServer)
+				t.Errorf("after %q and %q, the caption is %q; want it to propose Play: %v", before, line, got.Text, affectsAServer)
 			}
 		}
 	}
@@ -46,7 +46,7 @@ func TestATaskProposesPlayOnlyAfterAnActionWithAnEffect(t *testing.T) {
 		line      string
 		needsPlay bool
 	}{{"resume all", false}, {"free all", false}, {"timeout s2", true}, {"free all", false}, {"fill all", true}} {
-		r.must(r.Do(step.line))
+		r.mustDo(step.line)
 		lead := r.guide.Caption().Lead
 		expect.Equal(t, fmt.Sprintf("after %s: %q mentions Play", step.line, lead), strings.Contains(lead, "Play"), step.needsPlay)
 		expect.Equal(t, "after "+step.line+": Play is highlighted", r.awaitsPlay(), step.needsPlay)
@@ -58,9 +58,9 @@ func TestOnlyAChangedLinkProposesPlay(t *testing.T) {
 	for _, first := range lines {
 		for _, second := range lines {
 			r := open(t, laptop).lead()
-			r.must(r.Do(first))
+			r.mustDo(first)
 			before := len(r.view.Network.Cuts)
-			r.must(r.Do(second))
+			r.mustDo(second)
 			got, changed := r.currentCaption(), len(r.view.Network.Cuts) != before
 			expect.Equal(t, fmt.Sprintf("after %q and %q: %q proposes Play", first, second, got.Text), got.Next == voice.Play, changed)
 			if !changed && strings.Contains(got.Text, "mended") {
@@ -72,10 +72,10 @@ func TestOnlyAChangedLinkProposesPlay(t *testing.T) {
 
 func TestTheCaptionStillProposesFireAfterANeedlessHeal(t *testing.T) {
 	r := open(t, laptop).lead()
-	r.must(r.Do("heal"))
+	r.mustDo("heal")
 	r.must(r.Pass(time.Second))
 	if got := r.currentCaption(); got.Next != voice.Fire {
-		t.Errorf("the sentence is %q, want it to propose Fire", got.Text)
+		t.Errorf("the caption is %q, want it to propose Fire", got.Text)
 	}
 }
 
@@ -84,7 +84,7 @@ func TestTheCaptionOfAnActionOnManyServersStillNamesTheAction(t *testing.T) {
 		r := open(t, laptop)
 		r.Apply(SetServers{N: script.MaxServers})
 		r.lead()
-		r.must(r.Do(verb + " all"))
+		r.mustDo(verb + " all")
 		expect.Contains(t, "the caption after "+verb+" all", r.currentCaption().Text, verb)
 	}
 }
@@ -98,7 +98,7 @@ func TestAPhoneShowsAProposedActionLineWithoutScrolling(t *testing.T) {
 	r.tick(1)
 	r.tapOn(command("command").node)
 	if r.screen.Dialog() != onscreen.DialogCommand {
-		t.Errorf("tapping its button in More doesn't open the action line; the sentence is %q", r.currentCaption().Text)
+		t.Errorf("tapping the action line's button in More opens %s, want DialogCommand; the caption is %q", nameOf(r.screen.Dialog()), r.currentCaption().Text)
 	}
 }
 
@@ -106,7 +106,7 @@ func TestTheCaptionKeepsEmojiJoinersAndEscapesDirectionMarks(t *testing.T) {
 	const joined = "\U0001F469\u200d\U0001F4BB"
 	for value, want := range map[string]string{joined: joined, `\u200d`: `\\u200d`, "a\u200eb": `a\u200eb`} {
 		r := open(t, laptop).lead()
-		r.must(r.Do("append c1 x " + strconv.Quote(value)))
+		r.mustDo("append c1 x " + strconv.Quote(value))
 		r.must(r.Pass(100 * time.Millisecond))
 		expect.Contains(t, fmt.Sprintf("the caption for %q", value), r.currentCaption().Text, want)
 	}

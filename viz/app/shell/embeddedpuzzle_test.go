@@ -76,7 +76,7 @@ func (r *rig) checkLatestMove() {
 		return c.Op == draw.OpRect && c.Rect.W > list.W/2 && overlaps(c.Rect, move.Rect.Inset(1))
 	}
 	if !r.drawsWhole(move.Label+" "+move.Value, list) || slices.ContainsFunc(r.list.Cmds[text:], coversMove) {
-		r.t.Errorf("the list at %v does not show all of %q at %v", list, move.Label, move.Rect)
+		r.t.Errorf("the list of moves at %v clips or covers the latest move, %q at %v; want it fully visible", list, move.Label, move.Rect)
 	}
 }
 

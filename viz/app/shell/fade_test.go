@@ -21,7 +21,7 @@ func TestLostMessagesFadeInRealTime(t *testing.T) {
 		{playback.Fastest, 2 * time.Second},
 	} {
 		if got := c.speed.VirtualDuration(lostMessageTime); got != c.want {
-			t.Errorf("at %v losses fade in %v, want %v", c.speed, got, c.want)
+			t.Errorf("at the speed %v, a lost message fades in %v of virtual time, want %v", c.speed, got, c.want)
 		}
 	}
 }

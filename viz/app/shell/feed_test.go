@@ -11,7 +11,7 @@ import (
 
 func TestTheEventLogFoldsRetriesFiltersAndJumpsToAClickedEvent(t *testing.T) {
 	r := open(t, wide).lead().details()
-	r.must(r.Do("crash all"))
+	r.mustDo("crash all")
 	r.key("L")
 	r.goTo(6e9)
 	tries := r.client(1).Try
@@ -56,7 +56,7 @@ func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 func TestTheEventLogDescribesAnAppendsTriesCommitAndResult(t *testing.T) {
 	r := open(t, wide).lead()
 	r.details()
-	r.must(r.Do("append c1 x A"))
+	r.mustDo("append c1 x A")
 	r.goTo(2e9)
 	for _, want := range []string{"C1 tried 2 times to append A", "C1 is done: append x A, after 2 tries", "S4 commits entry 2"} {
 		r.find("note/", want)

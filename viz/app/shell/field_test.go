@@ -141,7 +141,7 @@ func TestShiftSelectsAPartOfAField(t *testing.T) {
 		}
 		r.typeText("x")
 		if r.field.Text != c.want {
-			t.Errorf("%s and x give %q, want %q", c.keys, r.field.Text, c.want)
+			t.Errorf("in the text \"crash é1\", pressing %s and typing x gives %q, want %q", c.keys, r.field.Text, c.want)
 		}
 	}
 }

@@ -26,7 +26,7 @@ func (r *rig) wantRows(thing scene.Thing, want map[string]any) {
 	}
 	for label, value := range want {
 		if got[label] != fmt.Sprint(value) {
-			r.t.Fatalf("%s: %s is %q, want %v", thing.ID(), label, got[label], value)
+			r.t.Fatalf("the inspector of %s: the row %s is %q, want %v", thing.ID(), label, got[label], value)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func (r *rig) checkRoom(when string) {
 	list, a := r.node("task/list").Rect, r.guide.Turns.Attempt()
 	for i := range len(a.Moves) + len(a.Skipped) {
 		if move := r.node(fmt.Sprint("task/move/", i+1)); !r.drawsWhole(move.Value, list) {
-			r.t.Errorf("%s: the list does not show all of move %d", when, i+1)
+			r.t.Errorf("%s: the list of moves clips move %d, %q, want it fully visible", when, i+1, move.Value)
 		}
 	}
 	r.checkCells(when)
@@ -119,7 +119,9 @@ func TestAReplayPlaysEachPossibleMove(t *testing.T) {
 		r := openTurns(t, laptop, "puzzle-7")
 		task := r.guide.Turns.Attempt().Task
 		s, err := task.Start(code, cluster.Options{}, false)
-		r.must(err)
+		if err != nil {
+			t.Fatalf("seed %d: starting the task outside the shell: %v", seed, err)
+		}
 
 		var replay []string
 		var played []*lecture.Move
@@ -148,7 +150,7 @@ func TestAReplayPlaysEachPossibleMove(t *testing.T) {
 	}
 }
 
-func TestTheFewestMovesDoNotGiveAnAnswerAway(t *testing.T) {
+func TestATaskHidesItsMinimumMoveCountIfThatWouldGiveItAway(t *testing.T) {
 	for name, want := range map[string]bool{"lesson-1": false, "lesson-10": false, "lesson-2": true, "puzzle-1": true} {
 		r := openTurns(t, laptop, name)
 		for _, move := range r.guide.Turns.Attempt().Task.Solution {

@@ -107,7 +107,7 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 			r.must(err)
 			r.must(r.Pass(d))
 			missing = slices.DeleteFunc(missing, r.canFollow)
-			r.must(r.Do(action))
+			r.mustDo(action)
 			missing = slices.DeleteFunc(missing, r.canFollow)
 		}
 		for _, in := range missing {
@@ -125,7 +125,7 @@ func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 		r.Apply(openFromLibrary{Scenario: &sc})
 		r.Apply(navigation.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
-		r.must(r.Do("isolate s1"))
+		r.mustDo("isolate s1")
 		for _, hint := range sc.Hints() {
 			r.pressNodes("stops/hint")
 			r.tick(1)
@@ -156,7 +156,7 @@ func TestAPhoneStartsTheHintsAgainAfterTheLast(t *testing.T) {
 
 func TestAHintOfAPresentationKeepsTheAttempt(t *testing.T) {
 	r := openTask(t, laptop, "open=timed-4&present=1")
-	r.must(r.Do("timeout s2"))
+	r.mustDo("timeout s2")
 	for _, hint := range r.origin.file.Hints() {
 		r.key("PageDown")
 		r.settle()
@@ -168,7 +168,7 @@ func TestAHintOfAPresentationKeepsTheAttempt(t *testing.T) {
 	r.key("PageDown")
 	r.settle()
 	if r.guide.InUnscriptedFuture() {
-		t.Error("after the last hint, Page Down does not return to the lecture")
+		t.Error("after the last hint, Page Down stays in the attempt, want it to return to the lecture")
 	}
 }
 
@@ -230,7 +230,7 @@ func TestEachLabelInAHintOfTheCourseIsAMoveOfItsSolution(t *testing.T) {
 		r.solveInTurns()
 		for _, quoted := range quotedLabel.FindAllStringSubmatch(strings.Join(lesson.Hints(), " "), -1) {
 			if !slices.ContainsFunc(r.guide.Turns.Attempt().Moves, func(m *lecture.Move) bool { return m.Label == quoted[1] }) {
-				t.Errorf("%s: no button of the solution has the label %s", lesson.Name, quoted[0])
+				t.Errorf("%s: a hint quotes %s, want only labels of the solution's moves", lesson.Name, quoted[0])
 			}
 		}
 	}

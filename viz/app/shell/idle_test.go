@@ -72,7 +72,7 @@ func TestALessonIsIdleWhileItWaitsForItsReader(t *testing.T) {
 		r := open(t, laptop)
 		r.OpenAddress(address, false)
 		if !r.becomesIdle(draw.Point{}) {
-			t.Errorf("#%s does not become idle", address)
+			t.Errorf("#%s: the shell is still awake after 30s without input, want it idle", address)
 		}
 	}
 }
@@ -87,7 +87,7 @@ func TestAPlayingRunIsIdleOnlyBehindTheLibrary(t *testing.T) {
 	}
 	r.key(">")
 	if !r.becomesIdle(draw.Point{}) {
-		t.Fatal("the library does not become idle")
+		t.Fatal("with the library open, the shell is still awake after 30s, want it idle")
 	}
 	r.expectNoChange(draw.Point{}, "the library")
 }

@@ -153,8 +153,8 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 		"the key C":      {2, func(r *rig) { r.key("C") }},
 		"the keys 1, T":  {7, func(r *rig) { r.key("1"); r.key("T") }},
 		"the card":       {13, func(r *rig) { r.click("server/1"); r.click(r.find("card/", "Crash").ID) }},
-		"crash leader":   {13, func(r *rig) { r.must(r.Do("crash leader")) }},
-		"a Get, any way": {17, func(r *rig) { r.must(r.Do("get c1 x")) }},
+		"crash leader":   {13, func(r *rig) { r.mustDo("crash leader") }},
+		"a Get, any way": {17, func(r *rig) { r.mustDo("get c1 x") }},
 	} {
 		r := introAt(t, laptop, c.step)
 		futures := len(r.travel.Futures())
@@ -165,24 +165,24 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 	}
 }
 
-func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
+func TestTheIntroductionIgnoresActionsWhileRolesAreHidden(t *testing.T) {
 	r := introAt(t, laptop, 6)
 	stays := func(input string) {
 		t.Helper()
 		if !r.guide.At(5) {
-			t.Fatalf("after %s: still at the stop: got false, want true", input)
+			t.Fatalf("after %s: the run moved to %v, want it to stay at stop 6", input, r.view.Now)
 		}
 		if r.guide.InUnscriptedFuture() {
-			t.Fatalf("after %s: in an experiment: got true, want false", input)
+			t.Fatalf("after %s: an experiment began with %q, want the input ignored", input, r.lastActionLine())
 		}
 		if r.screen.Modal() {
-			t.Fatalf("after %s: a menu or dialog is open: got true, want false", input)
+			t.Fatalf("after %s: a menu or dialog is open, want the input ignored", input)
 		}
 		if r.card != nil {
-			t.Fatalf("after %s: a card is open: got true, want false", input)
+			t.Fatalf("after %s: a card is open, want the input ignored", input)
 		}
 		if r.toolArmed() {
-			t.Fatalf("after %s: a tool is active: got true, want false", input)
+			t.Fatalf("after %s: a tool is active, want the input ignored", input)
 		}
 		r.checkHidden(input)
 	}
@@ -205,7 +205,7 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 
 func TestAnExperimentShowsHiddenPartsUntilTheUserReturnsToTheIntroduction(t *testing.T) {
 	r := introAt(t, laptop, 9)
-	r.must(r.Do("crash s2"))
+	r.mustDo("crash s2")
 	r.tick(1)
 	r.node("logs")
 	r.node("tab/cluster")
@@ -229,7 +229,7 @@ func TestACueIsTheOnlyHighlightInAnyFileAndInAnEmbed(t *testing.T) {
 	}
 }
 
-func TestALinkKeepsHideAndPress(t *testing.T) {
+func TestALinkKeepsAScenariosHideAndPressSteps(t *testing.T) {
 	const file = "servers 3\nworkload none\nat 0s hide logs tools\nat 1s note One\nat 1.1s press Stop it\nat 1.1s crash s2\nat 1.2s note Two\n"
 	r := open(t, laptop)
 	r.Apply(Open{"own.txt", file})
@@ -242,10 +242,10 @@ func TestALinkKeepsHideAndPress(t *testing.T) {
 	again.tapOn(again.find(cueID, "Stop it").ID)
 	again.restsAt(1)
 	expect.Equal(t, "after the cue: S2 is up", again.server(2).Up, false)
-	expect.Equal(t, "after the cue: logs is on screen", again.tree.Find("logs") != nil, false)
+	expect.Equal(t, "after the cue: the logs are on screen", again.tree.Find("logs") != nil, false)
 }
 
-func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
+func TestClosingOrAcceptingTheWelcomeOfferHidesItForGood(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, end := range []string{closeWelcomeID, introID} {
 			r := open(t, size).lead()
@@ -265,13 +265,13 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 	}
 }
 
-func TestAnActionEndsTheOfferForThisVisit(t *testing.T) {
+func TestAnActionHidesTheWelcomeOfferUntilTheNextVisit(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size).lead()
 		r.node(introID)
 		r.tapOn("button/fire")
 		if r.tree.Find(introID) != nil {
-			t.Errorf("size %v: the offer stays after an action, want it gone", size)
+			t.Errorf("size %v: the offer of the introduction stays after an action, want it gone", size)
 		}
 		r.key("N") // a new run
 		if r.tree.Find(introID) != nil {
@@ -283,7 +283,7 @@ func TestAnActionEndsTheOfferForThisVisit(t *testing.T) {
 	}
 }
 
-func TestTheLogsGetTheRoomOfTheOfferWithoutAJump(t *testing.T) {
+func TestTheLogsGrowSmoothlyWhenTheWelcomeOfferCloses(t *testing.T) {
 	const longestStep = 3 // in points per tick
 	for _, id := range []string{"button/fire", "button/partition", closeWelcomeID} {
 		r := open(t, laptop).lead()

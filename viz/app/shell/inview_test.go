@@ -89,7 +89,7 @@ func (r *rig) clickAndRest(id string, ticks int) {
 	}
 }
 
-func TestAClickIsFollowedByNoTooltip(t *testing.T) {
+func TestNoTooltipOpensAfterAClick(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size).lead()
 		for _, id := range firstVisitButtons {
@@ -156,7 +156,7 @@ func (r *rig) checkClickOnCell(id string) {
 		r.t.Errorf("%s: a click on %s changes the buttons from %v to %v, want them unchanged", r.where(), id, before, after)
 	}
 	if first := r.node("story/0").Rect; first.Y < r.node("steps").Rect.Y || r.tree.Find("steps/up") != nil {
-		r.t.Errorf("%s: the explanation of %s does not open at its first line", r.where(), id)
+		r.t.Errorf("%s: the explanation of %s opens scrolled down, want its first line in view", r.where(), id)
 	}
 	checkLayout(r.t.(*testing.T), r)
 
@@ -350,7 +350,7 @@ func TestAnEntryOfThePuzzleTableHasTheSameColumnInEachRow(t *testing.T) {
 			}
 		}
 		if len(places) != 3 || slices.Min(places) != slices.Max(places) {
-			t.Errorf("size %v: the read is at %v, want one place in three rows", size, places)
+			t.Errorf("size %v: the entry \"read\" is drawn at x = %v, want the same x in three rows", size, places)
 		}
 	}
 }

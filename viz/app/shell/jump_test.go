@@ -22,15 +22,13 @@ func TestTimelineShowsSkippedEvents(t *testing.T) {
 		"GoTo": func(r *rig) { r.goTo(end) },
 		"Pass": func(r *rig) {
 			if err := r.Pass(end.Duration()); err != nil {
-				r.t.Error(err)
+				r.t.Errorf("passing %v: %v", end, err)
 			}
 		},
 	}
 	for name, jump := range jumps {
 		r := open(t, wide)
-		if err := r.Do("load append 1"); err != nil {
-			t.Fatal(err)
-		}
+		r.mustDo("load append 1")
 		jump(r)
 		r.tick(1)
 		if _, noted := r.player.World.Notes(0); r.view.Now != end || noted <= 4096 {
@@ -57,7 +55,7 @@ func busyScenario(t *testing.T) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader("servers 3\nclients 100\nlatency 100us\ndisk 0\nfor 0\n"), "busy")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the busy scenario: %v", err)
 	}
 	return sc
 }
@@ -97,7 +95,7 @@ func TestAGoToCanBeStopped(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: busyScenario(t), Budget: 100})
 	r.Apply(GoTo{At: netsim.Time(24 * time.Hour), Hold: true})
 	if r.player.World.Now() != 0 {
-		t.Fatalf("it is %v before the first tick, want 0", r.player.World.Now())
+		t.Fatalf("the run is at %v before the first tick, want 0", r.player.World.Now())
 	}
 	r.tick(60)
 	if now := r.player.World.Now(); !r.Arriving() || now == 0 || r.host.run != "" {
@@ -147,7 +145,7 @@ func TestTheAddressOfAnUnopenedRunStaysUntilTheUserActs(t *testing.T) {
 		h := new(memory)
 		s, err := New(Options{Code: code, Host: h})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the shell: %v", err)
 		}
 		s.KeepRun()
 		r := &rig{Shell: s, model: &s.model, t: t, host: h, size: wide}

@@ -95,7 +95,7 @@ func TestOnlyTheIntroductionDrawsAllTermsInOneColor(t *testing.T) {
 	r.key("Escape")
 	wantOneColor("back in the introduction", true)
 
-	r.must(r.Do("crash s2"))
+	r.mustDo("crash s2")
 	wantOneColor("in an experiment", false)
 
 	r.Apply(Open{"own.txt", "workload none\nat 0s hide terms\nat 1s note One\nat 1.2s note Two\n"})

@@ -64,15 +64,17 @@ func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 	r.find("", "Did you mean lesson-1")
 }
 
-func TestAProgramsActionLeavesATask(t *testing.T) {
+func TestDoLeavesATurnBasedTaskOnlyIfItsActionSucceeds(t *testing.T) {
 	r := open(t, laptop)
 	for lesson := 1; lesson <= len(r.library.Lessons); lesson += slow.Count(4, 1) {
 		r.OpenAddress(fmt.Sprintf("open=lesson-%d&step=99", lesson), false)
 		r.settle()
 		err := r.Do("isolate s24")
-		expect.Equal(t, fmt.Sprintf("lesson %v, isolating an unknown server: it fails", lesson), err != nil, true)
+		if err == nil {
+			t.Errorf("lesson %v accepts \"isolate s24\", want an error for the unknown server", lesson)
+		}
 		expect.Equal(t, fmt.Sprintf("lesson %v, isolating an unknown server: still in the task", lesson), r.inTurnBasedTask(), true)
-		r.must(r.Do("isolate s2"))
+		r.mustDo("isolate s2")
 		r.must(r.Advance("100ms"))
 		r.tick(1)
 		expect.Equal(t, fmt.Sprintf("lesson %v, after isolate s2: still in the task", lesson), r.inTurnBasedTask(), false)
@@ -80,7 +82,7 @@ func TestAProgramsActionLeavesATask(t *testing.T) {
 	}
 }
 
-func TestLessonsOpensTheLibraryWhichContinuesThePath(t *testing.T) {
+func TestContinueInTheLibraryOpensTheIntroductionOnAFirstVisit(t *testing.T) {
 	r := open(t, laptop)
 	r.click("top/lessons")
 	r.click("library/continue")
@@ -100,7 +102,7 @@ func TestTheLibraryShowsTheSummaryOfEachPuzzleAndLesson(t *testing.T) {
 			}
 			r.rest(r.scrollToTile(id))
 			if shown := strings.Join(texts(r.list.Cmds), " "); !strings.Contains(shown, sc.Summary()) {
-				t.Errorf("size %v: %s does not show %q", size, id, sc.Summary())
+				t.Errorf("size %v: with the pointer on %s, want its summary %q on screen, but it is missing", size, id, sc.Summary())
 			}
 		}
 	}
@@ -147,7 +149,7 @@ type manualHost struct{ browsingHost }
 
 func (*manualHost) Manual() string { return "manual/" }
 
-func TestTheLibraryAndEachEndLeadToTheBook(t *testing.T) {
+func TestTheLibraryAndFinishedLessonsLinkToTheBook(t *testing.T) {
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)
 		host := &manualHost{browsingHost{Host: r.host}}

@@ -80,7 +80,7 @@ at 450ms crash s1
 
 func TestOnlyTheCellOfANoOpDefinesIt(t *testing.T) {
 	r := open(t, laptop).lead().withoutOffer()
-	r.must(r.Do("append c1 x a"))
+	r.mustDo("append c1 x a")
 	r.Pass(time.Second)
 	r.tick(1)
 	for cell, explained := range map[string]bool{"cell/2/1": true, "cell/2/2": false} {
@@ -118,7 +118,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 				t.Errorf("stop %d of %s answers %q with: %s; want no mention of a future", stop+1, name, line, text)
 			}
 			if _, task := r.guide.Task(); !task && r.guide.Caption().Text != r.currentCaption().Text {
-				t.Errorf("stop %d of %s does not describe %q: %s, want %q", stop+1, name, line, r.guide.Caption().Text, r.currentCaption().Text)
+				t.Errorf("stop %d of %s: after %q, the caption is %q, want %q", stop+1, name, line, r.guide.Caption().Text, r.currentCaption().Text)
 			}
 			replies++
 		}
@@ -128,7 +128,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 
 func TestTheFirstLessonDescribesTheActionsThatItInvites(t *testing.T) {
 	if n := checkRepliesToActions(t, "lesson-1"); n < 10 {
-		t.Errorf("only %d actions got a reply, want at least 10", n)
+		t.Errorf("only %d actions started an experiment whose caption could be checked, want at least 10", n)
 	}
 }
 
@@ -139,6 +139,6 @@ func TestAtEveryStopTheCaptionDescribesAnActionWithoutMentioningFutures(t *testi
 		replies += checkRepliesToActions(t, s.Name)
 	}
 	if replies < 200 {
-		t.Errorf("only %d actions got a reply, want at least 200", replies)
+		t.Errorf("only %d actions started an experiment whose caption could be checked, want at least 200", replies)
 	}
 }

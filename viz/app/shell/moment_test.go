@@ -89,13 +89,13 @@ func TestAReplayPausesAtTheDecisiveMomentAndItsLinkOpensThere(t *testing.T) {
 	other.find("task/move/1", "The rule: S2 checks its log")
 }
 
-func TestADotOpensItsPuzzle(t *testing.T) {
+func TestAProgressDotOpensItsPuzzle(t *testing.T) {
 	r := openTurns(t, laptop, "puzzle-1")
 	r.click("puzzles/open/7")
 	expect.Equal(t, "the puzzle that the seventh dot opens", r.puzzleNumber(), 7)
 }
 
-func TestAServerThatReturnsHearsOfTheTerm(t *testing.T) {
+func TestInPuzzle4AReconnectedServerLearnsTheCurrentTerm(t *testing.T) {
 	r := openTurns(t, laptop, "puzzle-4")
 	r.playMoves("Cut off S3", "Time out S1")
 	r.find("move/cut-off-s1", "Cut off S1 instead")
@@ -147,7 +147,7 @@ func (r *rig) checkTurn(when string) {
 		id = "task/deadend"
 	}
 	if newest := r.node(id); !r.drawsWhole(newest.Value, r.node("task/list").Rect) {
-		r.t.Fatalf("%s: the list does not show all of %q", when, newest.Value)
+		r.t.Fatalf("%s: the list of moves clips %q, want it fully visible", when, newest.Value)
 	}
 }
 

@@ -88,7 +88,7 @@ func TestALongScenarioOpens(t *testing.T) {
 	}
 	var b writer
 	if _, err := sc.WriteTo(&b); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the long scenario: %v", err)
 	}
 	r := open(t, wide)
 	r.do(Tick{Files: []File{{Name: "long", Text: string(b)}}})

@@ -32,7 +32,7 @@ func TestEachSliderChangesOnlyItsOwnSetting(t *testing.T) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		r := open(t, laptop)
 		for _, line := range []string{"loss 20%", "clients 2", "without election-restriction", "reads index"} {
-			r.must(r.Do(line))
+			r.mustDo(line)
 		}
 
 		for _, i := range append(random.Perm(len(more.Sliders)), random.Perm(len(more.Sliders))...) {
@@ -79,7 +79,7 @@ func TestOnlyAnEntryWithAKeyOffersAGet(t *testing.T) {
 	r := open(t, laptop)
 	r.slide("sessions", 1)
 	r.lead()
-	r.must(r.Do("put c1 x a"))
+	r.mustDo("put c1 x a")
 	r.Pass(time.Second)
 
 	// The log holds the no-op, C1's registration and the Put.

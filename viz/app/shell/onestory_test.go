@@ -85,7 +85,7 @@ func (r *rig) checkWrongChoices(question int) {
 		reason := r.find("caption/more/1", choice.Reply).Rect
 		note := r.node("caption/text").Rect
 		if r.areas.Headline != room {
-			r.t.Errorf("%q changes the caption's room from %v to %v", choice.Text, room, r.areas.Headline)
+			r.t.Errorf("%q changes the caption's area from %v to %v, want it unchanged", choice.Text, room, r.areas.Headline)
 		}
 		if reason.Y >= note.Y || note.Y+note.H > room.Y+room.H+1 {
 			r.t.Errorf("%q: got the reason at %v and the note at %v, want them in this order within %v", choice.Text, reason, note, room)

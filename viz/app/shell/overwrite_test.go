@@ -101,7 +101,7 @@ func TestALessonShowsTheSameOverwritesOnAPhone(t *testing.T) {
 			small.endGlide()
 			for _, id := range small.overwrittenNodes() {
 				if cells := small.logs.Grid().Cells; small.node(id).Rect.Y < cells.Y+cells.H {
-					t.Errorf("%s, solved: a phone has no row for %s", file.Name, id)
+					t.Errorf("%s, solved: a phone draws %s among the logs, want it in a row below them", file.Name, id)
 				}
 			}
 		}
@@ -126,7 +126,7 @@ func TestALostDiskBringsBackNoOverwrittenEntry(t *testing.T) {
 	}
 }
 
-func TestAnOverwrittenEntryStandsWholeBelowEqualLogs(t *testing.T) {
+func TestAnOverwrittenEntryIsDrawnAtFullSizeBelowTheRepairedLogs(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 900, Y: 640}, {X: 1920, Y: 1080}} {
 		check := func(r *rig, place, equal, label string, want ...string) {
 			old, cell, other := r.node("overwritten/"+place).Rect, r.node("cell/"+place).Rect, r.node("cell/"+equal).Rect
@@ -257,7 +257,7 @@ func TestALessonReservesTheRowsThatItsOverwritesNeed(t *testing.T) {
 		}
 		r.followLesson(func() {}, countRows)
 		if reserved != needed {
-			t.Errorf("%s reserves %d rows, want %d", file.Name, reserved, needed)
+			t.Errorf("%s reserves %d rows for overwritten entries, want %d", file.Name, reserved, needed)
 		}
 	}
 }
@@ -343,7 +343,7 @@ func TestTheRowNamesTheRetryAsSoonAsItIsCommitted(t *testing.T) {
 			}
 		}
 		if want == "" {
-			t.Errorf("seed %d: the retry never commits", seed)
+			t.Errorf("seed %d: a second after Heal, want the retry committed and the overwritten entry shown, but that never happens", seed)
 		}
 		r.checkText("after the retry")
 	}

@@ -20,7 +20,7 @@ func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
 }
 
 // The choices of a question are never under the pointer that has pressed Next.
-func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
+func TestNoChoiceAppearsWhereTheNextButtonWas(t *testing.T) {
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)
 		for i := range slow.OneIn(6, r.library.Lessons) {

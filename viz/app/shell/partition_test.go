@@ -54,7 +54,7 @@ func TestPartitionFireHealOverwritesAnEntryAndAppliesItOnce(t *testing.T) {
 			value := strings.Split(string(s.KV.Keys[0].Value), "")
 			slices.Sort(value)
 			expect.Equal(t, fmt.Sprintf("Fire before Partition %v, seed %v: the sorted letters of x", firesFirst, seed), strings.Join(value, ""), letters)
-			expect.Equal(t, fmt.Sprintf("Fire before Partition %v, seed %v: overwritten entries", firesFirst, seed), len(s.Overwritten), 1)
+			expect.Len(t, fmt.Sprintf("Fire before Partition %v, seed %v: overwritten entries", firesFirst, seed), s.Overwritten, 1)
 		}
 	}
 	if overlaps < runs/2 {

@@ -22,7 +22,7 @@ func TestTheCaptionSuggestsResumeAfterAPause(t *testing.T) {
 	id := r.leader()
 	r.Apply(fire(r.model))
 	r.Pass(time.Second)
-	r.must(r.Do("pause " + id.String()))
+	r.mustDo("pause " + id.String())
 	r.Pass(time.Second)
 	r.key("Space")
 	r.tick(2)

@@ -54,7 +54,7 @@ func TestAPhoneSaysWhatADashedCellMeans(t *testing.T) {
 	})
 }
 
-func TestOnAPhoneTheOfferHasItsOwnRoomAndMovesNoServer(t *testing.T) {
+func TestOnAPhoneTheWelcomeOfferCoversNothingAndMovesNoServer(t *testing.T) {
 	for _, size := range []draw.Point{handset, phone, {X: 360, Y: 640}, {X: 320, Y: 568}, {X: 664, Y: 390}} {
 		r := open(t, size).lead()
 		strip, stage := r.areas.Welcome, r.areas.Stage
@@ -62,7 +62,7 @@ func TestOnAPhoneTheOfferHasItsOwnRoomAndMovesNoServer(t *testing.T) {
 			t.Errorf("size %v: the offer is %v high, want %v", size, strip.H, ui.TouchLeast)
 		}
 		for _, other := range []draw.Rect{r.areas.Headline, stage, r.areas.Logs, r.areas.Bar} {
-			expect.Equal(t, fmt.Sprintf("size %v: the offer is missing", size), strip.Empty(), false)
+			expect.Equal(t, fmt.Sprintf("size %v: the offer of the introduction is missing", size), strip.Empty(), false)
 			if !strip.Intersect(other).Empty() {
 				t.Errorf("size %v: the offer at %v covers %v, want no overlap", size, strip, other)
 			}

@@ -32,18 +32,12 @@ func TestAddressChangesAtActionsAndPausesOnly(t *testing.T) {
 		r.player.Playing = true
 		writes(1, "Play", addressInterval)
 		writes(0, "time", 4*addressInterval)
-		err := r.Do("latency 2ms")
-		if err != nil {
-			t.Fatal(err)
-		}
+		r.mustDo("latency 2ms")
 		writes(1, "an action", addressInterval)
 		writes(0, "time after an action", 4*addressInterval)
 		r.player.Playing = false
 		writes(1, "a pause", 2*addressInterval)
-		err = r.Pass(time.Millisecond)
-		if err != nil {
-			t.Fatal(err)
-		}
+		r.must(r.Pass(time.Millisecond))
 		writes(1, "a step", 2*addressInterval)
 	}
 }

@@ -80,7 +80,7 @@ func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
 func TestATaskStaysVisibleWhileTimePasses(t *testing.T) {
 	r := openTask(t, laptop, "open=timed-4")
 	task := r.head.in.Text
-	r.must(r.Do("timeout s2"))
+	r.mustDo("timeout s2")
 	r.must(r.Pass(100 * time.Millisecond))
 	r.settle()
 	c := r.guide.Caption()
@@ -117,7 +117,7 @@ func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
 	}
 }
 
-func TestAConflictBesideTheFrameNamesItsOwnEntry(t *testing.T) {
+func TestAnOverwriteWarningNamesItsEntryIfAnotherIndexIsFramed(t *testing.T) {
 	r := lessonAt(t, 6, 9)
 	texts := strings.Join(r.textsIn(r.areas.Whole), " ")
 	expect.Equal(t, "the framed index", r.markedSubject().Index, 3)

@@ -92,16 +92,16 @@ func TestEachProposedControlExists(t *testing.T) {
 	})
 }
 
-func TestTheWayBackToALectureExists(t *testing.T) {
+func TestTheControlProposedForReturningToALessonExists(t *testing.T) {
 	inEachModeAndSize(t, func(t *testing.T, size draw.Point, enter func(*rig)) {
 		r := openTask(t, size, "open=timed-4")
 		enter(r)
-		r.must(r.Do("timeout s2"))
+		r.mustDo("timeout s2")
 		r.checkProposal("in an attempt")
 		r.Apply(navigation.Previous{})
 		r.checkProposal("after an attempt")
 		r.Apply(navigation.GoToStop(0))
-		r.must(r.Do("isolate s2"))
+		r.mustDo("isolate s2")
 		r.checkProposal("in an experiment")
 	})
 }

@@ -30,7 +30,7 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 			}
 		}
 		if offered == (v.ID == r.leader()) {
-			t.Errorf("%s, the leader being %s: offered %v, want a timeout for followers only", words.Name(v.ID), words.Name(r.leader()), offered)
+			t.Errorf("%s's menu, while %s leads, offers a timeout: %v; want one for followers only", words.Name(v.ID), words.Name(r.leader()), offered)
 		}
 	}
 }
@@ -44,7 +44,7 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 		r.find("violation/more", scene.Defence(r.player.Violation().Property))
 		r.node("logs")
 		r.click("violation/close")
-		expect.Equal(t, fmt.Sprintf("size %v, after Close: violation is on screen", size), r.tree.Find("violation") != nil, false)
+		expect.Equal(t, fmt.Sprintf("size %v, after Close: the violation's card is on screen", size), r.tree.Find("violation") != nil, false)
 	}
 }
 
@@ -56,7 +56,7 @@ func TestRulesThatAreOffHaveALink(t *testing.T) {
 	r.wantActions("without session-table", "with session-table")
 	r.perform("without election-restriction leader-stickiness pre-vote")
 	if r.click(r.find("rules/off", "3 rules off").ID); r.screen.Dialog() != onscreen.DialogRules {
-		t.Error("the link does not open the rules")
+		t.Errorf("a click on \"3 rules off\" opens %s, want DialogRules", nameOf(r.screen.Dialog()))
 	}
 }
 

@@ -35,7 +35,7 @@ func TestARecordingOpensAndRefusesChanges(t *testing.T) {
 	r.click("recording/failure")
 	r.settle()
 	if !r.player.Alarm {
-		t.Fatal("at the failure: the alarm is on: got false, want true")
+		t.Fatal("at the failure: the violation alarm is off, want it on")
 	}
 	if r.leader() != 1 {
 		t.Fatalf("at the failure: the leader: got %v, want 1", r.leader())
@@ -80,7 +80,7 @@ func TestDetailsDescribeARecording(t *testing.T) {
 	}
 }
 
-func TestTheWayToTheFailureUsesCheckpoints(t *testing.T) {
+func TestJumpingToARecordingsFailureUsesCheckpoints(t *testing.T) {
 	events := []tape.Event{{Kind: tape.Boot, N: 3}}
 	for i := range time.Duration(4100) {
 		events = append(events, tape.Event{Kind: tape.Print, At: i * time.Millisecond})

@@ -32,7 +32,7 @@ func (r *rig) answerTo(i intent) string {
 	return ""
 }
 
-func TestARefusedKeyOrMenuEntryAnswersInTheWordsOfTheScreen(t *testing.T) {
+func TestARefusedKeyOrMenuEntryAvoidsCommandLineWording(t *testing.T) {
 	refusals := 0
 	for _, c := range []struct {
 		servers int

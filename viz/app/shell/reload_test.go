@@ -45,7 +45,7 @@ func (r *rig) sameAfterReload(next func(*rig) string) {
 // freePlayWithACrash returns free play at 2s, in which the user has crashed S1 at 1s.
 func freePlayWithACrash(t *testing.T) *rig {
 	r := open(t, wide).lead()
-	r.must(r.Do("crash s1"))
+	r.mustDo("crash s1")
 	r.Pass(time.Second)
 	return r
 }
@@ -55,7 +55,7 @@ func lessonWithACrash(t *testing.T, name string, step int) *rig {
 	r := open(t, wide)
 	r.OpenAddress(fmt.Sprintf("open=%s&step=%d", name, step), true)
 	r.settle()
-	r.must(r.Do("crash s2"))
+	r.mustDo("crash s2")
 	r.Pass(50 * time.Millisecond)
 	return r
 }
@@ -82,7 +82,7 @@ func TestAfterAReloadNewSeedDropsMyActions(t *testing.T) {
 
 func TestAfterAReloadNewSeedKeepsTheSliders(t *testing.T) {
 	freePlayWithACrash(t).sameAfterReload(func(r *rig) string {
-		r.must(r.Do("loss 20%"))
+		r.mustDo("loss 20%")
 		r.key("N")
 		return "the loss is " + r.view.Network.Loss.String()
 	})
@@ -92,7 +92,7 @@ func TestAfterAReloadNewSeedKeepsTheSliders(t *testing.T) {
 func TestAfterAReloadANewFutureOmitsMyLaterActions(t *testing.T) {
 	freePlayWithACrash(t).sameAfterReload(func(r *rig) string {
 		r.must(r.Seek("0.5s"))
-		r.must(r.Do("crash s2"))
+		r.mustDo("crash s2")
 		return r.actionsPlayed()
 	})
 }
@@ -156,7 +156,7 @@ func TestAfterAReloadUndoReturnsToTheLesson(t *testing.T) {
 func TestAfterAReloadAnActionContinuesTheExperiment(t *testing.T) {
 	lessonWithACrash(t, "lesson-1", 2).sameAfterReload(func(r *rig) string {
 		end := r.travel.Current().Until()
-		r.must(r.Do("crash s3"))
+		r.mustDo("crash s3")
 		return fmt.Sprintf("the experiment ended at %v, and there are now %d futures", end, len(r.travel.Futures()))
 	})
 }
@@ -184,7 +184,7 @@ func TestNewSeedIgnoresTheRecoveryAtTheEndOfARun(t *testing.T) {
 		for _, played := range []time.Duration{time.Second, 5 * time.Second} {
 			r := open(t, wide)
 			r.do(Tick{Files: []File{{Name: "lossy.txt", Text: "loss 20%\ndisk 2ms\nfaults disk\nworkload none\nfor 5s\n"}}})
-			r.must(r.Do(action))
+			r.mustDo(action)
 			r.Pass(played)
 			r.key("N")
 			what := fmt.Sprintf("loss and disk after %q and a new seed at %v", action, played)
@@ -214,11 +214,13 @@ func TestAfterAReloadTheSendersActionsStayInTheScenario(t *testing.T) {
 	sender.copyLink()
 	_, fragment, _ := strings.Cut(sender.host.copied, "#")
 	shared, err := link.Parse(fragment)
-	sender.must(err)
+	if err != nil {
+		t.Fatalf("parsing the copied link: %v", err)
+	}
 	expect.Equal(t, "the shared link's state for a reload", *reload.In(&shared), reload.State{})
 
 	r := sender.inNewTab(shared)
-	r.must(r.Do("crash s2"))
+	r.mustDo("crash s2")
 	r = r.afterReload()
 	r.pressNodes("button/more")
 	r.settle()
@@ -233,8 +235,8 @@ func TestAnAddressWithAnUnusableBaseOpensLikeASharedLink(t *testing.T) {
 		l := r.addressBar()
 		reload.In(&l).Base = base
 		opened := r.inNewTab(l)
-		expect.Equal(t, "digest with the base "+base, opened.view.Digest, r.view.Digest)
-		expect.Equal(t, "the scenario's steps with the base "+base, len(opened.player.Base.Steps), 1)
+		expect.Equal(t, fmt.Sprintf("the digest with the base %q", base), opened.view.Digest, r.view.Digest)
+		expect.Len(t, fmt.Sprintf("the scenario's steps with the base %q", base), opened.player.Base.Steps, 1)
 	}
 }
 

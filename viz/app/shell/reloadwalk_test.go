@@ -41,7 +41,7 @@ func TestAReloadChangesNothing(t *testing.T) {
 				command := walkCommands[random.IntN(len(walkCommands))]
 				variant := random.IntN(variants)
 				performed = r.walkStep(command, variant)
-				expect.Equal(t, command+" is available", reloaded.walkStep(command, variant), performed)
+				expect.Equal(t, "after the reload, the command "+command+" is available", reloaded.walkStep(command, variant), performed)
 			}
 			expectSameWork(t, "after the next command", reloaded, r)
 		})
@@ -155,7 +155,7 @@ func expectSameWork(t *testing.T, when string, reloaded, original *rig) {
 	t.Helper()
 	got := reloaded.workFacts()
 	for name, want := range original.workFacts() {
-		expect.Equal(t, name+" "+when, got[name], want)
+		expect.Equal(t, when+", compared with the original page: "+name, got[name], want)
 	}
 }
 

@@ -57,7 +57,7 @@ func TestFireResumesTimeAfterARewind(t *testing.T) {
 			r := playingRun(t)
 			goBack(r)
 			r.settle()
-			r.must(r.Do("fire 2"))
+			r.mustDo("fire 2")
 			r.key("R")
 			if r.player.Playing {
 				t.Fatal("time runs after raftarium.do and Restart all, want it paused until a click on Fire")
@@ -110,7 +110,7 @@ func TestAnActionWithoutAnEffectDoesNotProposePlay(t *testing.T) {
 	for _, lines := range [][]string{{"restart all"}, {"heal"}, {"resume all"}, {"crash all", "crash all"}, {"pause all", "pause all"}} {
 		r := open(t, laptop).lead()
 		for i, line := range lines {
-			r.must(r.Do(line))
+			r.mustDo(line)
 			r.tick(1)
 			expect.Equal(t, fmt.Sprintf("Play is proposed after %q", lines[:i+1]), r.awaitsPlay(), i < len(lines)-1)
 		}

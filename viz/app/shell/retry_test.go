@@ -70,7 +70,7 @@ func TestALostReplysRetryAppliesOnceWithTheSessionTableAndTwiceWithout(t *testin
 				t.Fatalf("size %v, seed %v, without the table: the tip: got %q, want %q in it", size, seed, text, " "+token+" ")
 			}
 			if r.player.Playing {
-				t.Fatalf("size %v, seed %v, without the table: playing: got true, want false", size, seed)
+				t.Fatalf("size %v, seed %v, without the table: the run plays on, want it paused at the violation", size, seed)
 			}
 			checkLayout(t, r)
 			r.click("tip/next")
@@ -144,7 +144,7 @@ func TestADroppedReplyIsExplainedToo(t *testing.T) {
 	}
 	for _, m := range r.view.InFlight {
 		if m.To.Client == 1 {
-			r.must(r.Do("drop " + number(int64(m.ID))))
+			r.mustDo("drop " + number(int64(m.ID)))
 			break
 		}
 	}
@@ -163,7 +163,7 @@ func TestTheTipFollowsARetryIntoTheLogOfANewLeader(t *testing.T) {
 	r.Apply(Open{"a.txt", "servers 3\nlatency 5ms\nworkload none\nelection 1h..2h\nwithout leader-noop leader-stickiness\nat 0s timeout s1"})
 	r.lead()
 	for _, line := range []string{"lose reply", "append c1 x A", "when value x A crash s1", "when value x A timeout s2"} {
-		r.must(r.Do(line))
+		r.mustDo(line)
 	}
 	r.player.Playing, r.settings.Speed = true, playback.InitialSpeed
 	expect.Contains(t, "the tip", r.awaitTip("only once"), "skipped the copy at index 2")
@@ -178,7 +178,7 @@ func TestButtonsWriteUnusedLettersEvenAfterReopeningARun(t *testing.T) {
 		r.key(key)
 		r.Pass(time.Second)
 	}
-	r.must(r.Do("append c1 x L"))
+	r.mustDo("append c1 x L")
 	r.key("S")
 	again := open(t, wide)
 	again.Apply(Open{"saved.txt", r.host.saved})
@@ -294,7 +294,7 @@ func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
 			when := fmt.Sprintf("size %v, at %q", size, phase)
 			expect.Equal(t, when+": the stage's place", r.areas.Stage, stage)
 			expect.Equal(t, when+": the logs' place", r.areas.Logs, logs)
-			expect.Equal(t, when+": sentence/text is on screen", r.tree.Find("sentence/text") != nil, false)
+			expect.Equal(t, when+": the caption is shown as well as the tip", r.tree.Find("sentence/text") != nil, false)
 			if got := r.textsIn(r.node("client/4").Rect); phase == "C4 retries N." && size == laptop && !slices.Contains(got, "retries") {
 				t.Errorf("size %v: the box of C4 says %q, want retries", size, got)
 			}
@@ -308,7 +308,7 @@ func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
 	}
 }
 
-func TestTheKeyboardAndTheBackgroundReachTheCardOfALostReply(t *testing.T) {
+func TestTabReachesALostReplysCardAndABackgroundClickClosesIt(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.perform("lose reply")
 	for range 12 {
@@ -317,7 +317,7 @@ func TestTheKeyboardAndTheBackgroundReachTheCardOfALostReply(t *testing.T) {
 		}
 	}
 	if !strings.HasPrefix(r.focus, "tip/") {
-		t.Errorf("Tab ends at %q, want a button of the card", r.focus)
+		t.Errorf("after 12 presses of Tab, the focus is on %q, want a button of the lost reply's card", r.focus)
 	}
 	if r.clickAt(r.areas.Stage.Center()); r.showsTip() {
 		t.Error("the card outlasts a click on the background, want it closed")

@@ -23,7 +23,7 @@ func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
 		}
 		for _, item := range prepare().choices().MoreActions(2) {
 			if err := prepare().Do(item.Intent.(script.Action).String()); err != nil {
-				t.Errorf("after %s, %q fails: %v", before, item.Label, err)
+				t.Errorf("after %s, S2's menu offers %q, but it fails: %v", before, item.Label, err)
 			}
 		}
 	}
@@ -90,7 +90,7 @@ func TestSpaceTimeOpensOnEachActionUnlessTheAddressHasARange(t *testing.T) {
 		r.pressNodes(r.find(id, "").ID)
 		r.perform("2s")
 		if w := r.shows("#").charts.Window(); !w.Contains(acted) {
-			t.Errorf("after %s, got %v, want it to contain %v", id, w, acted)
+			t.Errorf("after %s, Space-time shows the range %v, want it to contain %v", id, w, acted)
 		}
 	}
 

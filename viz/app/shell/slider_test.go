@@ -122,7 +122,7 @@ func TestEveryStopOfEverySliderIsAccepted(t *testing.T) {
 		for _, v := range sl.Stops() {
 			r.slide(sl.ID, v)
 			if got := sl.Value(r.sliderRun()); got != v {
-				t.Errorf("%s moves to %d, want %d: %+v", sl.ID, got, v, r.screen.Toast())
+				t.Errorf("the slider %s moves to %d, want %d (toast %+v)", sl.ID, got, v, r.screen.Toast())
 			}
 		}
 	}

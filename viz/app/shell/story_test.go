@@ -56,7 +56,7 @@ func TestAnExplanationShowsOnlyWhatHasHappenedInTheCurrentFuture(t *testing.T) {
 		t.Errorf("at 2s, the explanation is %v, want the reply in it", r.explanation.Job().Lines)
 	}
 	r.must(r.Seek("1.001s"))
-	r.must(r.Do("crash all"))
+	r.mustDo("crash all")
 	if r.goTo(2e9); answered() {
 		t.Errorf("in a future where all servers crash, the explanation is %v, want no reply in it", r.explanation.Job().Lines)
 	}
@@ -71,7 +71,7 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 		t.Fatalf("the title is %q, want Figure 8", got)
 	}
 	r.OpenAddress("open=figure8", false)
-	r.must(r.Do("without current-term-commit"))
+	r.mustDo("without current-term-commit")
 	r.goTo(60e9)
 	violation := r.player.Violation().Event
 	r.click("violation/why")

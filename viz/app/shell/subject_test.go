@@ -94,12 +94,12 @@ func (r *rig) checkBadge() string {
 	return badge.Value
 }
 
-func TestAToastHidesTheMarksWithTheSentence(t *testing.T) {
+func TestAToastThatCoversTheCaptionAlsoHidesItsMarks(t *testing.T) {
 	r := open(t, laptop)
 	r.player.Playing = true
 	for i := 0; r.markedSubject().Server == 0; i++ {
 		if i == 10*TicksPerSecond {
-			t.Fatal("no sentence about the first election marks a server")
+			t.Fatal("no caption about the first election marks a server within 10s, want a mark for the toast to hide")
 		}
 		r.tick(1)
 	}

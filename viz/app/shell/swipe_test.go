@@ -52,7 +52,10 @@ func TestOutsideAnEmbedASwipeCutsLinks(t *testing.T) {
 	r := open(t, handset).lead()
 	stage := r.areas.Stage
 	y := between(r.position(2), r.position(3), 0.5).Y
-	if r.swipe(draw.Point{X: stage.X + 2, Y: y}, draw.Point{X: stage.X + stage.W - 2, Y: y}) || len(r.lines()) == 0 {
-		t.Errorf("got the actions %q, want a cut and no scrolling", r.lines())
+	if r.swipe(draw.Point{X: stage.X + 2, Y: y}, draw.Point{X: stage.X + stage.W - 2, Y: y}) {
+		t.Error("the shell leaves a swipe across the cluster to the page, want the shell to handle it")
+	}
+	if len(r.lines()) == 0 {
+		t.Error("a swipe across the cluster performs no action, want it to cut links")
 	}
 }

@@ -35,8 +35,8 @@ func TestPointingAtASymbolExplainsIt(t *testing.T) {
 	if r.leader() != 4 {
 		t.Fatalf("%v leads, but the table below needs S4", r.leader())
 	}
-	r.must(r.Do("crash s3"))
-	r.must(r.Do("timeout s2"))
+	r.mustDo("crash s3")
+	r.mustDo("timeout s2")
 	r.must(r.Pass(time.Millisecond))
 	r.settle()
 
@@ -70,7 +70,7 @@ func TestPointingAtASymbolExplainsIt(t *testing.T) {
 		}
 		subject := r.tooltip.Subject.Symbol
 		if !touches(r.tooltip.Area, subject) || !subject.Inset(-mouseTolerance).Contains(c.at) {
-			t.Errorf("%q at %v does not touch its symbol at %v", c.want, r.tooltip.Area, c.at)
+			t.Errorf("the tooltip %q is at %v, want it next to its symbol at %v", c.want, r.tooltip.Area, c.at)
 		}
 		if n := testing.AllocsPerRun(5, func() { r.subjectAt(c.at, mouseTolerance) }); n > 0 {
 			t.Errorf("the search for %q makes %v allocations, want 0", c.want, n)

@@ -62,7 +62,7 @@ func (r *rig) playOn() {
 	r.t.Helper()
 	for n := 0; r.player.Playing || r.Arriving(); n++ {
 		if r.Update(Tick{Size: r.size}); n > 10_000 {
-			r.t.Fatalf("the run does not pause: it is at %v", r.view.Now.Duration())
+			r.t.Fatalf("%s: the run is still playing after 10,000 ticks, want it to pause", r.where())
 		}
 	}
 	r.Layout()
@@ -170,7 +170,7 @@ func TestAnyActionThatReachesTheGoalCompletesATask(t *testing.T) {
 		if r.tick(addressInterval); r.progress.Lessons["quiz"].Done {
 			t.Fatal("waiting completes the task, want it open until a restart")
 		}
-		r.must(r.Do(line))
+		r.mustDo(line)
 		r.player.Playing = true
 		r.playOn()
 		r.find("caption/text", "Two of three commit.")
@@ -266,7 +266,7 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 	expect.Equal(t, "after the remote's other keys: presenting", r.presenting, true)
 	expect.Equal(t, "after the remote's other keys: the screen is blank", r.screenBlanked, false)
 
-	r.must(r.Do("restart s2"))
+	r.mustDo("restart s2")
 	r.must(r.Pass(time.Second))
 	r.tick(1)
 	r.find("caption/lead", "Your experiment")
@@ -280,10 +280,10 @@ func TestARemoteControlGivesALecture(t *testing.T) {
 
 func TestAnExperimentOmitsTheScenariosLaterFaults(t *testing.T) {
 	r := open(t, wide).quizAt(quizFirst)
-	r.must(r.Do("isolate s3"))
+	r.mustDo("isolate s3")
 	r.must(r.Pass(time.Second))
 	if lines := r.lines(); lines[len(lines)-1] != "isolate s3" {
-		t.Errorf("the script continues: %q, want isolate s3 last", lines)
+		t.Errorf("the experiment has the actions %q, want none after isolate s3", lines)
 	}
 	r.updateAddress()
 	again := openWith(t, wide, Options{Library: r.library.All})
@@ -306,7 +306,9 @@ func TestATaskReportsItsState(t *testing.T) {
 	r.click(r.find("stops/", "Try again").ID)
 	r.restsAt(quizTask)
 
-	r.must(errors.Join(r.Do("without persistent-vote"), r.Do("restart s2"), r.Pass(time.Second)))
+	r.mustDo("without persistent-vote")
+	r.mustDo("restart s2")
+	r.must(r.Pass(time.Second))
 	r.tick(1)
 	r.click("stops/leave")
 	r.key("J")
@@ -346,7 +348,9 @@ func TestAQuestionBeforeATaskHasItsReply(t *testing.T) {
 
 func TestATriggeredSwitchOfARuleCompletesNoTask(t *testing.T) {
 	r := open(t, wide).quizAt(quizTask)
-	r.must(errors.Join(r.Do("when s1 leads without persistent-vote"), r.Do("restart s2"), r.Pass(time.Second)))
+	r.mustDo("when s1 leads without persistent-vote")
+	r.mustDo("restart s2")
+	r.must(r.Pass(time.Second))
 	r.tick(1)
 	r.find("caption/lead", "doesn't allow switching rules")
 }
@@ -359,7 +363,7 @@ func TestALessonKeepsItsHeaderInEveryEncoding(t *testing.T) {
 		hints := r.origin.file.Hints()
 		expect.Equal(t, encoding+": the run's name", r.name, "Quiz")
 		expect.Equal(t, encoding+": in a lesson", r.guide.InLesson(), true)
-		expect.Equal(t, encoding+": the number of hints", len(hints), 1)
+		expect.Len(t, encoding+": the number of hints", hints, 1)
 	}
 }
 

@@ -47,7 +47,7 @@ func textFaults(l *draw.List, whole draw.Rect, scrolls ...draw.Rect) (faults []s
 		case shown.Empty() && scrolled:
 			continue
 		case c.Size < 11.99:
-			faults = append(faults, fmt.Sprintf("%q has %v pixels", c.Text, c.Size))
+			faults = append(faults, fmt.Sprintf("%q has a font size of %v pixels, want at least 12", c.Text, c.Size))
 		case isShortened(c.Text) && c.Center.Y > window.TopHeight: // a title may be long
 			faults = append(faults, fmt.Sprintf("%q is shortened", c.Text))
 		case shown.W < box.W-1 || shown.H < box.H-1 && !scrolled:

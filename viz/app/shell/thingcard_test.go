@@ -36,7 +36,7 @@ func (r *rig) fill(client, key, value string) {
 	}
 }
 
-func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
+func TestAClientsCardWritesAndReadsATypedKey(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.fill("client/2", "city", "a | b")
 	r.click("card/put")
@@ -63,7 +63,7 @@ func TestEachClientRemembersItsKey(t *testing.T) {
 	for client, want := range map[string]string{"client/1": "one", "client/2": "two", "client/3": "two"} {
 		r.click(client)
 		if got := r.node(cards.KeyID).Value; got != want {
-			t.Errorf("%s has the key %q, want %q", client, got, want)
+			t.Errorf("the card of %s proposes the key %q, want %q", client, got, want)
 		}
 		r.key("Escape")
 	}
@@ -71,14 +71,14 @@ func TestEachClientRemembersItsKey(t *testing.T) {
 
 func TestTheLogsShowTheUsersKeyUnderLoad(t *testing.T) {
 	r := open(t, laptop).lead()
-	r.must(r.Do("load append 3"))
+	r.mustDo("load append 3")
 	r.fill("client/1", "mine", "42")
 	r.click("card/put")
 	r.lead().find("log", "mine is 42")
 }
 
 // The operation has exactly the typed text, and its line reads back as the same operation.
-func TestAnyTextIsAKeyAndAValue(t *testing.T) {
+func TestAClientsCardAcceptsSpecialCharactersInKeysAndValues(t *testing.T) {
 	pieces := []string{" ", `"`, "'", "|", "->", "#", `\`, "via s1", "é", "世界", "👩\u200d🔬", "\u00a0", "c", "“", ";"}
 	random := rand.New(rand.NewPCG(1, 2))
 	text := func(least int) (s string) {
@@ -93,7 +93,7 @@ func TestAnyTextIsAKeyAndAValue(t *testing.T) {
 		r.fill("client/1", want.Op.Key, want.Op.Value)
 		r.click("card/put")
 		if got, err := script.ParseAction(r.lastActionLine()); err != nil || got != script.Action(want) {
-			t.Fatalf("the card did %s (%v), want %s", r.lastActionLine(), err, want)
+			t.Fatalf("the card did %s (parse error: %v), want %s", r.lastActionLine(), err, want)
 		}
 	}
 }
@@ -150,7 +150,7 @@ func TestTheCardOfAServerFitsItsState(t *testing.T) {
 			}
 		}
 		if got != want {
-			t.Errorf("the card shows\n%s, want\n%s", got, want)
+			t.Errorf("the card of %s shows\n%s, want\n%s", server, got, want)
 		}
 	}
 	const state = " currentTerm 1 votedFor S4 commitIndex 1 lastApplied 1"
@@ -235,7 +235,7 @@ func TestKeysAndProgramsActOnTheServerOfTheCard(t *testing.T) {
 
 func TestACardClosesInAPresentationAndWithItsServer(t *testing.T) {
 	r := open(t, laptop).lead()
-	r.must(r.Do("add s6"))
+	r.mustDo("add s6")
 	r.lead().key("F2")
 	r.settle()
 	for _, key := range []string{"Escape", "PageDown", "Home"} {
@@ -333,13 +333,13 @@ func TestACardProposesTheKeyOfItsClientOrElseOfTheLogs(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.fill("client/1", "old", "1")
 	r.click("card/put")
-	r.lead().must(r.Do("put c1 v a"))
-	r.lead().must(r.Do("put c2 w b"))
+	r.lead().mustDo("put c1 v a")
+	r.lead().mustDo("put c2 w b")
 	r.lead()
 	for client, want := range map[string]string{"client/1": "v", "client/2": "w", "client/3": "w"} {
 		r.click(client)
 		if got := r.node(cards.KeyID).Value; got != want {
-			t.Errorf("%s has the key %q, want %q", client, got, want)
+			t.Errorf("the card of %s proposes the key %q, want %q", client, got, want)
 		}
 		r.key("Escape")
 	}
@@ -347,19 +347,19 @@ func TestACardProposesTheKeyOfItsClientOrElseOfTheLogs(t *testing.T) {
 
 func TestACardKeepsTheUsersKeyUnderLoad(t *testing.T) {
 	r := open(t, laptop).lead()
-	r.must(r.Do("load append 3"))
+	r.mustDo("load append 3")
 	r.fill("client/1", "mine", "42")
 	r.click("card/put")
 	r.lead().click("client/1")
 	r.find(cards.KeyID, "mine")
 }
 
-func TestNoCardCutsItsState(t *testing.T) {
+func TestNoServerOrClientCardTruncatesItsText(t *testing.T) {
 	log := strings.Repeat(" 120", 100)
 	r := open(t, laptop)
 	r.Apply(Open{"c.txt", "servers 3\nworkload none\nlog s1" + log + "\nlog s2" + log + "\nlog s3" + log + "\ncommitted 100\n"})
 	r.player.Playing = false
-	r.must(r.Do("crash s3"))
+	r.mustDo("crash s3")
 	for _, size := range []draw.Point{
 		{X: 320, Y: 568}, handset, {X: 667, Y: 375}, {X: 844, Y: 390}, {X: 768, Y: 1024}, {X: 800, Y: 600},
 		{X: 1024, Y: 768}, {X: 1280, Y: 720}, laptop, {X: 1920, Y: 1080},
@@ -375,7 +375,7 @@ func TestNoCardCutsItsState(t *testing.T) {
 				texts := r.textsIn(card.Rect)
 				title := slices.Index(texts, card.Label)
 				if title < 0 || strings.Contains(strings.Join(texts[title:], " "), "…") {
-					t.Errorf("at %v, presenting %v, the card %q has %q, want its title and no shortened text", size, presenting, card.Label, texts)
+					t.Errorf("size %v, presenting %v, the card %q has %q, want its title and no shortened text", size, presenting, card.Label, texts)
 				}
 			}
 		}
@@ -383,7 +383,7 @@ func TestNoCardCutsItsState(t *testing.T) {
 }
 
 // The hit area of Restart is larger than its button, and the edge of the stage can push it aside.
-func TestTheMiddleOfACrashedServerIsNoButton(t *testing.T) {
+func TestTheRestartButtonNeverCoversACrashedServersCenter(t *testing.T) {
 	for _, size := range []draw.Point{handset, {X: 664, Y: 390}, {X: 320, Y: 568}, {X: 1366, Y: 657}} {
 		for _, servers := range []int{9, 7, 5, 3}[:slow.Count(1, 4)] {
 			for _, cut := range []string{"heal", "partition s1 s2", "partition s1 s2 c1 | s3 c2", "isolate s3"} {

@@ -99,7 +99,7 @@ func TestAPhoneOffersEachWayOutOfATask(t *testing.T) {
 			}
 			r.tapOn(r.find(prefix, label).ID)
 			if r.settle(); r.inTurnBasedTask() {
-				t.Errorf("size %v: %s does not leave the task", size, label)
+				t.Errorf("size %v: the task is still open after a tap on %s, want it closed", size, label)
 			}
 		}
 	}

@@ -17,13 +17,13 @@ func TestTheTutorialLeadsToTheCausesOfItsViolation(t *testing.T) {
 
 	v := r.player.Violation()
 	if !r.player.Alarm {
-		t.Fatal("after Go to the first violation: the alarm is on: got false, want true")
+		t.Fatal("after Go to the first violation: the violation alarm is off, want it on")
 	}
 	if v.Property != check.LeaderCompleteness {
 		t.Fatalf("the violated property: got %v, want %v", v.Property, check.LeaderCompleteness)
 	}
 	r.click("violation/why")
 	if !r.explanation.IsOpen() {
-		t.Error("got no explanation, want the causes")
+		t.Error("a click on violation/why opens no explanation, want the violation's causes")
 	}
 }

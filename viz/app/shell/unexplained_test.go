@@ -28,7 +28,7 @@ func withRemovedServer(t *testing.T, size draw.Point) *rig {
 		r.Apply(fire(r.model))
 		r.Pass(300 * time.Millisecond)
 	}
-	r.must(r.Do(fmt.Sprintf("remove s%d", r.leader()%5+1)))
+	r.mustDo(fmt.Sprintf("remove s%d", r.leader()%5+1))
 	r.Pass(100 * time.Millisecond)
 	r.tick(60)
 	return r
@@ -38,7 +38,7 @@ func TestANarrowConfigurationEntryHasASignAndALegend(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := withRemovedServer(t, size)
 		if got := r.timesWritten("±"); got < 4+1 {
-			t.Errorf("size %v: got %d signs, want one for each remaining server and one in the legend", size, got)
+			t.Errorf("size %v: got %d ± signs, want one for each remaining server and one in the legend", size, got)
 		}
 		if got := r.timesWritten("membership change"); got != 1 {
 			t.Errorf("size %v: the legend explains the sign %d times, want once", size, got)
@@ -49,10 +49,10 @@ func TestANarrowConfigurationEntryHasASignAndALegend(t *testing.T) {
 // withOverwriteInSpaceTime gives F to a leader in the minority, heals the partition, and opens Space-time.
 func withOverwriteInSpaceTime(t *testing.T, size draw.Point) *rig {
 	r := open(t, size).lead().withoutOffer()
-	r.must(r.Do("partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5"))
-	r.must(r.Do("append c1 x F via s4"))
+	r.mustDo("partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5")
+	r.mustDo("append c1 x F via s4")
 	r.Pass(600 * time.Millisecond)
-	r.must(r.Do("heal"))
+	r.mustDo("heal")
 	r.Pass(400 * time.Millisecond)
 	r.Apply(showTab{onscreen.TabSpaceTime})
 	r.tick(60)
@@ -89,7 +89,7 @@ func TestTwoFuturesLeavesOutATaskUntilItIsPlayed(t *testing.T) {
 
 	r.guide.JumpTo(len(r.guide.Stops()) - 1)
 	r.settle()
-	r.must(r.Do("isolate s1"))
+	r.mustDo("isolate s1")
 	attempt := r.travel.Current()
 	r.guide.JumpTo(4)
 	r.settle()

@@ -22,7 +22,7 @@ func (r *rig) perform(lines ...string) {
 		if d, err := time.ParseDuration(line); err == nil {
 			r.must(r.Pass(d))
 		} else {
-			r.must(r.Do(line))
+			r.mustDo(line)
 		}
 	}
 	r.Layout()
@@ -43,7 +43,7 @@ func openService(t *testing.T, size draw.Point, settings string) *rig {
 	r := open(t, size)
 	r.Apply(Open{Name: "test", Text: "servers 3\nclients 2\nworkload none\nlatency 10ms\n" + settings})
 	if r.name != "test" {
-		t.Fatalf("the settings %q do not open", settings)
+		t.Fatalf("opening a scenario with the settings %q: %s", settings, r.message.Text)
 	}
 	r.player.Playing = false
 	r.Apply(showTab{onscreen.TabService})
@@ -75,7 +75,7 @@ func TestTheServiceViewShowsALaggingServersOlderValuesAndSessions(t *testing.T) 
 	}
 }
 
-func TestOtherKeysDoNotHideTheKeyOfTheButtons(t *testing.T) {
+func TestTheServiceViewKeepsTheButtonsKeyVisibleAmongManyKeys(t *testing.T) {
 	for _, size := range pageSizes {
 		r := openService(t, size, "")
 		for key := 'a'; key < 'x'; key++ {
@@ -106,6 +106,7 @@ func (r *rig) outlined(id string) bool {
 func TestPointingHighlightsAllPlacesOfAnOperation(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	check := func(same []string, others ...string) {
+		t.Helper()
 		for _, pointed := range same {
 			r.move(r.node(pointed).Rect.Center())
 			for _, id := range append(others, same...) {
@@ -218,20 +219,20 @@ func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
 		}
 	}
 	if _, task := r.guide.Task(); !task {
-		t.Error("the lesson does not reach its task")
+		t.Errorf("after Page Down, the lesson is at stop %d, want its task", r.guide.Current()+1)
 	}
 }
 
 func TestASessionKeepsItsReplyAfterManyOtherCommands(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	for range 520 {
-		r.must(r.Do("put c1 y B"))
+		r.mustDo("put c1 y B")
 	}
 	r.perform("30s")
 	r.wantValues("session/1/1", "#520 ok", "session/1/2", "#1 → ok")
 }
 
-func TestALeaderDoesNotKnowOfAMajorityAtOnce(t *testing.T) {
+func TestAnEntryIsNotShownAsCommittedBeforeTheRepliesArrive(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	r.Apply(showTab{onscreen.TabCluster})
 	r.perform("append c2 x B", "25ms")

@@ -17,7 +17,7 @@ func (r *rig) elapseUntil(what string, holds func() bool) {
 	const stride, limit = TicksPerSecond / 10, 120 * TicksPerSecond
 	for ticks := 0; !holds(); ticks += stride {
 		if ticks > limit {
-			r.t.Fatalf("%s: waited two minutes for this, but it never came: %s", r.where(), what)
+			r.t.Fatalf("%s: gave up after two minutes of waiting for: %s", r.where(), what)
 		}
 		for range stride {
 			r.Elapse()

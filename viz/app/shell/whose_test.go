@@ -22,7 +22,7 @@ func TestBarFitsTheImplementationName(t *testing.T) {
 	} {
 		s, err := New(Options{Code: theirs, Host: new(memory)})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the shell: %v", err)
 		}
 		r := &rig{Shell: s, model: &s.model, t: t, host: new(memory), size: c.size}
 		r.tick(1)
