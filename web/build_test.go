@@ -35,5 +35,5 @@ func TestBuildStopsWhenCanceled(t *testing.T) {
 	ctx, cancel := context.WithCancelCause(t.Context())
 	cancel(errors.New("enough"))
 	_, err := Build(ctx, Options{Package: "./web/testdata/page", Cache: t.TempDir()})
-	expect.Contains(t, "Build's error", fmt.Sprint(err), "enough")
+	expect.Contains(t, "Build's error, which should give the cancellation's cause", fmt.Sprint(err), "enough")
 }

@@ -15,7 +15,7 @@ func TestACourseIsPartOfThePageAndOfItsBuild(t *testing.T) {
 	course := []Scenario{{"wahl ü", "# \"></script> &amp; data-start=\"\"\nseed 1"}, {"b", "seed 2"}}
 	site, err := plain.WithCourse(course)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("adding the course: %v", err)
 	}
 	value := regexp.MustCompile(`data-course="([^"<>]*)"`).FindSubmatch(site.Find(indexName).Data)[1]
 	var got []Scenario
@@ -23,15 +23,15 @@ func TestACourseIsPartOfThePageAndOfItsBuild(t *testing.T) {
 		t.Errorf("the page has the course %q (error %v), want %q", got, err, course)
 	}
 	if site.Build == plain.Build {
-		t.Errorf("the build is still %v, want a new name, so that browsers drop their offline copy", site.Build)
+		t.Errorf("after WithCourse, the build's name is still %v, want a new name, so that browsers drop their offline copy", site.Build)
 	}
 	expect.Contains(t, "the service worker", string(site.Find(workerName).Data), site.Build)
 }
 
-func TestThePageHasAPlaceForTheNameOfACourse(t *testing.T) {
+func TestThePageAcceptsACourseName(t *testing.T) {
 	site, err := assemble(parts{}, Fastest.compress)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("assembling an empty site: %v", err)
 	}
 	if _, err := site.WithCourseName("week-1"); err != nil {
 		t.Errorf("WithCourseName(week-1) returned %v, want no error", err)

@@ -46,11 +46,11 @@ func TestEachHostSendsOneCompressedProgram(t *testing.T) {
 	ctx := browser(t)
 	site, err := page()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building testdata/page: %v", err)
 	}
 	dir := filepath.Join(t.TempDir(), "site")
 	if err := site.Write(dir); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the site: %v", err)
 	}
 	static := http.FileServerFS(os.DirFS(dir))
 	// forGzip returns the static host with another handler for .gz files.
@@ -85,14 +85,14 @@ func TestEachHostSendsOneCompressedProgram(t *testing.T) {
 			got := &downloads{host: c.host}
 			srv := serveUnderPath(t, got)
 			if msg := open(t, ctx, srv, ""); (msg == "") != (c.error == "") || !strings.Contains(msg, c.error) {
-				t.Fatalf("the page says %q, want %q", msg, c.error)
+				t.Fatalf("raftarium.ready gives the error %q, want %q", msg, c.error)
 			}
 			if c.error != "" {
 				return
 			}
 			eval[bool](t, ctx, `navigator.serviceWorker.ready.then(() => true)`)
 			if got.String() != c.want {
-				t.Errorf("the page and its worker download %q, want %q", got, c.want)
+				t.Errorf("the page and its worker download the program with the suffixes %q, want %q", got, c.want)
 			}
 			srv.Close()
 			if msg := open(t, ctx, srv, "?offline"); msg != "" {
@@ -106,14 +106,14 @@ func TestThePosterAndTheProgressBarPrecedeTheProgram(t *testing.T) {
 	ctx := browser(t)
 	plain, err := page()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building testdata/page: %v", err)
 	}
 	site, err := plain.WithPoster(func(w io.Writer, width, height int, dark bool) error {
 		_, err := fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" id="%t"/>`, width, height, dark)
 		return err
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("adding the poster: %v", err)
 	}
 	srv := serveUnderPath(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.Contains(r.URL.Path, ".wasm") {
@@ -135,7 +135,7 @@ func TestThePosterAndTheProgressBarPrecedeTheProgram(t *testing.T) {
 			})
 			return v, err
 		}, chromedp.Navigate(srv.URL+"/deep/path/")); err != nil {
-			t.Fatal(err)
+			t.Fatalf("%d x %d, %s: opening the page: %v", c.width, c.height, c.scheme, err)
 		}
 		got := eval[string](t, ctx, `(async () => {
 			const image = document.querySelector('#poster img');

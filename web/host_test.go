@@ -13,10 +13,10 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
-func TestOnlyItsOwnHostIsServed(t *testing.T) {
+func TestServeRejectsForeignHostHeaders(t *testing.T) {
 	ln, err := Listen(t.Context(), "localhost:0")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listening on localhost:0: %v", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
@@ -45,7 +45,7 @@ func TestOnlyItsOwnHostIsServed(t *testing.T) {
 		req.Host = host
 		res, err := http.DefaultClient.Do(req)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("GET with Host %q: %v", host, err)
 		}
 		body, err := io.ReadAll(res.Body)
 		res.Body.Close()
@@ -58,7 +58,7 @@ func TestOnlyItsOwnHostIsServed(t *testing.T) {
 	}
 	cancel()
 	if err := <-done; err != nil {
-		t.Error(err)
+		t.Errorf("Serve returned %v after the cancellation, want nil", err)
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 func TestListenOnABusyPortSuggestsAnother(t *testing.T) {
 	ln, err := Listen(t.Context(), "0")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listening on port 0: %v", err)
 	}
 	defer ln.Close()
 	if !IsLoopback(ln) {
@@ -55,7 +55,7 @@ func TestAListenerOnAllInterfacesHasAddressesToOpen(t *testing.T) {
 	for _, addr := range []string{"0.0.0.0:0", "[::]:0", "127.0.0.1:0", "localhost:0"} {
 		ln, err := Listen(t.Context(), addr)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("listening on %s: %v", addr, err)
 		}
 		local, others := Addresses(ln)
 		_, port, _ := net.SplitHostPort(ln.Addr().String())

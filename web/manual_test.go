@@ -14,15 +14,15 @@ import (
 func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
 	site, err := assemble(parts{wasm: []byte("wasm"), exec: []byte("exec")}, Fastest.compress)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("assembling the site: %v", err)
 	}
 	dir := t.TempDir()
 	for _, name := range []string{"old.html", "index.html"} {
 		if site, err = site.WithManual(map[string][]byte{name: []byte("text")}); err != nil {
-			t.Fatal(err)
+			t.Fatalf("adding a manual with %s: %v", name, err)
 		}
 		if err := site.Write(dir); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the site with manual/%s: %v", name, err)
 		}
 	}
 	if _, err := os.Stat(filepath.Join(dir, "manual", "old.html")); err == nil {
@@ -30,21 +30,21 @@ func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
 	}
 
 	if site, err = Load(os.DirFS(dir)); err != nil {
-		t.Fatal(err)
+		t.Fatalf("loading the written site: %v", err)
 	}
 	for target, want := range map[string]int{"/manual": 302, "/manual/": 200, "/manual/index.html": 200, "/manual/old.html": 404} {
 		w := httptest.NewRecorder()
 		site.ServeHTTP(w, httptest.NewRequest("GET", target, nil))
 		if w.Code != want {
-			t.Errorf("%s has the status %d, want %d", target, w.Code, want)
+			t.Errorf("GET %s: status %d, want %d", target, w.Code, want)
 		}
 	}
 }
 
-func TestAManualOnDemandKeepsNoPage(t *testing.T) {
+func TestAnOnDemandManualKeepsNoPageInMemory(t *testing.T) {
 	site, err := assemble(parts{wasm: []byte("wasm"), exec: []byte("exec")}, Fastest.compress)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("assembling the site: %v", err)
 	}
 	dir := t.TempDir()
 	var failure error
@@ -57,11 +57,11 @@ func TestAManualOnDemandKeepsNoPage(t *testing.T) {
 		},
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("adding the on-demand manual: %v", err)
 	}
-	for range 2 {
+	for i := range 2 {
 		if err := site.Write(dir); err != nil {
-			t.Fatal(err)
+			t.Fatalf("write %d of the site: %v", i+1, err)
 		}
 	}
 	if _, err := os.Stat(filepath.Join(dir, "manual", "b.html.gz")); err != nil {

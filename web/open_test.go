@@ -23,7 +23,7 @@ func TestTheBrowserOutlivesTheCommand(t *testing.T) {
 	said, wait := filepath.Join(dir, "said"), filepath.Join(dir, "wait")
 	for _, name := range []string{said, wait} {
 		if err := syscall.Mkfifo(name, 0o600); err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the pipe %s: %v", name, err)
 		}
 	}
 	browser := fmt.Sprintf("#!/bin/sh\nexec >%q\necho $$ $1\nread line <%q\necho $line\n", said, wait)
@@ -35,7 +35,7 @@ func TestTheBrowserOutlivesTheCommand(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	if err := OpenBrowser(ctx, "http://127.0.0.1:1/"); err != nil {
-		t.Fatal(err)
+		t.Fatalf("OpenBrowser with a fake xdg-open: %v", err)
 	}
 	f, err := os.Open(said)
 	if err != nil {

@@ -17,7 +17,7 @@ func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
 	root, err := FindModule(moduleName)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the module %s: %v", moduleName, err)
 	}
 	dir := t.TempDir()
 	other, overlay := filepath.Join(dir, "other.go"), filepath.Join(dir, "overlay.json")

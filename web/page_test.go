@@ -67,7 +67,7 @@ func browser(t *testing.T, flags ...chromedp.ExecAllocatorOption) context.Contex
 func open(t *testing.T, ctx context.Context, srv *httptest.Server, fragment string) string {
 	t.Helper()
 	if err := chromedp.Do(ctx, chromedp.Navigate(srv.URL+"/deep/path/"+fragment)); err != nil {
-		t.Fatal(err)
+		t.Fatalf("navigating to /deep/path/%s: %v", fragment, err)
 	}
 	return eval[string](t, ctx, `raftarium.ready.then(() => '', (e) => e.message)`)
 }
@@ -98,7 +98,7 @@ type state struct {
 func pageState(t *testing.T, ctx context.Context) (s state) {
 	t.Helper()
 	if err := json.Unmarshal([]byte(eval[string](t, ctx, `raftarium.state()`)), &s); err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding raftarium.state(): %v", err)
 	}
 	return s
 }
@@ -107,11 +107,11 @@ func TestThePageInABrowser(t *testing.T) {
 	ctx := browser(t)
 	plain, err := page()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building testdata/page: %v", err)
 	}
 	site, err := plain.WithStart("from-the-site")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("setting the site's start address: %v", err)
 	}
 	srv := serveUnderPath(t, site)
 	if msg := open(t, ctx, srv, ""); msg != "" {
@@ -120,7 +120,7 @@ func TestThePageInABrowser(t *testing.T) {
 	press := func(keys string, mods ...chromedp.KeyOption) {
 		t.Helper()
 		if err := chromedp.Do(ctx, chromedp.KeyEvent(keys, mods...)); err != nil {
-			t.Fatal(err)
+			t.Fatalf("pressing %q: %v", keys, err)
 		}
 	}
 
@@ -150,7 +150,7 @@ func TestThePageInABrowser(t *testing.T) {
 			return tree.Nodes, err
 		})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading the accessibility tree: %v", err)
 		}
 		var tree strings.Builder
 		for _, n := range nodes {
@@ -179,7 +179,7 @@ func TestThePageInABrowser(t *testing.T) {
 		eval[bool](t, ctx, `raftariumHost.mirror(JSON.stringify({focus: 'z', nodes: [{id: 'z', role: 'button', focusable: true}]})), true`)
 		press(kb.Tab)
 		if got := pageState(t, ctx).Keys; !strings.HasSuffix(got, "Tab;b;") {
-			t.Errorf("the program got %q, want Tab;b; at the end", got)
+			t.Errorf("after Tab, b and Tab, the program has received the keys %q, want Tab;b; at the end", got)
 		}
 		if eval[bool](t, ctx, `document.activeElement.tagName === 'CANVAS'`) {
 			t.Error("after Tab on the last control, the canvas has the focus, want it to leave")
@@ -187,7 +187,7 @@ func TestThePageInABrowser(t *testing.T) {
 	})
 	t.Run("the body scales with the pixel ratio", func(t *testing.T) {
 		if err := chromedp.Do(ctx, chromedp.EmulateViewport(400, 300, chromedp.EmulateScale(2.5))); err != nil {
-			t.Fatal(err)
+			t.Fatalf("setting the viewport to 400 x 300 at scale 2.5: %v", err)
 		}
 		got := eval[string](t, ctx, `new Promise(requestAnimationFrame).then(() => {
 			const canvas = document.querySelector('canvas').getBoundingClientRect();
@@ -212,7 +212,7 @@ func TestThePageInABrowser(t *testing.T) {
 		} {
 			err := chromedp.Do(ctx, chromedp.EmulateViewport(c.width, c.height, chromedp.EmulateScale(c.scale)))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("setting the viewport to %d x %d at scale %v: %v", c.width, c.height, c.scale, err)
 			}
 			got := eval[string](t, ctx, `new Promise(requestAnimationFrame).then(() => {
 				raftariumHost.ratio();
@@ -220,7 +220,7 @@ func TestThePageInABrowser(t *testing.T) {
 				return [document.body.clientWidth, document.body.clientHeight, Math.round(canvas.width), Math.round(canvas.height)].join(' ');
 			})`)
 			if want := fmt.Sprintf("%s %d %d", c.want, c.width, c.height); got != want {
-				t.Errorf("at the ratio %v, body and canvas are %s, want %s", c.scale, got, want)
+				t.Errorf("at the ratio %v, the body's and the canvas's sizes are %s, want %s", c.scale, got, want)
 			}
 		}
 	})
@@ -237,10 +237,10 @@ func TestThePageInABrowser(t *testing.T) {
 		eval[bool](t, ctx, `navigator.serviceWorker.ready.then(() => true)`)
 		srv.Close()
 		if err := chromedp.Do(ctx, chromedp.Reload()); err != nil {
-			t.Fatal(err)
+			t.Fatalf("reloading the page: %v", err)
 		}
 		if msg := eval[string](t, ctx, `raftarium.ready.then(() => '', (e) => e.message)`); msg != "" {
-			t.Errorf("without a network: %s, want no error", msg)
+			t.Errorf("after an offline reload, raftarium.ready gives the error %q, want none", msg)
 		}
 	})
 	t.Run("a program that stops says why", func(t *testing.T) {
@@ -254,7 +254,7 @@ func TestPageReportsErrors(t *testing.T) {
 	ctx := browser(t)
 	good, err := page()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building testdata/page: %v", err)
 	}
 	wasmPath := ""
 	for _, f := range good.Files {
@@ -287,7 +287,7 @@ func TestPageReportsErrors(t *testing.T) {
 			_, err = cdp.Call(ctx, tab, pagedomain.AddScriptToEvaluateOnNewDocument, pagedomain.AddScriptToEvaluateOnNewDocumentParams{Source: js})
 			return v, err
 		}); err != nil {
-			t.Fatal(err)
+			t.Fatalf("injecting the script %q: %v", js, err)
 		}
 	}
 	for _, tt := range []struct {
@@ -339,7 +339,7 @@ func TestAFolderLoadsOnAHostThatDropsItsLastSlash(t *testing.T) {
 	ctx := browser(t)
 	site, err := page()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("building testdata/page: %v", err)
 	}
 	var broken atomic.Bool
 	host := http.NewServeMux()
@@ -362,6 +362,6 @@ func TestAFolderLoadsOnAHostThatDropsItsLastSlash(t *testing.T) {
 		t.Fatalf("the page is not ready: %s", msg)
 	}
 	if got := pageState(t, ctx).Hash; got != "lesson-3" {
-		t.Errorf("got the address %q, want lesson-3", got)
+		t.Errorf("after the redirect, hash() is %q, want lesson-3", got)
 	}
 }

@@ -36,13 +36,13 @@ func TestPreviewTagsDescribeAPictureOfTheSite(t *testing.T) {
 	expect.Equal(t, "the picture's Content-Type", w.Header().Get("Content-Type"), "image/png")
 	picture, err := png.DecodeConfig(w.Body)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the og:image %q: %v", tags["image"], err)
 	}
 	expect.Equal(t, "og:image:width", tags["image:width"], strconv.Itoa(picture.Width))
 	expect.Equal(t, "og:image:height", tags["image:height"], strconv.Itoa(picture.Height))
 }
 
-func TestPublishedSiteNamesItsPictureAbsolutely(t *testing.T) {
+func TestAPublishedSitesPreviewImageHasAnAbsoluteURL(t *testing.T) {
 	plain := testSite(t, "x")
 	for text, folder := range map[string]string{
 		"https://example.org":                   "https://example.org/",
@@ -54,11 +54,11 @@ func TestPublishedSiteNamesItsPictureAbsolutely(t *testing.T) {
 	} {
 		u, err := ParseURL(text)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("ParseURL(%q): %v", text, err)
 		}
 		s, err := plain.WithURL(u)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("WithURL(%q): %v", text, err)
 		}
 		if got, want := openGraph(s)["image"], folder+openGraph(plain)["image"]; got != want {
 			t.Errorf("%s: the picture is at %s, want %s", text, got, want)

@@ -10,14 +10,14 @@ import (
 func TestServeEndsWithItsContext(t *testing.T) {
 	ln, err := Listen(t.Context(), "0")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listening on port 0: %v", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- Serve(ctx, ln, testSite(t, "x")) }()
 	res, err := http.Get("http://" + ln.Addr().String() + "/")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("requesting the page before the cancellation: %v", err)
 	}
 	res.Body.Close()
 	cancel()

@@ -32,13 +32,13 @@ func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
 		return nil, errors.New("node.go:1: unexpected " + string(text))
 	}
 	// The service worker would replace an answer with another status by the old page.
-	reload := func(want string) {
+	reload := func(step, want string) {
 		t.Helper()
 		answer := httptest.NewRecorder()
 		b.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/", nil))
-		expect.Equal(t, "the status of a reload", answer.Code, http.StatusOK)
+		expect.Equal(t, step+": status", answer.Code, http.StatusOK)
 		if !strings.Contains(answer.Body.String(), want) {
-			t.Errorf("a reload got\n%.1500s\nwant %q in it", answer.Body, want)
+			t.Errorf("%s: got the page\n%.1500s\nwant %q in it", step, answer.Body, want)
 		}
 		b.builds.Wait()
 	}
@@ -47,19 +47,19 @@ func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
 	save("node.go", "first")
 	b.rebuild()
 	save("notes.txt", "no source")
-	reload(sites["first"].Build)
+	reload("a reload after saving notes.txt", sites["first"].Build)
 
 	save("node.go", "<script>")
-	reload(waits)
-	reload("node.go:1: unexpected &lt;script&gt;")
+	reload("the first reload after breaking node.go", waits)
+	reload("the second reload after breaking node.go", "node.go:1: unexpected &lt;script&gt;")
 
 	save("node.go", "the second")
-	reload(waits)
-	reload(sites["the second"].Build)
+	reload("the first reload after fixing node.go", waits)
+	reload("the second reload after fixing node.go", sites["the second"].Build)
 
 	save("log.go", "a new file")
-	reload(waits)
-	reload(sites["the second"].Build)
+	reload("the first reload after adding log.go", waits)
+	reload("the second reload after adding log.go", sites["the second"].Build)
 }
 
 func TestEachReloadOfAnErrorBuildsAgain(t *testing.T) {

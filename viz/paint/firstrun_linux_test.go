@@ -57,7 +57,7 @@ func goCommand(b *testing.B, args ...string) string {
 	b.Helper()
 	cmd, err := gotool.Command(b.Context(), ".", []string{"GOOS=js", "GOARCH=wasm"}, args...)
 	if err != nil {
-		b.Fatal(err)
+		b.Fatalf("preparing the go command %q: %v", args, err)
 	}
 	return output(b, cmd)
 }

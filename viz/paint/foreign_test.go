@@ -17,7 +17,7 @@ type wideFonts struct{ drawn int }
 func (*wideFonts) Width(string, bool) (float32, bool)         { return 100, true }
 func (f *wideFonts) Draw(*image.Alpha, string, bool, float32) { f.drawn++ }
 
-func TestAForeignLineWiderThanTheAtlasIsDrawnOnce(t *testing.T) {
+func TestASystemFontLineWiderThanTheAtlasIsRasterizedOnce(t *testing.T) {
 	fonts := new(wideFonts)
 	defer face.Use(face.Use(fonts))
 	b := built(t, 1, func(l *draw.List) {

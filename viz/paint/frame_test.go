@@ -32,11 +32,11 @@ func crowd(tb testing.TB) *shell.Shell {
 		Host: quietHost{},
 	})
 	if err != nil {
-		tb.Fatal(err)
+		tb.Fatalf("creating the shell: %v", err)
 	}
 	do := func(line string) {
 		if err := s.Do(line); err != nil {
-			tb.Fatal(err)
+			tb.Fatalf("performing %q: %v", line, err)
 		}
 	}
 	s.Apply(shell.SetServers{N: 9})

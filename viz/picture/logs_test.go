@@ -20,16 +20,16 @@ func TestTheLogsShowTheCurrentTermsThatTheFileStates(t *testing.T) {
 	} {
 		sc, err := script.Parse(strings.NewReader(file), "logs.txt")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %q: %v", file, err)
 		}
 		sc.Config.For = 1 // so that no election changes the terms
 		svg, err := drawn(t, logs, sc)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("drawing the logs of %q: %v", file, err)
 		}
 		terms := regexp.MustCompile(`current term \d+`).FindAllString(svg, -1)
 		if got := strings.Join(terms, ", "); got != want {
-			t.Errorf("the picture of %q has %q, want %q", file, got, want)
+			t.Errorf("the picture of %q has the term labels %q, want %q", file, got, want)
 		}
 	}
 }

@@ -24,19 +24,19 @@ func drawn(t *testing.T, v picture.View, sc *script.Scenario) (string, error) {
 	code := builtin.Code()
 	run, err := travel.Open(code, sc, travel.Options{})
 	if err != nil {
-		return "", err
+		return "", fmt.Errorf("opening the run: %w", err)
 	}
 	run.SeekTime(netsim.Time(sc.Config.For))
 	if err := picture.Finish(ctx, run); err != nil {
-		return "", err
+		return "", fmt.Errorf("playing the run: %w", err)
 	}
 	s, err := v.Open(ctx, code, sc, run.Now(), false)
 	if err != nil {
-		return "", err
+		return "", fmt.Errorf("opening the view: %w", err)
 	}
 	p, err := v.Draw(ctx, s)
 	if err != nil {
-		return "", err
+		return "", fmt.Errorf("drawing the view: %w", err)
 	}
 	var svg strings.Builder
 	err = p.WriteSVG(&svg)

@@ -57,7 +57,7 @@ func write(t *testing.T, name string, p *scenetest.Shot, w, h float32) {
 		t.Fatal(err)
 	}
 	if err := draw.WriteSVG(file, &p.List, w, h, p.Theme().Background); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing %s: %v", name, err)
 	}
 	if err := file.Close(); err != nil {
 		t.Fatal(err)

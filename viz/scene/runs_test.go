@@ -32,7 +32,7 @@ func play(t *testing.T, header, actions string, end time.Duration) *playedRun {
 	text := "clients 2; workload none; latency 10ms..10ms; " + header + "; at 0s timeout s1; " + actions + "\n"
 	sc, err := script.Parse(strings.NewReader(strings.ReplaceAll(text, "; ", "\n")), "test")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", text, err)
 	}
 
 	r := new(playedRun)
@@ -46,7 +46,7 @@ func play(t *testing.T, header, actions string, end time.Duration) *playedRun {
 	}
 	r.Run, err = travel.Open(builtin.Code(), sc, travel.Options{Cluster: cluster.Options{Narrate: true}, Observe: observe})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %q: %v", text, err)
 	}
 	for !r.Advance(netsim.Time(end), 1<<20) {
 	}

@@ -122,7 +122,7 @@ func TestNodesDescribeTheirStateToScreenReaders(t *testing.T) {
 		if n == nil {
 			t.Errorf("no node %s, want one that says %q", id, want)
 		} else if n.Value != want {
-			t.Errorf("%s says %q, want %q", id, n.Value, want)
+			t.Errorf("the node %s has the description %q, want %q", id, n.Value, want)
 		}
 	}
 }
@@ -204,12 +204,12 @@ func TestEachCauseOfAViolationGetsOneRedMark(t *testing.T) {
 	for _, cause := range []scene.Thing{scene.ThingServer(2), scene.ThingClient(1), scene.ThingCell(2, 19), scene.ThingMessage(f.View.InFlight[0].ID), scene.ThingMessage(f.View.Lost[0].ID)} {
 		p := scenetest.Take(&f.View, 1440, 900, scene.Options{Causes: []scene.Thing{cause}}, nil)
 		if n, words := diamonds(p)-without, p.Tree.Find(cause.ID()).Value; n != 1 || !strings.HasSuffix(words, "a cause of the violation") {
-			t.Errorf("%s has %d marks and says %q, want 1 mark and the suffix 'a cause of the violation'", cause.ID(), n, words)
+			t.Errorf("as a cause, %s has %d red marks and says %q, want 1 mark and the suffix 'a cause of the violation'", cause.ID(), n, words)
 		}
 	}
 }
 
-func TestNodesLeadToTheirThingsUntilTheNextFrame(t *testing.T) {
+func TestScratchResolvesNodeIDsUntilTheNextFrame(t *testing.T) {
 	s := new(scene.Scratch)
 	for _, n := range scenetest.Take(&scenetest.PartitionView().View, 1440, 900, scene.Options{}, s).Tree.Nodes {
 		if got := s.Thing(n.ID); got != scene.ParseThing(n.ID) {
@@ -217,5 +217,5 @@ func TestNodesLeadToTheirThingsUntilTheNextFrame(t *testing.T) {
 		}
 	}
 	s.Begin()
-	expect.Equal(t, "the thing of server/1 after Begin", s.Thing("server/1"), scene.Thing{})
+	expect.Equal(t, "Scratch.Thing(server/1) after Begin", s.Thing("server/1"), scene.Thing{})
 }

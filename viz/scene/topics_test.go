@@ -14,12 +14,12 @@ func topicsOf(t *testing.T, text string) [2]bool {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "topics.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario that begins %.100q: %v", text, err)
 	}
 	return [2]bool{scene.AboutProgress(sc), scene.AboutSessions(sc)}
 }
 
-func TestOnlyTextsForTheReaderAddColumns(t *testing.T) {
+func TestOnlyNotesAndQuestionsEnableTheProgressAndSessionColumns(t *testing.T) {
 	const both = "nextIndex and the session table"
 	for line, want := range map[string]bool{
 		"at 1s note " + both: true,
@@ -30,7 +30,7 @@ func TestOnlyTextsForTheReaderAddColumns(t *testing.T) {
 		`at 1s note "Look." # ` + both:  false,
 	} {
 		if got := topicsOf(t, "servers 3\n"+line+"\n"); got != [2]bool{want, want} {
-			t.Errorf("%s: the columns of progress and sessions are %v, want both %v", line, got, want)
+			t.Errorf("with the line %q, AboutProgress and AboutSessions are %v, want both %v", line, got, want)
 		}
 	}
 }
@@ -39,7 +39,7 @@ func TestCommentsDoNotChangeTheColumnsOfAnyScenario(t *testing.T) {
 	for _, file := range scenarios.All() {
 		commented := file.Text + "\n  # matchIndex and the session table\n"
 		if got, want := topicsOf(t, commented), topicsOf(t, file.Text); got != want {
-			t.Errorf("%s: with a comment, the columns of progress and sessions are %v, want %v", file.Name, got, want)
+			t.Errorf("%s: with a comment added, AboutProgress and AboutSessions are %v, want %v", file.Name, got, want)
 		}
 	}
 }

@@ -34,7 +34,7 @@ func TestTextWithoutSpacesWrapsBetweenCharacters(t *testing.T) {
 			}
 		}
 	}
-	expect.Equal(t, "the first line at width 60", Wrap(draw.Sans, 10, "S1 是任期的领导者", 60)[0], "S1 是任期的")
+	expect.Equal(t, "the first line of mixed Latin and Chinese text at width 60", Wrap(draw.Sans, 10, "S1 是任期的领导者", 60)[0], "S1 是任期的")
 }
 
 func TestAllLinesHaveTheDirectionOfTheirParagraph(t *testing.T) {

@@ -33,11 +33,11 @@ func TestTheTrackerTellsClicksDoubleClicksAndDragsApart(t *testing.T) {
 	expectFlags(t, "the second click", in, flags{"Click": true, "Double": true})
 	tr.Step(Devices{Mouse: pt(6, 7), Left: true, LeftPressed: true})
 	if in = tr.Step(Devices{Mouse: pt(6, 7), LeftRelease: true}); in.Double {
-		t.Fatal("a third click is a double click, want a single one")
+		t.Fatal("the third click has Double = true, want a single click")
 	}
 	tr.Step(Devices{Mouse: pt(0, 0), Left: true, LeftPressed: true})
 	if in = tr.Step(Devices{Mouse: pt(3, 3), Left: true}); in.Dragging {
-		t.Fatal("a move by (3, 3) starts a drag, want it ignored")
+		t.Fatal("after a move by only (3, 3), Dragging = true, want false")
 	}
 	in = tr.Step(Devices{Mouse: pt(30, 3), Left: true})
 	expect.Equal(t, "a drag: Dragging", in.Dragging, true)
@@ -76,12 +76,12 @@ func TestRestingFingerOpensTheMenuAndDoesNotClick(t *testing.T) {
 	for i := range 60 {
 		hold.Fingers[0].At = pt(50+float32(i), 50)
 		if in := tr.Step(hold); in.Menu {
-			t.Fatal("a moving finger opens the menu, want no menu")
+			t.Fatalf("a moving finger opened the menu at tick %d, want no menu", i)
 		}
 	}
 }
 
-func TestMouseHeldStillIsNoLongPress(t *testing.T) {
+func TestHoldingTheMouseStillDoesNotOpenTheMenu(t *testing.T) {
 	var tr Tracker
 	tr.Step(Devices{Left: true, LeftPressed: true})
 	for range 60 {

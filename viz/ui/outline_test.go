@@ -108,7 +108,7 @@ func TestFocusIsVisibleOutsideWidgets(t *testing.T) {
 	expect.Equal(t, "rings for a focus from the keyboard", len(l.Cmds), 1)
 }
 
-func TestCanceledGestureIsNoClick(t *testing.T) {
+func TestACanceledGestureDoesNotClick(t *testing.T) {
 	var tr Tracker
 	tr.Step(Devices{Mouse: pt(5, 5), Left: true, LeftPressed: true})
 	in := tr.Step(Devices{Mouse: pt(5, 5), LeftRelease: true, Interrupted: true})

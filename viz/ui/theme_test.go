@@ -62,7 +62,7 @@ func TestTextOfEveryWidgetIsReadableOnItsOwnBackground(t *testing.T) {
 				textOn(&l, ground, func(cmd *draw.Cmd, on draw.Color) {
 					n++
 					if got := contrast(over(cmd.Fill, on), on); got < readable {
-						t.Errorf("%s, %s, on %08x: %q has a contrast of %.2f on %08x, want at least %.1f", theme.Name, state, uint32(ground), cmd.Text, got, uint32(on), readable)
+						t.Errorf("%s theme, state %s, background %08x: %q has a contrast of %.2f on %08x, want at least %.1f", theme.Name, state, uint32(ground), cmd.Text, got, uint32(on), readable)
 					}
 				})
 				if n < 30 {
@@ -140,7 +140,7 @@ func TestPaletteIsReadableOnEverySurface(t *testing.T) {
 	}
 }
 
-func TestContrastIsThatOfWCAG(t *testing.T) {
+func TestContrastFollowsTheWCAGFormula(t *testing.T) {
 	if got := contrast(draw.RGB(0), draw.RGB(0xffffff)); got < 20.99 || got > 21.01 {
 		t.Errorf("the contrast of black on white = %.3f, want 21", got)
 	}

@@ -55,7 +55,7 @@ func TestParseKeepsValidFieldsBesideAnInvalidOne(t *testing.T) {
 		"s=servers%203&at=abc": {Scenario: "servers 3"}, "s=%zz&at=1s": {At: time.Second}, "s=%zz&at=abc": {},
 	} {
 		if got, err := Parse(fragment); err == nil || got != want {
-			t.Errorf("%s: got %+v, %v, want %+v and an error", fragment, got, err, want)
+			t.Errorf("Parse(%q) = %+v, %v; want %+v and an error", fragment, got, err, want)
 		}
 	}
 }
@@ -108,7 +108,7 @@ func TestMomentLinkRoundTripsAndDetectsTruncation(t *testing.T) {
 		if got, err := Parse(text); err != nil || got != s {
 			t.Fatalf("Parse(%q) = %+v, %v; want %+v", text, got, err, s)
 		}
-		expect.Equal(t, fmt.Sprintf("a link with %v steps is dense", steps), strings.Contains(text, "s=."), steps == 100)
+		expect.Equal(t, fmt.Sprintf("a link with %v steps uses the dense format (s=.)", steps), strings.Contains(text, "s=."), steps == 100)
 		if rest := strings.Trim(text, alphabet+"=&.:/"); rest != "" {
 			t.Errorf("the link contains %q, want only characters that are safe in a shell", rest)
 		}
@@ -128,7 +128,7 @@ func TestDenseFormatIsUnchanged(t *testing.T) {
 	expect.Equal(t, "the dictionary's checksum", crc32.ChecksumIEEE([]byte(dictionary)), 0x682a9b18)
 }
 
-func TestFragmentsOfBrowsersAndOtherSitesNameNoRun(t *testing.T) {
+func TestParseIgnoresFragmentsAddedByBrowsersAndOtherSites(t *testing.T) {
 	for _, fragment := range []string{"#", "#top", "#Top", "#_=_", "#:~:text=leader", "#xtor=RSS-1"} {
 		if got, err := Parse(fragment); got != (Start{}) || err != nil {
 			t.Errorf("%s gives %+v and the error %v, want neither a run nor an error", fragment, got, err)

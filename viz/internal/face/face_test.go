@@ -9,7 +9,7 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
-func TestEmbeddedFacesHaveTheMeasuresOfGoFonts(t *testing.T) {
+func TestEmbeddedFacesHaveTheGoFontsMetrics(t *testing.T) {
 	for f := range uint8(Count) {
 		m := Of(f)
 		if m.CapHeight < 0.7 || m.CapHeight > 0.75 {
@@ -102,7 +102,7 @@ func TestComposedGlyphIsTallerThanItsBase(t *testing.T) {
 	}
 }
 
-func TestAShiftKeepsTheInkOfAGlyph(t *testing.T) {
+func TestASubpixelShiftPreservesAGlyphsCoverage(t *testing.T) {
 	// The area of a large glyph is almost independent of its shift.
 	var z Rasterizer
 	m := Of(0)
@@ -115,7 +115,7 @@ func TestAShiftKeepsTheInkOfAGlyph(t *testing.T) {
 	}
 	a, b := sum(0), sum(0.5)
 	if a == 0 || math.Abs(float64(a-b)) > 0.01*float64(a) {
-		t.Errorf("o has %d ink, and %d after a shift of half a pixel, want positive amounts within 1%%", a, b)
+		t.Errorf("the alpha values of the letter o sum to %d, and to %d after a shift of half a pixel, want positive amounts within 1%%", a, b)
 	}
 	if mask, _, _ := z.Mask(m, 12, m.Glyph(' '), 0); len(mask.Pix) != 0 {
 		t.Errorf("the mask of a space has %d pixels, want 0", len(mask.Pix))

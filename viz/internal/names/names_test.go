@@ -24,7 +24,7 @@ func TestPrintableKeepsWholeCharactersWithinItsLimit(t *testing.T) {
 	}
 }
 
-func TestClocksAreWrittenForPeople(t *testing.T) {
+func TestClockFormatsMinutesSecondsAndMilliseconds(t *testing.T) {
 	for d, want := range map[time.Duration]string{
 		0: "0:00.000", 1500 * time.Microsecond: "0:00.001", 12483 * time.Millisecond: "0:12.483", 61*time.Minute + 5*time.Millisecond: "61:00.005",
 	} {

@@ -9,7 +9,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestACutAndItsRestFillTheRectangle(t *testing.T) {
+func TestACutStripAndTheRemainderTileTheRectangle(t *testing.T) {
 	whole := draw.Rect{X: 5, Y: 7, W: 100, H: 40}
 	for side, cut := range map[string]func(*draw.Rect, float32) draw.Rect{"top": CutTop, "bottom": CutBottom, "left": CutLeft, "right": CutRight} {
 		for _, size := range []float32{-3, 0, 10, 500} {
@@ -32,7 +32,7 @@ func TestSmallScrollsAddUpToRows(t *testing.T) {
 	expect.Equal(t, "whole rows after ten quarters of a row", rows, 2)
 }
 
-func TestADragScrollsAgainstThePointer(t *testing.T) {
+func TestDraggingUpScrollsDown(t *testing.T) {
 	var d Dialog
 	g := Scrolling(&d, draw.Point{Y: 100})
 	for _, y := range []float32{80, 70} {

@@ -52,11 +52,11 @@ func playWithCaptions(t *testing.T, text string, o scene.Options, visit func(s *
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "film.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario that begins %.60q: %v", text, err)
 	}
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the scenario that begins %.60q: %v", text, err)
 	}
 	caption := sheet.Captions(o)
 	visit(s, caption(s))
@@ -86,7 +86,7 @@ func TestACaptionSaysWhenAnOldEntryReachesAMajority(t *testing.T) {
 	}
 }
 
-func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
+func TestCaptionsReportEventsWithoutRevealingHiddenParts(t *testing.T) {
 	for name, c := range map[string]struct {
 		options      scene.Options
 		want, absent []string
@@ -124,7 +124,7 @@ func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
 }
 
 // The narration spells an operation as a line of a scenario, which a reader of a film has never seen.
-func TestNoCaptionOfALessonHasTheNotationOfAnOperation(t *testing.T) {
+func TestLessonCaptionsContainNoScenarioSyntax(t *testing.T) {
 	notation := regexp.MustCompile(`\b(put|get|append|cas) (v|x|y|month)\b|begins: |\(request \d+, try`)
 	for _, lesson := range scenarios.Library() {
 		if !lesson.Lesson() {
@@ -134,7 +134,8 @@ func TestNoCaptionOfALessonHasTheNotationOfAnOperation(t *testing.T) {
 			last := ""
 			playWithCaptions(t, lesson.Text, o, func(_ *cluster.Session, caption string) {
 				if caption != last && notation.MatchString(caption) {
-					t.Errorf("%s has the caption %q, want the words of free play", lesson.Name, caption)
+					t.Errorf("%s (Asking = %v, terms hidden = %v) has the caption %q, want plain words in place of the scenario syntax %q",
+						lesson.Name, o.Asking, o.Hidden == script.PartTerms, caption, notation.FindString(caption))
 				}
 				last = caption
 			})
@@ -142,7 +143,7 @@ func TestNoCaptionOfALessonHasTheNotationOfAnOperation(t *testing.T) {
 	}
 }
 
-func TestAFilmTellsOnlyTheResultsOfRepeatedPuts(t *testing.T) {
+func TestAFilmCaptionsOnlyTheResultsOfRepeatedPuts(t *testing.T) {
 	const text = `servers 3
 latency 4ms
 workload none

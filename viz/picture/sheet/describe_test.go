@@ -27,11 +27,11 @@ func TestADescriptionHasTheFactsOfItsLesson(t *testing.T) {
 		file, _ := scenarios.Find(c.lesson)
 		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %s: %v", c.lesson, err)
 		}
 		var descriptions []string
 		if err := sheet.Walk(t.Context(), builtin.Code(), sc, func(m *sheet.Moment) { descriptions = append(descriptions, m.Description()) }); err != nil {
-			t.Fatal(err)
+			t.Fatalf("walking through the stops of %s: %v", c.lesson, err)
 		}
 		for _, want := range c.want {
 			if got := descriptions[c.step-1]; !strings.Contains(got, want) {

@@ -23,7 +23,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "test.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario that begins %.60q: %v", text, err)
 	}
 	return sc
 }
@@ -32,11 +32,11 @@ func pages(t *testing.T, text string) (front, back string) {
 	t.Helper()
 	s, err := sheet.New(t.Context(), code, parse(t, text))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("making a sheet of the scenario that begins %.60q: %v", text, err)
 	}
 	var b strings.Builder
 	if err := s.WriteHTML(&b); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the sheet of the scenario that begins %.60q: %v", text, err)
 	}
 	front, back, _ = strings.Cut(b.String(), `id="answers"`)
 	return front, back
@@ -115,7 +115,7 @@ func TestTheHandoutOfTheIntroductionRevealsItsPartsInSteps(t *testing.T) {
 	intro, _ := scenarios.Find(scenarios.Intro)
 	s, err := sheet.New(t.Context(), code, parse(t, intro.Text))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("making the introduction's sheet: %v", err)
 	}
 	for word, want := range map[string]int{"follower": 7, ">Logs<": 11, "term ": 0, ">commit<": 0, "Violation": 0} {
 		first := 1 + slices.IndexFunc(s.Front, func(p sheet.Panel) bool { return strings.Contains(string(p.Picture), word) })

@@ -24,7 +24,7 @@ func TestLettersAreInVisualOrder(t *testing.T) {
 			}
 		}
 		if got != want {
-			t.Errorf("%+q is set as %+q, want %+q", line, got, want)
+			t.Errorf("%+q has the visual order %+q, want %+q", line, got, want)
 		}
 	}
 	if _, ok := f.Width("S1 אב", false); ok {
@@ -47,9 +47,9 @@ func TestALineStandsOnItsBaselineAndFillsItsWidth(t *testing.T) {
 		}
 	}
 	if box := image.Rect(0, -30, int(w*40), 0); !ink.In(box) {
-		t.Errorf("the ink is in %v, want it within %v", ink, box)
+		t.Errorf("the pixels of HEH cover %v, want it within %v", ink, box)
 	}
 	if ink.Dx() < int(w*40)-8 || ink.Dy() < 28 {
-		t.Errorf("the ink is %v x %v, want at least %v x 28", ink.Dx(), ink.Dy(), int(w*40)-8)
+		t.Errorf("the pixels of HEH span %v x %v, want at least %v x 28", ink.Dx(), ink.Dy(), int(w*40)-8)
 	}
 }

@@ -209,10 +209,10 @@ func (a *auditor) checkWaiting(s *cluster.ServerView, e *raft.Entry, c *entrytex
 	for k, voters := range lists {
 		g, want := c.Groups[k], facts.Count(voters, confirms)
 		if slots := max(len(voters)/2+1, want); len(g.Slots) != slots || facts.Count(g.Slots, confirms) != want {
-			a.Fatalf("event %d: entry %d has the slots %v, want %d slots with %d confirmations", a.event.ID, e.Index, g.Slots, slots, want)
+			a.Fatalf("event %d: entry %d has the confirmation slots %v, want %d slots with %d confirmations", a.event.ID, e.Index, g.Slots, slots, want)
 		}
 		if (c.Signs != nil) != (e.Term != s.Raft.Term) {
-			a.Fatalf("event %d: in term %d, an entry of term %d has the signs %q, want one only if the terms differ", a.event.ID, s.Raft.Term, e.Term, c.Signs)
+			a.Fatalf("event %d: in term %d, an entry of term %d has the comparison operators %q, want one only if the terms differ", a.event.ID, s.Raft.Term, e.Term, c.Signs)
 		}
 		if !strings.Contains(g.Full, fmt.Sprint(want, " of ", len(voters))) {
 			a.Fatalf("event %d: the count of entry %d says %q, want %d of %d", a.event.ID, e.Index, g.Full, want, len(voters))
@@ -230,12 +230,12 @@ func codeWithBugs() cluster.Code {
 func audit(t *testing.T, seen map[string]int, seed uint64, scenario string, actions []string) {
 	sc, err := script.Parse(strings.NewReader(scenario), "audit")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %q: %v", scenario, err)
 	}
 	a := &auditor{T: t, seen: seen, arrivals: map[netsim.EventID]arrival{}}
 	a.run, err = cluster.Open(codeWithBugs(), sc, cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { a.event = *r }})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %q: %v", scenario, err)
 	}
 
 	random := rand.New(rand.NewPCG(seed, 0))

@@ -169,7 +169,7 @@ func TestAnEntrysCardStatesItsFateAndTheReason(t *testing.T) {
 	for _, tt := range tests {
 		run, err := cluster.Open(builtin.Code(), widgettest.Parse(t, tt.scenario), cluster.Options{Narrate: true})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("%s: opening the run: %v", tt.name, err)
 		}
 		run.AdvanceTo(netsim.Time(tt.at * time.Millisecond))
 
@@ -183,11 +183,11 @@ func TestAnEntrysCardStatesItsFateAndTheReason(t *testing.T) {
 	}
 }
 
-func TestTheTextOfEachMessageNamesItsEndsAndItsFields(t *testing.T) {
+func TestAMessagesCardNamesItsSenderReceiverAndFields(t *testing.T) {
 	const scenario = "servers 3\nworkload append\nsnapshot 150\nloss 5%\nat 0s timeout s1\nat 1s isolate s3\nat 3s heal\nat 4s transfer s3\nat 4.5s transfer s1\n"
 	run, err := cluster.Open(builtin.Code(), widgettest.Parse(t, scenario), cluster.Options{Narrate: true})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the run: %v", err)
 	}
 
 	var view cluster.View
@@ -203,10 +203,10 @@ func TestTheTextOfEachMessageNamesItsEndsAndItsFields(t *testing.T) {
 				t.Fatalf("%+v has the verdict %q, want its sender first, and then its receiver", m, got.Verdict)
 			}
 			if strings.Contains(rest, "a message") || strings.Contains(rest, "%") {
-				t.Fatalf("%+v has the verdict %q, want its kind, and no format verb", m, got.Verdict)
+				t.Fatalf("%+v has the verdict %q, want it to name the message's kind and contain no percent sign", m, got.Verdict)
 			}
 			if got.Reason == "" {
-				t.Fatalf("%+v has an empty reason, want its fields", m)
+				t.Fatalf("%+v has an empty reason, want one that lists the message's fields", m)
 			}
 		}
 	}

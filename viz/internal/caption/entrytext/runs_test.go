@@ -67,7 +67,7 @@ func (w *witness) playRandomly(further []string) {
 }
 
 // With -v, this test prints how often it has checked each sentence.
-func TestTheScreenIsRightAboutEntriesInGeneratedRuns(t *testing.T) {
+func TestCardsRowsAndCaptionsAboutEntriesAreTrueInGeneratedRuns(t *testing.T) {
 	counts := map[string]int{}
 	for _, setting := range settings {
 		for seed := range uint64(slow.Count(2, 20)) {
@@ -121,7 +121,7 @@ var rareRuns = []struct {
 }
 
 // A recording lacks facts, so its screen predicts nothing.
-func TestTheCardsOfRecordingsPromiseNothing(t *testing.T) {
+func TestARecordingsCardsMakeNoPredictions(t *testing.T) {
 	paths, _ := filepath.Glob("../../../../netsim/cluster/recording/testdata/*.rec.txt")
 	for _, path := range paths {
 		text, err := os.ReadFile(path)
@@ -130,11 +130,11 @@ func TestTheCardsOfRecordingsPromiseNothing(t *testing.T) {
 		}
 		rec, err := recording.Read(string(text), path)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading %s: %v", path, err)
 		}
 		run, err := travel.Open(rec.Code, rec.Scenario, travel.Options{Recording: rec.End, Cluster: cluster.Options{Narrate: true}})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("opening the run of %s: %v", path, err)
 		}
 
 		w := newWitness(t, 1, map[string]int{})

@@ -93,7 +93,7 @@ func newWitness(t *testing.T, seed uint64, counts map[string]int) *witness {
 func (w *witness) open(text string) {
 	run, err := cluster.Open(builtin.Code(), widgettest.Parse(w.t, text), cluster.Options{Narrate: true})
 	if err != nil {
-		w.t.Fatal(err)
+		w.t.Fatalf("opening %q: %v", text, err)
 	}
 	w.run = run
 	w.counts["runs"]++
@@ -120,7 +120,7 @@ func (w *witness) do(lines string) {
 	for line := range strings.SplitSeq(lines, ";") {
 		a, err := script.ParseAction(line)
 		if err != nil {
-			w.t.Fatal(err)
+			w.t.Fatalf("parsing the action %q: %v", line, err)
 		}
 		_, err = w.run.Act(a)
 		if err == nil && slices.Contains([]string{"without", "wipe", "forget"}, a.Verb()) {

@@ -29,7 +29,7 @@ func TestOnlyTheFirstMentionOfAServerCounts(t *testing.T) {
 	}
 }
 
-func TestWordsPointOnlyAtWhatTheRunHas(t *testing.T) {
+func TestANoteHighlightsOnlyRunningServersAndExistingEntries(t *testing.T) {
 	_, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario+"at 300ms crash s4 s5\nat 310ms append c1 x B\n", 500*time.Millisecond)
 	for text, want := range map[string]scene.Subject{
 		"S9 and S4 are gone, but S2 and S1 run.":     {Server: 2},
@@ -47,7 +47,7 @@ func TestWordsPointOnlyAtWhatTheRunHas(t *testing.T) {
 }
 
 // checkBadge compares a badge with the rows of its column.
-func checkBadge(t *testing.T, v *cluster.View, subject scene.Subject) {
+func checkBadge(t *testing.T, run string, v *cluster.View, subject scene.Subject) {
 	t.Helper()
 	if subject.Voters == 0 {
 		return
@@ -56,7 +56,7 @@ func checkBadge(t *testing.T, v *cluster.View, subject scene.Subject) {
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if !v.Config.IsVoter(s.ID) {
-			t.Errorf("at %v, got the badge %+v, want none, because S%d is not a voter", v.Now, subject, s.ID)
+			t.Errorf("%s at %v: got the copy-count badge %+v, want none, because S%d is not a voter", run, v.Now, subject, s.ID)
 		}
 		if e := s.Raft.Entry(subject.Index); e != nil {
 			entries[fmt.Sprint(*e)] = true
@@ -66,13 +66,13 @@ func checkBadge(t *testing.T, v *cluster.View, subject scene.Subject) {
 		}
 	}
 	if len(entries) != 1 {
-		t.Errorf("at %v, the column of the badge %+v has the entries %v, want exactly one", v.Now, subject, entries)
+		t.Errorf("%s at %v: the column of the copy-count badge %+v has the entries %v, want exactly one", run, v.Now, subject, entries)
 	}
 	if stored != subject.Copies || subject.Voters != len(v.Config.Voters) {
-		t.Errorf("at %v, got the badge %+v, want %d copies of %d voters", v.Now, subject, stored, len(v.Config.Voters))
+		t.Errorf("%s at %v: got the copy-count badge %+v, want %d copies of %d voters", run, v.Now, subject, stored, len(v.Config.Voters))
 	}
 	if stored == subject.Voters {
-		t.Errorf("at %v, got the badge %+v, want none when all voters store the entry", v.Now, subject)
+		t.Errorf("%s at %v: got the copy-count badge %+v, want none when all voters store the entry", run, v.Now, subject)
 	}
 }
 
@@ -82,11 +82,11 @@ func TestTheLibrarysNotesPointAtTheRightServersAndCounts(t *testing.T) {
 		sc := widgettest.Parse(t, file.Text)
 		stops, err := lecture.Stops(builtin.Code(), sc)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("finding the stops of %s: %v", file.Name, err)
 		}
 		run, err := travel.Open(builtin.Code(), sc, travel.Options{})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("opening %s: %v", file.Name, err)
 		}
 		var v cluster.View
 		for _, stop := range stops {
@@ -95,10 +95,10 @@ func TestTheLibrarysNotesPointAtTheRightServersAndCounts(t *testing.T) {
 			}
 			run.Session().View(&v)
 			subject := AtNote(stop.Text, &v, run.Session().Stops())
-			checkBadge(t, &v, subject)
+			checkBadge(t, file.Name, &v, subject)
 			badges += min(subject.Voters, 1)
 			if id := subject.Server; id != raft.None && (!v.Server(id).Up || !strings.Contains(stop.Text, fmt.Sprintf("S%d", id))) {
-				t.Errorf("%s: %q has the ring at S%d, want it at a running server that the text names", file.Name, stop.Text, id)
+				t.Errorf("%s: the note %q highlights S%d, want a running server that the text names", file.Name, stop.Text, id)
 			}
 		}
 	}
@@ -109,12 +109,13 @@ func TestTheLibrarysNotesPointAtTheRightServersAndCounts(t *testing.T) {
 
 // In runs with random faults, each badge counts its column, and a frame without words stands where a disk
 // has lost an entry since the last look.
-func TestMarksAreTrueInRandomRuns(t *testing.T) {
+func TestCopyCountsAndOverwriteHighlightsAreCorrectInRandomRuns(t *testing.T) {
 	badges, overwrites := 0, 0
 	for seed := range slow.Count(4, 100) {
 		faults := []string{"crash,partition", "partition,disk"}[seed%2]
 		text := fmt.Sprintf("servers 5\nclients 3\nseed %d\nworkload append\nfaults %s\nfor 8s\n", seed+1, faults)
 		run, v := widgettest.Run(t, builtin.Code(), text, 0)
+		name := fmt.Sprint("seed ", seed+1)
 		lost := map[string]bool{}
 		for now := time.Duration(0); now < 8*time.Second; now += 40 * time.Millisecond {
 			stops := []cluster.Stop{{Event: v.Events}, {}}
@@ -129,7 +130,7 @@ func TestMarksAreTrueInRandomRuns(t *testing.T) {
 					lost[key] = true
 				}
 				subject := AtNote(fmt.Sprint("entry ", s.Raft.Last()), v, stops)
-				checkBadge(t, v, subject)
+				checkBadge(t, name, v, subject)
 				badges += min(subject.Voters, 1)
 			}
 			if index := overwrittenSince(v, stops[0].Event); index > 0 {

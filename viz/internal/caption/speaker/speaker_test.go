@@ -30,7 +30,7 @@ func playerWithLeader(t *testing.T) *playback.Player {
 	t.Helper()
 	run, err := playback.Open(builtin.Code(), widgettest.Parse(t, widgettest.LeaderScenario), travel.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening LeaderScenario: %v", err)
 	}
 	p := playback.NewPlayer(new(quietOwner), 1000)
 	p.Load(run)
@@ -60,7 +60,7 @@ func TestAutoSpeedPausesAfterAPartitionButNotACrash(t *testing.T) {
 			_, err = p.Travel.Act(action)
 		}
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("performing %q: %v", line, err)
 		}
 		p.Refresh()
 		s.WaitAfter(p, action)

@@ -74,7 +74,7 @@ func TestAStallNamesItsOwnObstacle(t *testing.T) {
 			p := newPlayer(t, c.header)
 			p.do("timeout s1; 1s; " + c.steps + "; fire 3 x; 3s")
 			if !strings.Contains(p.sentence.Text, c.want) {
-				p.fail("want %q in the caption", c.want)
+				p.fail("the caption doesn't name the obstacle, want %q in it", c.want)
 			}
 		})
 	}

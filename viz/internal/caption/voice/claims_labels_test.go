@@ -155,11 +155,11 @@ func newLabelReader(t *testing.T, header string, used map[string]int) *labelRead
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader("workload none\nlatency 5ms\n"+figure2+header), "header")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the header %q: %v", header, err)
 	}
 	session, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true, Trace: -1})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with the header %q: %v", header, err)
 	}
 	return &labelReader{t: t, session: session, actions: []string{header}, used: used}
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // A retry can reach the new leader before that has repaired the log of the old one.
-func TestNoOverwriteFollowsTheSuccessOfItsOperation(t *testing.T) {
+func TestAnOverwriteIsReportedBeforeItsRetrysSuccess(t *testing.T) {
 	losesF := regexp.MustCompile(`overwrites F|removes \d+ entries, including F`).MatchString
 	step := time.Duration(slow.Count(50, 10)) * time.Millisecond
 	for seed := range slow.Count(1, 2) {
@@ -68,7 +68,7 @@ func TestHealIsNotProposedForARemovedServer(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; isolate s2; 1s; remove s2; 3s")
 	if p.claim.name == "cut-off server in a later term" || p.sentence.Next == voice.Heal {
-		p.fail("the caption names S2's later term or proposes Heal, want neither, because S2 is no member")
+		p.fail("the caption names S2's later term or proposes Heal, want neither, because S2 isn't a member")
 	}
 }
 
@@ -84,7 +84,7 @@ func TestTheSummaryWaitsForTheFollowers(t *testing.T) {
 	}
 }
 
-func TestOneSentenceTellsAllRetriesOfABurst(t *testing.T) {
+func TestOneCaptionReportsAllRetriesOfABurst(t *testing.T) {
 	for clients, want := range map[int]string{
 		2:  "G timed out and was retried",
 		5:  "G, H, I and J timed out and were retried",
@@ -109,7 +109,7 @@ func TestOneSentenceTellsAllRetriesOfABurst(t *testing.T) {
 }
 
 // The claim "split vote" checks that no vote is in flight. Before that, the requests wait for the disks.
-func TestASplitVoteIsToldAfterItsVotes(t *testing.T) {
+func TestASplitVoteIsReportedOnlyAfterTheVotesArrive(t *testing.T) {
 	p := newPlayer(t, "disk 5ms\n"+figure2)
 	p.do("timeout s1; 1s; crash s1; timeout s2 s3 s4 s5")
 	p.play(4*time.Millisecond, time.Millisecond)
@@ -131,7 +131,7 @@ func TestTheCaptionProposesToRestartACrashedMember(t *testing.T) {
 		p.do("timeout s1; 1s; " + steps)
 		p.rest()
 		if !strings.HasSuffix(p.sentence.Text, want) {
-			p.fail("want the caption to end with %q", want)
+			p.fail("the caption proposes the wrong step, want it to end with %q", want)
 		}
 	}
 }

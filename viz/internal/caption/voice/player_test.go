@@ -111,12 +111,12 @@ func newPlayerOf(t *testing.T, header string, checks scope) *player {
 	}
 	sc, err := script.Parse(strings.NewReader(header), "header")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the header %q: %v", header, err)
 	}
 	record := func(r *netsim.Record) { p.records = append(p.records, *r) }
 	p.session, err = cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true, Trace: -1, Observe: record})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening a run with the header %q: %v", header, err)
 	}
 	p.observe()
 	p.voice.Arrive(p.instant())
@@ -204,7 +204,7 @@ func (p *player) try(line string) bool {
 	p.t.Helper()
 	a, err := script.ParseAction(line)
 	if err != nil {
-		p.t.Fatal(err)
+		p.t.Fatalf("parsing the action %q: %v", line, err)
 	}
 	done := action{Action: a, at: p.session.Now(), before: map[raft.ID]cluster.Glance{}, cuts: slices.Clone(p.view.Network.Cuts)}
 	for id, g := range p.servers {

@@ -105,7 +105,7 @@ func TestCaptionsAreTrueWithSeveralLeadersAndRetriedEntries(t *testing.T) {
 }
 
 // S1 leads in each case, before the steps.
-func TestTheCaptionAtRestExplainsWhatRemains(t *testing.T) {
+func TestTheSettledCaptionExplainsTheRemainingFault(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "isolate s1; 1s; isolate leader", "still lead too. Press Fire 3 Appends."},
 		{figure2, "crash s4 s5; remove s3", "S1 delays the removal of S3."},
@@ -122,7 +122,7 @@ func TestTheCaptionAtRestExplainsWhatRemains(t *testing.T) {
 			p.do("timeout s1; 1s; append c1 x A; 1s; " + c.steps)
 			p.rest()
 			if !strings.HasSuffix(p.sentence.Text, c.want) {
-				p.fail("want the caption to end with %q", c.want)
+				p.fail("the settled caption has the wrong ending, want %q", c.want)
 			}
 		})
 	}
@@ -151,14 +151,14 @@ func TestTheProposedStepCommitsOldEntriesWithoutANoOp(t *testing.T) {
 	}
 }
 
-func TestAPromotionThatIsGivenUpNamesOnlyItsLearner(t *testing.T) {
+func TestAnAbandonedPromotionsCaptionNamesOnlyItsLearner(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; add s6; 1s; isolate s6; 1s; promote s6; 11s")
 	p.expectSaid("Promoting S6 was abandoned after 10s: S6 does not reply.")
 }
 
 // S1 leads in each case, before the steps.
-func TestPassingCaptionsGiveTheRightReason(t *testing.T) {
+func TestTransientCaptionsGiveTheRightReason(t *testing.T) {
 	for _, c := range []struct{ header, steps, want, never string }{
 		{figure2, "fill s2; transfer s2", "is asked to transfer", "votes in term"},
 		{figure2, "disk s2 400ms; transfer s2", "is asked to transfer", "S2 asks the other"},

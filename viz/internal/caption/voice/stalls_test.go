@@ -191,7 +191,7 @@ func (p *player) watchStall() (s stall, stalled bool) {
 	return s, true
 }
 
-func TestEachStallHasATrueSentence(t *testing.T) {
+func TestEachStallHasATrueCaption(t *testing.T) {
 	for seed := range uint64(slow.Count(4, 600)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 7))

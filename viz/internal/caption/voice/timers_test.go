@@ -73,7 +73,7 @@ func TestNoTimeoutIsProposedWithLeaderStickiness(t *testing.T) {
 	p.live = true
 	p.do("timeout s1; 200ms; crash s1")
 	p.rest()
-	expect.Equal(t, "the claim of: "+p.sentence.Text, p.claim.name, "no leader, and timers by hand")
+	expect.Equal(t, fmt.Sprintf("the claim that matches the caption %q", p.sentence.Text), p.claim.name, "no leader, and timers by hand")
 	if p.sentence.Next != voice.NoStep {
 		t.Errorf("the caption %q proposes %q, want no step", p.sentence.Text, proposals[p.sentence.Next].words)
 	}

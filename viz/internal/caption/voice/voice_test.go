@@ -99,7 +99,7 @@ func (p *player) hasOnlyKnownFaults() bool {
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
 var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason", "commit of an older entry", "two leaders of one term"}
 
-func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
+func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
 	for seed := range uint64(slow.Count(2, 300)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -177,7 +177,7 @@ func TestTheFirstCaptionDescribesTheCluster(t *testing.T) {
 		p.invite = invite
 		p.jump()
 		if !strings.HasPrefix(p.sentence.Text, want) {
-			p.fail("with invite = %v, want the caption to begin with %q", invite, want)
+			p.fail("with ProposesSteps = %v, want the caption to begin with %q", invite, want)
 		}
 	}
 }
@@ -205,7 +205,7 @@ func TestOneServerWithManyClientsHasItsOwnCaptions(t *testing.T) {
 	p.expectClaim("commit without a reason")
 }
 
-func TestAResultIsToldAtAHighSpeed(t *testing.T) {
+func TestAResultGetsACaptionEvenAtHighSpeed(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("1s; put c1 greeting hello")
 	p.play(10*time.Second, 30*time.Millisecond)
@@ -295,7 +295,7 @@ func TestTheCaptionDescribesTheActionJustTaken(t *testing.T) {
 	} {
 		p := newPlayer(t, "")
 		p.do("1s; " + steps)
-		expect.Equal(t, "the statement after "+steps, p.statement, want)
+		expect.Equal(t, "the caption, without its proposal, after "+steps, p.statement, want)
 	}
 }
 
@@ -313,7 +313,7 @@ func TestNoCaptionSaysThatAFailedSwapTakesEffect(t *testing.T) {
 }
 
 // S1 leads in each case, before the steps.
-func TestSentenceNamesTheObstacle(t *testing.T) {
+func TestTheCaptionSaysWhyTheClusterIsStuck(t *testing.T) {
 	const deaf = "cut s2 -> s1; cut s3 -> s1; cut s4 -> s1; cut s5 -> s1"
 	for _, c := range []struct{ header, steps, want string }{
 		{"", "loss 100%", "No server leads, and the network loses every message."},
@@ -389,7 +389,7 @@ func TestWithoutTheSessionTableACaptionOnlyQuotesTheReply(t *testing.T) {
 func TestSlowDisksAreNoObstacleForAnIdleLeader(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("1s; disk 400ms; 1s; append c1 x A; 5s")
-	expect.Equal(t, "an obstacle is named by: "+p.sentence.Text, p.claim.obstacle, false)
+	expect.Equal(t, fmt.Sprintf("the caption %q names an obstacle", p.sentence.Text), p.claim.obstacle, false)
 	if p.sentence.Next != voice.Fire {
 		t.Errorf("the caption %q proposes %q, want Fire", p.sentence.Text, proposals[p.sentence.Next].words)
 	}

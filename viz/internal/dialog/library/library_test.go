@@ -17,7 +17,7 @@ func TestTheLibraryFindsScenariosByKeywords(t *testing.T) {
 	for query, want := range map[string]string{"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "split brain": "lesson-3", "InstallSnapshot": "lagging-snapshot"} {
 		found := l.Search(query)[0].Scenarios
 		if len(found) == 0 {
-			t.Fatalf("%q has no results, want %s", query, want)
+			t.Fatalf("a search for %q has no results, want %s", query, want)
 		}
 		expect.Equal(t, "the first result for "+query, found[0].Name, want)
 	}

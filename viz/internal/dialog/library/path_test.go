@@ -32,7 +32,7 @@ func wantOnScreen(t *testing.T, s *widgettest.Screen, ids ...string) {
 			t.Errorf("%s is %v high in %v, want at least %v", id, r.H, window, s.Surface.ControlHeight())
 		}
 		if r.Y+r.H > window.H || r.X+r.W > window.W {
-			t.Errorf("%s is at %v, want it whole in %v", id, r, window)
+			t.Errorf("%s is at %v, want all of it inside the window %v", id, r, window)
 		}
 	}
 }

@@ -50,7 +50,7 @@ func bestChoice(g script.Given) (starts, possible bool) {
 	return starts, false
 }
 
-func TestTermsThatTheUserLeftOpenAreNoReasonToRefuseLogs(t *testing.T) {
+func TestTheEditorInfersUnspecifiedTermsInsteadOfRefusingLogs(t *testing.T) {
 	random, inferred, refused := rand.New(rand.NewPCG(5, 1)), 0, 0
 	for range 600 {
 		g := randomDraft(random)

@@ -17,7 +17,7 @@ import (
 	"raftarium/viz/internal/widget/widgettest"
 )
 
-func TestEachRuleStandsBelowTheHeadingOfItsKind(t *testing.T) {
+func TestEachRuleIsListedUnderItsKind(t *testing.T) {
 	code := builtin.Code()
 	rules := append(code.Rules(), raft.Rule{Name: "new", Kind: "unheard-of"})
 	listed := 0
@@ -48,7 +48,9 @@ func TestEachRuleHasOneTopic(t *testing.T) {
 	for _, g := range rulelist.ByTopic(rules) {
 		for _, r := range g.Rules {
 			listed[r.Name]++
-			expect.Equal(t, r.Name+" is missing from topics.go", g.Name == "Other rules", r.Name == "new")
+			if (g.Name == "Other rules") != (r.Name == "new") {
+				t.Errorf("the rule %q is under %q, want each real rule in a topic of topics.go, and only 'new' under 'Other rules'", r.Name, g.Name)
+			}
 		}
 	}
 	for _, r := range rules {

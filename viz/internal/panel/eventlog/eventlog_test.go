@@ -71,7 +71,7 @@ func TestAPressVisitsALineOrOpensAFoldedOne(t *testing.T) {
 }
 
 // A line that counts later events must state their time. So each line stays as it is if the run ends at its time.
-func TestNoLineTellsAnEventAfterItsTime(t *testing.T) {
+func TestNoLineIncludesEventsLaterThanItsTimestamp(t *testing.T) {
 	const text = "seed %d\nworkload none\nloss 10%%\nat 0.1s fire 5\nat 0.6s partition s4 s5 c4\nat 0.6s fire 5\nat 1.2s heal\n"
 	for seed := range 6 {
 		run, _ := widgettest.Run(t, builtin.Code(), fmt.Sprintf(text, seed), 2*time.Second)

@@ -22,7 +22,7 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 	const logsPerHistory = 3
 	for n := 1; n <= logsPerHistory+1; n++ {
 		if err := q.Next(builtin.Code()); err != nil {
-			t.Fatal(err)
+			t.Fatalf("generating practice question %d: %v", n, err)
 		}
 		titles = append(titles, q.Title())
 		s := widgettest.New(t, new(cluster.View), func(s *widgettest.Screen) { q.Draw(s.Surface, s.Dialog, false) })
@@ -36,7 +36,7 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 	}
 	later := exam.NewPractice(store)
 	if err := later.Next(builtin.Code()); err != nil {
-		t.Fatal(err)
+		t.Fatalf("generating the first question of a later visit: %v", err)
 	}
 	got := strings.ReplaceAll(strings.Join(append(titles, later.Title()), ", "), "Practice ", "")
 	if want := "question 1, question 2, question 3, history 1, question 4"; got != want {
@@ -50,7 +50,7 @@ func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 	o := exam.AnswerPanel{Asked: questions[0].Intent.(exam.Ask)}
 	var err error
 	if o.Answer, err = run.Session().Answer(o.Asked.About); err != nil {
-		t.Fatal(err)
+		t.Fatalf("answering the first question about S1's entry 2: %v", err)
 	}
 	s := widgettest.New(t, v, func(s *widgettest.Screen) {
 		o.Draw(s.Surface, s.Area, exam.In{View: v, Window: draw.Point{X: s.Area.W, Y: s.Area.H}, Scale: 1})

@@ -13,7 +13,7 @@ import (
 	"raftarium/viz/internal/widget/widgettest"
 )
 
-func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
+func TestAnExplanationsLineLinksToItsEvent(t *testing.T) {
 	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	var p explanation.Panel
 	p.Show(story.Subject{Index: 2})
@@ -22,12 +22,12 @@ func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
 		t.Errorf("before any work, the panel says %q, want it to begin with Searching", got)
 	}
 	if !p.Work(run, 100_000) {
-		t.Fatal("Work on a new story reports no change, want one")
+		t.Fatal("Work on a new explanation = false, want true, because its lines have changed")
 	}
 	s.Layout()
 	if got, want := s.Press("story/1"), (widget.Visit{Event: p.Job().Lines[1].Event}); got != want {
 		t.Errorf("pressing the second line gives %+v, want a visit to its event, %+v", got, want)
 	}
 	p.Show(s.Press("story/close").(widget.ShowExplanation).About)
-	expect.Equal(t, "the story is open after Close", p.IsOpen(), false)
+	expect.Equal(t, "the explanation is open after Close", p.IsOpen(), false)
 }

@@ -12,7 +12,7 @@ import (
 	"raftarium/viz/scene"
 )
 
-func TestTheInspectorLinksToTheStoryAndTheQuestion(t *testing.T) {
+func TestTheInspectorLinksToTheExplanationAndTheQuestion(t *testing.T) {
 	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	in := In{Trace: run.Session(), Question: widget.Item{Label: "Why?", Intent: widget.Say{Text: "Because."}}}
 	s := widgettest.New(t, v, func(s *widgettest.Screen) {

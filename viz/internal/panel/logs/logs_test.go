@@ -18,7 +18,7 @@ func TestTheLogsFollowTheNewestEntryUntilTheUserScrolls(t *testing.T) {
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Frame, draw.Rect{W: 400, H: 300}, logs.In{}) })
 	end := p.Grid().First
 	if end < 5 {
-		t.Fatalf("the logs start at %v of %v, want at least 5, to have room to scroll", end, p.Grid().Last)
+		t.Fatalf("the first visible column is %v of %v, want at least 5, to have room to scroll", end, p.Grid().Last)
 	}
 	const scrollColumn = 20 // points
 	p.Scroll(draw.Point{X: -3 * scrollColumn})

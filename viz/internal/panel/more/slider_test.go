@@ -7,14 +7,16 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
-func TestSlidersFindTheirStops(t *testing.T) {
+func TestSlidersSnapAndStepToTheirStops(t *testing.T) {
 	for _, s := range Sliders {
 		for j, v := range s.stops {
 			name := fmt.Sprintf("%s, stop %d: ", s.ID, v)
 			expect.Equal(t, name+"its position", s.position(v), float64(j))
 			expect.Equal(t, name+"the stop nearest to its position", s.nearest(float64(j)), v)
 			if j > 0 {
-				expect.Equal(t, name+"it exceeds the previous stop", v > s.stops[j-1], true)
+				if v <= s.stops[j-1] {
+					t.Errorf("%s has the stops %v, want them strictly increasing", s.ID, s.stops)
+				}
 				expect.Equal(t, name+"a step to the left", s.step(v, -1), s.stops[j-1])
 				expect.Equal(t, name+"a step to the right from the previous stop", s.step(s.stops[j-1], 1), v)
 			}
@@ -27,7 +29,7 @@ func TestSlidersFindTheirStops(t *testing.T) {
 	}
 }
 
-func TestTheSnapshotSliderWordsItsValues(t *testing.T) {
+func TestTheSnapshotSliderFormatsItsValues(t *testing.T) {
 	for value, want := range map[int64]string{0: "never", 500: "at 500 B", 2000: "at 2 kB"} {
 		if got := FindSlider("snapshot").format(value); got != want {
 			t.Errorf("the snapshot slider shows the value %d as %q, want %q", value, got, want)

@@ -22,7 +22,7 @@ func finish(j *explanationjob.Job, run *travel.Run, budget int) (ticks int) {
 	return ticks
 }
 
-func TestTheBudgetChangesTheTicksButNotTheStory(t *testing.T) {
+func TestASmallerBudgetTakesMoreTicksForTheSameExplanation(t *testing.T) {
 	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	about := explanationjob.SubjectOf(v, scene.ThingCell(1, 2))
 	fast, slow := explanationjob.Job{About: about}, explanationjob.Job{About: about}
@@ -30,11 +30,13 @@ func TestTheBudgetChangesTheTicksButNotTheStory(t *testing.T) {
 	if few >= many {
 		t.Errorf("a budget of 100,000 takes %d ticks, want fewer than the %d of a budget of 5", few, many)
 	}
-	expect.Equal(t, "the story is empty", len(fast.Lines) == 0, false)
-	expect.DeepEqual(t, "the story with a budget of 5, against that with 100,000", slow.Lines, fast.Lines)
+	if len(fast.Lines) == 0 {
+		t.Error("the explanation of S1's entry 2 has no lines, want some")
+	}
+	expect.DeepEqual(t, "the explanation with a budget of 5 (got) and of 100,000 (want)", slow.Lines, fast.Lines)
 }
 
-func TestAStoryIsToldAgainWhenTheRunGrows(t *testing.T) {
+func TestAnExplanationIsRecomputedWhenTheRunGrows(t *testing.T) {
 	run, _ := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 100*time.Millisecond)
 	j := explanationjob.Job{About: story.Subject{Client: 1, Seq: 1}}
 	finish(&j, run, 1000)
@@ -42,5 +44,7 @@ func TestAStoryIsToldAgainWhenTheRunGrows(t *testing.T) {
 	expect.Equal(t, "still searching before the operation starts", j.Searching(), false)
 	run.Advance(netsim.Time(time.Second), 100_000)
 	finish(&j, run, 1000)
-	expect.Equal(t, "the story is empty after the operation", len(j.Lines) == 0, false)
+	if len(j.Lines) == 0 {
+		t.Error("after C1's operation, its explanation still has no lines, want some")
+	}
 }

@@ -69,7 +69,7 @@ func quizAt(t *testing.T, stop int) guided {
 	t.Helper()
 	run, err := playback.Open(builtin.Code(), widgettest.Parse(t, quiz), travel.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the quiz: %v", err)
 	}
 	owner := &quietOwner{file: scenarios.New("quiz", quiz)}
 	p := playback.NewPlayer(owner, 1000)
@@ -126,13 +126,13 @@ func TestATaskPausesWhenItIsSolved(t *testing.T) {
 	expect.DeepEqual(t, "the hints in the caption", g.Caption().More, []string{"Restart a server."})
 	g.ProtectStops()
 	if _, err := g.player.Travel.Act(script.Restart{Servers: script.Target{All: true}}); err != nil {
-		t.Fatal(err)
+		t.Fatalf("restarting all servers: %v", err)
 	}
 	g.player.Refresh()
 	g.player.Toggle()
 	play(g)
 	praise, _ := g.Task()
-	expect.Equal(t, "the praise after the restart", praise, "Two of three commit.")
+	expect.Equal(t, "the task's success message after the restart", praise, "Two of three commit.")
 	expect.Equal(t, "playing after the task is solved", g.player.Playing, false)
 }
 
@@ -149,7 +149,7 @@ func TestAReplacedTourDoesNotPlayOnAfterItsJump(t *testing.T) {
 			g.JumpTo(0)
 			play(g)
 			if _, err := g.player.Travel.Act(script.Crash{Servers: script.Target{All: true}}); err != nil {
-				t.Fatal(err)
+				t.Fatalf("crashing all servers: %v", err)
 			}
 			g.player.Refresh()
 

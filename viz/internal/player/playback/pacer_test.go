@@ -118,7 +118,7 @@ func TestCatchingUpWithSlowTicksKeepsFramesBounded(t *testing.T) {
 			p.extra = 0
 			p.frame(tickTime)
 			if p.extra > 0 {
-				t.Errorf("ticks of %v, a wait of %v: time jumps by %d ticks afterwards, want 0", cost, wait, p.extra)
+				t.Errorf("ticks of %v, a wait of %v: %d extra ticks once ticks are fast again, want 0", cost, wait, p.extra)
 			}
 		}
 	}

@@ -41,7 +41,7 @@ func load(t *testing.T, text string, budget int) (*Player, *recorder) {
 	t.Helper()
 	run, err := Open(builtin.Code(), widgettest.Parse(t, text), travel.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening %q: %v", text, err)
 	}
 	owner := new(recorder)
 	p := NewPlayer(owner, budget)
@@ -71,12 +71,12 @@ func TestAFastForwardStopsAtAViolationAndAJumpPassesIt(t *testing.T) {
 	finishSeek(p)
 	p.JumpToTime(2*second, Arrival{})
 	finishSeek(p)
-	expect.Equal(t, "the alarm after a jump past the violation", p.Alarm, false)
+	expect.Equal(t, "the alarm is raised after a jump past the violation", p.Alarm, false)
 	expect.Equal(t, "the time after a jump past the violation", p.View.Now, 2*second)
 	expect.Equal(t, "the passed violation is counted", p.Violations != 0, true)
 	p.JumpToEvent(violation, Arrival{Plays: true})
 	finishSeek(p)
-	expect.Equal(t, "the alarm after a jump to the violation", p.Alarm, true)
+	expect.Equal(t, "the alarm is raised after a jump to the violation", p.Alarm, true)
 	expect.Equal(t, "playing after a jump to the violation", p.Playing, false)
 }
 
@@ -102,7 +102,7 @@ func TestALongJumpEitherArrivesOrIsCancelled(t *testing.T) {
 			p.Cancel()
 		}
 		finishSeek(p)
-		expect.Equal(t, "the jump's callbacks", got, want)
+		expect.Equal(t, "the callbacks that the jump called", got, want)
 		expect.Equal(t, "Arrived() of the "+want+" jump", p.Arrived(), want == "arrived")
 	}
 }
@@ -114,6 +114,6 @@ func TestAFastForwardStopsAtTheEventLimit(t *testing.T) {
 	finishSeek(p)
 	expect.Equal(t, "playing at the event limit", p.Playing, false)
 	if now := p.World.Now().Duration().String(); len(owner.said) != 1 || !strings.Contains(owner.said[0], now) {
-		t.Errorf("the owner was told %q, want one message with the time %s", owner.said, now)
+		t.Errorf("at the event limit, the player says %q, want one message with the time %s", owner.said, now)
 	}
 }

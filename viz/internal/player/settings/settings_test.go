@@ -63,13 +63,13 @@ func TestTheOldDefaultSpeedMeansAuto(t *testing.T) {
 func TestEachSettingIsReadWithoutTheOthers(t *testing.T) {
 	var all map[string]any
 	if err := json.Unmarshal([]byte(settings.Settings{Theme: settings.Dark, Motion: settings.Full, Large: true, Speed: 3, Folds: "-run", Width: 800, Height: 600, TourDone: true}.Encode()), &all); err != nil {
-		t.Fatal(err)
+		t.Fatalf("decoding the output of Encode as JSON: %v", err)
 	}
 	for name := range all {
 		one := map[string]any{name: all[name]}
 		text, err := json.Marshal(one)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("encoding the setting %q: %v", name, err)
 		}
 		got := settings.Parse(string(text))
 		if name == "width" || name == "height" { // one alone is invalid

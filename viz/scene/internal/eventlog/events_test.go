@@ -14,7 +14,7 @@ import (
 )
 
 // The newest sentence is visible in any room. If necessary, it is shortened after a word.
-func TestNewestNoteFitsASmallFeed(t *testing.T) {
+func TestTheNewestNoteFitsASmallEventLog(t *testing.T) {
 	f := scenetest.PartitionView()
 	note := cluster.Note{Text: "S1 did not get a majority within 278 ms and starts another pre-vote for term 3"}
 	whole := 0
@@ -24,7 +24,7 @@ func TestNewestNoteFitsASmallFeed(t *testing.T) {
 		said := ""
 		for _, p := range scenetest.TextsOf(fr.List)[1:] {
 			if p.Rect.Y+p.Rect.H > high || p.Rect.X+p.Rect.W > 220 {
-				t.Errorf("%q is at %v, want it inside the feed of 220 x %v", p.Text, p.Rect, high)
+				t.Errorf("%q is at %v, want it inside the event log of 220 x %v", p.Text, p.Rect, high)
 			}
 			said += p.Text + " "
 		}
@@ -33,7 +33,7 @@ func TestNewestNoteFitsASmallFeed(t *testing.T) {
 		}
 		cut := strings.Contains(said, text.Ellipsis)
 		if !cut && !strings.Contains(said, "for term 3") {
-			t.Errorf("height %v: the feed says %q, want the whole newest note or an ellipsis", high, said)
+			t.Errorf("height %v: the event log says %q, want the whole newest note or an ellipsis", high, said)
 		}
 		if !cut {
 			whole++
@@ -44,7 +44,7 @@ func TestNewestNoteFitsASmallFeed(t *testing.T) {
 	}
 }
 
-func TestTheFeedEndsWithAFullPage(t *testing.T) {
+func TestTheEventLogEndsWithAFullPage(t *testing.T) {
 	fr := &scene.Frame{View: &scenetest.PartitionView().View, List: new(draw.List), Tree: new(ui.Tree)}
 	var notes []cluster.Note
 	for range 10 {
@@ -60,7 +60,7 @@ func TestTheFeedEndsWithAFullPage(t *testing.T) {
 		t.Errorf("the last page shows %d notes, and %d are left, want all of those, and at least 3", want, len(notes)-end)
 	}
 	if got := fr.Narration(area, scenetest.EventLogLines(notes), len(notes)+5); got != want {
-		t.Errorf("past the end %d notes are shown, want %d", got, want)
+		t.Errorf("scrolled past the end, the event log shows %d notes, want the last page's %d", got, want)
 	}
 	if got := fr.NarrationEnd(area, scenetest.EventLogLines(notes[:2])); got != 0 {
 		t.Errorf("NarrationEnd = %d for two notes, want 0, because both fit", got)

@@ -66,7 +66,7 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 	wants(scene.ThingMessage(f.View.InFlight[1].ID), "as of index 19, under a lease")
 	wants(scene.ThingMessage(f.View.InFlight[2].ID), "as of index 20, confirmed by a majority")
 	wants(scene.Thing{}, "without the log, by lease")
-	expect.Contains(t, "the stage's words for the reply", spoken(f, 1), ", read as of index 19, under a lease")
+	expect.Contains(t, "the reply's screen reader text", spoken(f, 1), ", read as of index 19, under a lease")
 	leader.Lease = cluster.TimerView{}
 	wants(scene.ThingServer(2), "none, so a Get needs a majority")
 	f.View.Reads, leader.Raft.Reads, leader.KV.Reading = kv.ReadsByLog, 0, nil
@@ -93,8 +93,8 @@ func TestSnapshotsAreExplained(t *testing.T) {
 		got := strings.Join(strings.Fields(scenetest.JoinedText(fr.List)), " ")
 		expect.Contains(t, "the inspector of "+tc.of.ID(), got, tc.want...)
 	}
-	expect.Equal(t, "the stage's words for the chunk", spoken(f, 0), "term 7, snapshot up to 8 of term 4, bytes 128 to 192 of 320")
-	expect.Equal(t, "the stage's words for the reply", spoken(f, 1), "term 7, has 128 bytes of the snapshot up to 8")
+	expect.Equal(t, "the chunk's screen reader text", spoken(f, 0), "term 7, snapshot up to 8 of term 4, bytes 128 to 192 of 320")
+	expect.Equal(t, "the reply's screen reader text", spoken(f, 1), "term 7, has 128 bytes of the snapshot up to 8")
 }
 
 // spoken returns the stage's words for the i-th message in flight.

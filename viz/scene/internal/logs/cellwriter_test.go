@@ -10,7 +10,7 @@ import (
 	"raftarium/viz/scene/internal/scenetest"
 )
 
-func TestLowCellsNameATermOnceBeforeItsLetters(t *testing.T) {
+func TestShortRowsShowATermOnceBeforeItsLetters(t *testing.T) {
 	for _, width := range []float32{360, 390, 430} {
 		fr := divergedLogs().Frame(scene.Options{Narrow: true})
 		fr.Logs(draw.Rect{W: width, H: 150}, scene.LogScroll{Follow: true})
@@ -70,7 +70,7 @@ func TestOnAPhoneNoTextTouchesTheDashesOfItsCell(t *testing.T) {
 	}
 }
 
-func TestAllCellsOfATableWriteTheirTermInOneWay(t *testing.T) {
+func TestAllCellsOfATableUseTheSameTermFormat(t *testing.T) {
 	f := equalLogs("8:no-op 8:x+=A 9:x+=B 100:no-op 100:x+=C")
 	tablesByForm := map[bool]int{}
 	for width := float32(300); width < 700; width += 5 {
@@ -90,6 +90,6 @@ func TestAllCellsOfATableWriteTheirTermInOneWay(t *testing.T) {
 		}
 	}
 	if len(tablesByForm) != 2 {
-		t.Errorf("got these numbers of tables with and without the word: %v, want both forms", tablesByForm)
+		t.Errorf("%d tables spell out \"term\" and %d don't, want some of each", tablesByForm[true], tablesByForm[false])
 	}
 }

@@ -67,12 +67,12 @@ func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 			}
 		}
 		if len(said) < 5 || len(bars) < 2 {
-			t.Fatalf("%v wide: %d texts and %d bars, want at least 5 and 2", w, len(said), len(bars))
+			t.Fatalf("%v wide: %d cell texts and %d commit bars, want at least 5 and 2", w, len(said), len(bars))
 		}
 		for _, s := range said {
 			for _, b := range bars {
 				if !s.Intersect(b).Empty() {
-					t.Errorf("%v wide: the text at %v runs under the bar at %v, want them apart", w, s, b)
+					t.Errorf("%v wide: the text at %v overlaps the commit bar at %v, want them apart", w, s, b)
 				}
 			}
 		}
@@ -110,7 +110,7 @@ func TestTheColumnsLeaveRoomForACellAtEveryWidth(t *testing.T) {
 		for _, scale := range []float32{1, 1.7} {
 			grid := f.Frame(scene.Options{Sessions: true, Type: scale}).Logs(draw.Rect{W: w, H: 300}, scene.LogScroll{Follow: true})
 			if grid.Pitch <= 0 {
-				t.Fatalf("width %v, scale %v: got a pitch of %v, want a positive one", w, scale, grid.Pitch)
+				t.Fatalf("width %v, scale %v: the column pitch is %v, want a positive one", w, scale, grid.Pitch)
 			}
 		}
 	}

@@ -30,7 +30,7 @@ func forgetCommitIndex(f *scenetest.Cluster, id int) {
 	s.Up, s.Raft.Commit, s.Raft.Applied = false, 0, 0
 }
 
-func TestACrashUncommitsNothing(t *testing.T) {
+func TestCommittedCellsStayCommittedAfterACrash(t *testing.T) {
 	for name, crashed := range map[string][]int{"the leader": {2}, "a follower": {3}, "all": {1, 2, 3, 4, 5}} {
 		f := scenetest.PartitionView()
 		f.View.Stats.Committed = 17

@@ -35,7 +35,7 @@ func TestALessonHasAtMostTwoEmptyColumns(t *testing.T) {
 	for entries := 2; entries <= 9; entries++ {
 		f := equalLogs(strings.Repeat("1:x+=a ", entries))
 		if _, grid := logsOf(f, scene.Options{Lesson: true, Whole: true}, laptopLogs); int(grid.Columns) > entries+2 || int(grid.Columns) < entries {
-			t.Errorf("%d entries have %v columns, want %d to %d", entries, grid.Columns, entries, entries+2)
+			t.Errorf("a lesson with %d entries shows %v columns, want %d to %d", entries, grid.Columns, entries, entries+2)
 		}
 	}
 }
@@ -129,7 +129,7 @@ func TestANarrowCellKeepsTheFirstLetterOfItsValue(t *testing.T) {
 }
 
 // A column without width would send the search for the heading's step into an endless loop.
-func TestTheColumnsOfAnExamKeepAWidthInAnyRoom(t *testing.T) {
+func TestExamColumnsHaveAPositiveWidthInAnyArea(t *testing.T) {
 	f := equalLogs(strings.Repeat("1:x+=a ", 40))
 	refusal := cluster.Vote{Server: 2, Reason: "its log ends in a later term (4 > 2)", Brief: "last term 4 > 2"}
 	answer := &cluster.Answer{Candidate: 1, Votes: []cluster.Vote{refusal}}

@@ -13,7 +13,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestFoldedEntriesAreOneBlock(t *testing.T) {
+func TestCompactedEntriesAreDrawnAsOneBlock(t *testing.T) {
 	f := scenetest.FoldedView()
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
 	g := fr.Logs(draw.Rect{W: 1400, H: 213}, scene.LogScroll{})
@@ -40,7 +40,7 @@ func TestFoldedEntriesAreOneBlock(t *testing.T) {
 
 // An incoming snapshot shows its progress even if only its last column is visible, and no other
 // text covers it.
-func TestASnapshotThatIsComingInIsReadableInOneColumn(t *testing.T) {
+func TestAnIncomingSnapshotIsReadableInOneColumn(t *testing.T) {
 	f := scenetest.FoldedView()
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
 	fr.Logs(draw.Rect{W: 1400, H: 213}, scene.LogScroll{First: 7})
@@ -53,7 +53,7 @@ func TestASnapshotThatIsComingInIsReadableInOneColumn(t *testing.T) {
 	}
 }
 
-func TestTheSnapshotOfACrashedServerCoversTheFoldedEntries(t *testing.T) {
+func TestACrashedServersCompactedEntriesAreNotDrawnAsMissing(t *testing.T) {
 	f := scenetest.EmptyView(1, 0)
 	f.Server(1).Up = false
 	f.Server(1).Raft.First = 6

@@ -77,7 +77,7 @@ func TestCellsAreSolidUpToTheirServersCommitIndex(t *testing.T) {
 	}
 	for i := 1; i <= 11; i++ {
 		if got := fr.Tree.Find(fmt.Sprint("index/", i)).Value; (got == "committed") != (i <= 10) {
-			t.Errorf("index %d is %q, want exactly indexes 1 to 10 to say committed", i, got)
+			t.Errorf("the heading of index %d says %q, want exactly indexes 1 to 10 to say committed", i, got)
 		}
 	}
 	for id, want := range map[int][]string{1: {"S1", "10", "DABCEGHI"}, 2: {"S2", "8", "DABCEG"}, 3: {"S3", "–", "–"}, 5: {"S5", "0", `""`}} {
@@ -113,7 +113,7 @@ func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
 	}
 }
 
-func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
+func TestAnOpenQuestionHidesConflictsAndClusterWideCommits(t *testing.T) {
 	fr, _ := logsOf(twoLeaders(), scene.Options{Asking: true}, laptopLogs)
 	for _, c := range fr.List.Cmds {
 		if c.Stroke == ui.Dark.Warning || c.Fill == ui.Dark.Warning {
@@ -125,7 +125,7 @@ func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
 	}
 }
 
-func TestAnOpenQuestionKeepsOnlyTheTicksAboveSolidCells(t *testing.T) {
+func TestAnOpenQuestionMarksOnlyCommitsThatAServerKnowsOf(t *testing.T) {
 	ticks := func(f *scenetest.Cluster, asking bool) (n int) {
 		fr, _ := logsOf(f, scene.Options{Asking: asking}, laptopLogs)
 		for _, node := range fr.Tree.Nodes {
@@ -138,13 +138,13 @@ func TestAnOpenQuestionKeepsOnlyTheTicksAboveSolidCells(t *testing.T) {
 	f := twoLeaders()
 	all := ticks(f, false)
 	if got := ticks(f, true); got != all || all <= 2 {
-		t.Errorf("a question leaves %d of %d ticks that a server knows of, want all, and more than 2", got, all)
+		t.Errorf("during a question, %d of %d indexes keep their commit check marks, want all (and more than 2), because a server knows of those commits", got, all)
 	}
 	for i := range f.View.Servers { // as after a restart
 		f.View.Servers[i].Raft.Commit = 2
 	}
 	if asked, answered := ticks(f, true), ticks(f, false); asked != 2 || answered != all {
-		t.Errorf("there are %d ticks during the question and %d after it, want 2 and %d", asked, answered, all)
+		t.Errorf("with every commit index at 2, there are %d commit check marks during the question and %d after it, want 2 and %d", asked, answered, all)
 	}
 }
 
@@ -205,7 +205,7 @@ func TestTheLegendHasOnlyTheMarksInUse(t *testing.T) {
 			f.Server(1).Durable--
 		}
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
-		said, name := scenetest.JoinedText(fr.List), fmt.Sprintf("with hatched = %v, ", hatched)
+		said, name := scenetest.JoinedText(fr.List), fmt.Sprintf("with an entry missing from S1's disk = %v, ", hatched)
 		expect.Contains(t, name+"the texts", said, conflicting)
 		expect.Equal(t, name+"the legend says 'not on disk'", strings.Contains(said, "not on disk"), hatched)
 		expect.Equal(t, name+"the legend says 'duplicate'", strings.Contains(said, "duplicate"), false)
@@ -233,10 +233,10 @@ func TestLogsUnderLoadShowTheFollowersToo(t *testing.T) {
 	f.Log(2, all[:460], 455)
 	fr, g := logsOf(f, scene.Options{}, laptopLogs)
 	if row := textsInRow(fr, 2); g.First >= 455 || !slices.Contains(row, "455") {
-		t.Errorf("the view starts after %v and S2's row has %q, want its commit index 455 in both", g.First, row)
+		t.Errorf("the visible columns start after index %v and S2's row has %q, want S2's commit index 455 among the columns and in the row", g.First, row)
 	}
 	if n := len(fr.List.Cmds); n > 200 {
-		t.Errorf("got %d drawing commands, want at most 200", n)
+		t.Errorf("logs of 500 entries take %d drawing commands, want at most 200", n)
 	}
 }
 
@@ -270,9 +270,9 @@ func TestLogsAndServiceAreLegible(t *testing.T) {
 			for _, r := range []draw.Rect{laptopLogs, phoneLogs, {W: 510, H: 390}, {W: 340, H: 125}, {W: 1330, H: 480}, {W: 390, H: 440}} {
 				r.W, r.H = scaled(o, r.W), scaled(o, r.H)
 				fr, _ := logsOf(f, o, r)
-				checkLegible(t, fmt.Sprint("logs of ", name, " in ", r), fr, r)
+				checkLegible(t, fmt.Sprintf("logs of %s in %v, Whole = %v", name, r, o.Whole), fr, r)
 				if fr.List.Reset(); r.H > scaled(o, 400) && fr.Service(r, 0) == 0 {
-					checkLegible(t, fmt.Sprint("service of ", name, " in ", r), fr, r)
+					checkLegible(t, fmt.Sprintf("service of %s in %v, Whole = %v", name, r, o.Whole), fr, r)
 				}
 			}
 		}

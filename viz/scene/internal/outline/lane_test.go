@@ -38,7 +38,7 @@ func randomRun(t *testing.T, seed uint64) *script.Scenario {
 
 	sc, err := script.Parse(strings.NewReader(text.String()), "random")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("seed %d: parsing the generated scenario: %v", seed, err)
 	}
 	return sc
 }
@@ -56,7 +56,7 @@ func observedLanes(t *testing.T, sc *script.Scenario) []outline.Lane {
 	}
 	run, err := travel.Open(builtin.Code(), sc, travel.Options{Cluster: cluster.Options{Narrate: true}, Observe: observe})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("seed %d: opening the observed run: %v", sc.Config.Seed, err)
 	}
 	for !run.Advance(netsim.Time(sc.Config.For), 1<<20) {
 	}
@@ -67,7 +67,7 @@ func observedLanes(t *testing.T, sc *script.Scenario) []outline.Lane {
 func realLanes(t *testing.T, sc *script.Scenario) map[raft.ID][]outline.Span {
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("seed %d: opening the reference run: %v", sc.Config.Seed, err)
 	}
 	lanes := map[raft.ID][]outline.Span{}
 	var v cluster.View

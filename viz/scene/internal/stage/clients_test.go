@@ -45,7 +45,7 @@ func TestAClientIsAmberOnlyAfterATimeout(t *testing.T) {
 	}
 }
 
-func TestALetterTravelsAndIsHighlightedEverywhere(t *testing.T) {
+func TestHoveringOverAClientHighlightsItsLetterInEveryMessage(t *testing.T) {
 	f, op := scenetest.EmptyView(5, 2), scenetest.AppendOp("x", "A")
 	f.Busy(1, op, 7, 1, 1)
 	entries := []raft.Entry{{Index: 1, Term: 1, Data: scenetest.Command(2, 1, scenetest.AppendOp("x", "B"))}, {Index: 2, Term: 1, Data: scenetest.Command(1, 7, op)}}

@@ -31,7 +31,7 @@ func TestFirstServerIsAtTheTopAndTheyGoClockwise(t *testing.T) {
 		t.Errorf("S5, S1 and S2 are at x = %v, %v and %v, want them from left to right", p5.X, p1.X, p2.X)
 	}
 	if _, ok := g.ServerPos(6); ok {
-		t.Error("S6 has a place, want none in a cluster of five")
+		t.Error("ServerPos(6) finds a position, want none in a cluster of five")
 	}
 }
 
@@ -102,10 +102,10 @@ func TestFiveServersAreLargeOnALaptop(t *testing.T) {
 				fr := scenetest.Divided(5, shared, sizes...).Frame(scene.Options{})
 				name := fmt.Sprintf("sides %v with %d shared clients in %v", sizes, shared, area)
 				if g := fr.Stage(area); g.Radius < 45 {
-					t.Errorf("%s: the radius is %v, want at least 45", name, g.Radius)
+					t.Errorf("%s: a server's radius is %v, want at least 45", name, g.Radius)
 				}
-				expect.Equal(t, name+": labels 'follower'", scenetest.Count(fr, "follower"), 5)
-				expect.Equal(t, name+": labels 'term 1'", scenetest.Count(fr, "term 1"), 5)
+				expect.Equal(t, name+": the number of 'follower' labels", scenetest.Count(fr, "follower"), 5)
+				expect.Equal(t, name+": the number of 'term 1' labels", scenetest.Count(fr, "term 1"), 5)
 			}
 		}
 	}

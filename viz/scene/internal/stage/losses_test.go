@@ -24,7 +24,7 @@ func lostStage(o scene.Options, lose func(f *scenetest.Cluster)) (*scene.Frame, 
 	return fr, g, mem.Spots()
 }
 
-func TestACutIsABarAndNoCross(t *testing.T) {
+func TestACutLinkIsMarkedWithOnePerpendicularBar(t *testing.T) {
 	fr, g, _ := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
 		f.View.Network.Cuts = append(f.View.Network.Cuts, cluster.CutView{From: scenetest.Endpoint("s2"), To: scenetest.Endpoint("s5")})
 	})

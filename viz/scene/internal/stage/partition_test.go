@@ -20,7 +20,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-func TestEachSideStatesItsCount(t *testing.T) {
+func TestEachSideOfAPartitionShowsItsVoterCount(t *testing.T) {
 	for want, change := range map[string]func(f *scenetest.Cluster){
 		"Minority: 2 of 5":       func(*scenetest.Cluster) {},
 		"Majority: 3 of 5":       func(*scenetest.Cluster) {},
@@ -37,7 +37,7 @@ func TestEachSideStatesItsCount(t *testing.T) {
 	}
 }
 
-func TestClientsStandOnTheirSide(t *testing.T) {
+func TestClientsAreDrawnOnTheirSideOfAPartition(t *testing.T) {
 	fr := scenetest.Divided(4, 1, 2, 3).Frame(scene.Options{})
 	g := fr.Stage(scenetest.Laptop)
 	expect.Equal(t, "the sides", fmt.Sprint(g.Sides()), "[[s3 s4 s5 c1 c3] [s1 s2 c2]]")
@@ -49,7 +49,7 @@ func TestClientsStandOnTheirSide(t *testing.T) {
 	expectText(t, fr, "reach all sides") // explains the place of C4
 }
 
-func TestABridgeIsNoPartition(t *testing.T) {
+func TestABridgeIsDrawnAsCutLinksWithoutSides(t *testing.T) {
 	f := scenetest.New(5, 0, 1000*scenetest.Ms)
 	f.Cut(900*scenetest.Ms, []int{1, 2}, []int{4, 5})
 	fr := f.Frame(scene.Options{})
@@ -81,7 +81,7 @@ func TestAMessageToTheOtherSideEndsAtTheLine(t *testing.T) {
 	}
 }
 
-func TestThingsGlideToTheirIslands(t *testing.T) {
+func TestServersGlideSmoothlyToTheirSideOfAPartition(t *testing.T) {
 	whole, parted := scenetest.Divided(5, 0, 5), scenetest.Divided(5, 0, 2, 3)
 	place := func(fr *scene.Frame) draw.Point { return fr.Tree.Find("server/1").Rect.Center() }
 	from, to := place(whole.Staged(scene.Options{})), place(parted.Staged(scene.Options{}))
@@ -92,12 +92,12 @@ func TestThingsGlideToTheirIslands(t *testing.T) {
 		fr := parted.Staged(scene.Options{Glide: &glide})
 		scenetest.CheckTexts(t, "gliding", fr, scenetest.Laptop)
 		if step := plane.Distance(last, place(fr)); step > plane.Distance(from, to)/10 {
-			t.Errorf("S1 jumps by %v, want at most a tenth of its way of %v in a tick", step, plane.Distance(from, to))
+			t.Errorf("S1 moves by %v in one tick, want at most a tenth of the whole distance %v", step, plane.Distance(from, to))
 		}
 		last = place(fr)
 	}
 	if last != to {
-		t.Errorf("S1 rests at %v, want %v", last, to)
+		t.Errorf("after the glide, S1 is at %v, want its position in the partition, %v", last, to)
 	}
 	// The side of S1 becomes the larger one, and keeps its place.
 	if g := scenetest.Divided(0, 0, 3, 2).Frame(scene.Options{Glide: &glide}).Stage(scenetest.Laptop); g.Servers()[0].Side != 1 {

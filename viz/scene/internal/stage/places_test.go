@@ -62,15 +62,15 @@ func TestTheLineEnclosesTheMinorityWhereServersKeepTheirPlaces(t *testing.T) {
 				}
 				got := slices.ContainsFunc(lines, func(line []draw.Point) bool { return plane.InPolygon(s.At, line) })
 				if want := slices.Contains(minority, int(s.Server)); got != want {
-					t.Errorf("%s: the line encloses %v: got %v, want %v", name, s.Server, got, want)
+					t.Errorf("%s: the partition line encloses %v: got %v, want %v", name, s.Server, got, want)
 				}
 			}
 			if at := mem.Spots()[0].At; !nearALine(lines, at, 2) {
-				t.Errorf("%s: the lost message ends at %v, want it at the line", name, at)
+				t.Errorf("%s: the lost message ends at %v, want it on the partition line", name, at)
 			}
 			said := strings.Join(scenetest.Written(fr), " ")
 			if want := fmt.Sprintf("Minority: %d of 5", len(minority)); !strings.Contains(said, want) {
-				t.Errorf("%s: the stage says %q, want %q", name, said, want)
+				t.Errorf("%s: the stage says %q, want %q in it", name, said, want)
 			}
 		})
 	})

@@ -12,7 +12,7 @@ import (
 	"raftarium/viz/scene/internal/scenetest"
 )
 
-func TestAJointCandidateCountsBothListsOfItsOwnLog(t *testing.T) {
+func TestAJointCandidateCountsOldAndNewVotersByItsOwnConfiguration(t *testing.T) {
 	v := scenetest.EmptyView(5, 0)
 	s := v.Server(4)
 	s.Standing, s.Raft.Config = cluster.Learner, raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}

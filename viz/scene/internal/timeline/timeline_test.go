@@ -71,7 +71,7 @@ func TestALeadersLineEndsExactlyWhenItStopsLeading(t *testing.T) {
 			tl.Observe(&f.View)
 			from, to := thickLine(f, tl, 800*scenetest.Ms)
 			if from != 300*scenetest.Ms || to != c.over {
-				t.Errorf("the leader's line goes from %v to %v, want 300ms to %v", from, to, c.over)
+				t.Errorf("on the timeline, S2 leads from %v to %v, want 300ms to %v", from, to, c.over)
 			}
 		})
 	}
@@ -153,7 +153,7 @@ func TestOnlyServersThatAreCutOffAreShaded(t *testing.T) {
 	}
 }
 
-func TestTheNameOfAFutureLeavesItsStripFree(t *testing.T) {
+func TestAFuturesNameDoesNotCoverItsStrip(t *testing.T) {
 	const name = "what if S1 and S2 had not been cut off"
 	for _, w := range []float32{320, 390, 1440} {
 		p := scenetest.Take(&scenetest.PartitionView().View, w, 844, scenetest.Options(&ui.Dark, scene.Thing{}), new(scene.Scratch))
