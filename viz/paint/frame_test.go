@@ -45,11 +45,11 @@ func crowd(tb testing.TB) *shell.Shell {
 	for _, line := range []string{"clients 9", "load mixed 16", "latency 90ms..110ms", "duplicate 100%"} {
 		do(line)
 	}
-	s.Pass(20 * time.Second)
+	must(tb, "playing for 20 s", s.Pass(20*time.Second))
 	s.Update(shell.Tick{Size: screenSize})
 	for range 400 {
 		do("timeout s1 s3 s5 s7 s9")
-		s.Pass(5 * time.Millisecond)
+		must(tb, "playing for 5 ms after the timeouts", s.Pass(5*time.Millisecond))
 		s.Layout()
 		messages := 0
 		for i := range s.Tree().Nodes {

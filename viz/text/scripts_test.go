@@ -43,6 +43,7 @@ func TestAllLinesHaveTheDirectionOfTheirParagraph(t *testing.T) {
 		if h := Paragraph(&l, draw.Rect{W: 300}, s, draw.Sans, 10, 0xff); h != 2*LineHeight(10) {
 			t.Errorf("%q has height %v, want %v for two lines", s, h, 2*LineHeight(10))
 		}
+		expect.Len(t, fmt.Sprintf("the drawn lines of %q", s), l.Cmds, 2)
 		for _, c := range l.Cmds {
 			expect.Equal(t, fmt.Sprintf("%q of %q runs right to left", c.Text, s), RightToLeft(c.Text), rtl)
 			expect.Equal(t, fmt.Sprintf("%q of %q is at the right edge", c.Text, s), c.Align == draw.Right && c.Center.X == 300, rtl)

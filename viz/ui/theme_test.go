@@ -80,7 +80,7 @@ func drawAll(c *Context, id func(string) string) {
 		y += 40
 		return draw.Rect{X: 10, Y: y, W: 240, H: 32}
 	}
-	for k := normal; k <= Link; k++ {
+	for k := normal; k <= Outlined; k++ {
 		c.Button(row(), Button{ID: id(fmt.Sprint("button/", k)), Label: "Crash", Key: "C", Icon: draw.IconPlay, Kind: k})
 		c.Button(row(), Button{ID: id(fmt.Sprint("selected/", k)), Label: "Crash", Key: "C", Kind: k, Selected: true})
 		c.Button(row(), Button{ID: id(fmt.Sprint("disabled/", k)), Label: "Crash", Key: "C", Kind: k, Disabled: true})

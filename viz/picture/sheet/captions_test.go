@@ -66,7 +66,7 @@ func playWithCaptions(t *testing.T, text string, o scene.Options, visit func(s *
 }
 
 func TestACaptionSaysWhenAnOldEntryReachesAMajority(t *testing.T) {
-	lesson, _ := scenarios.Find("lesson-6")
+	lesson := mustFind(t, "lesson-6")
 	const want = "Entry 2, from term 2, is now on 3 of 5 servers."
 	told := 0
 	playWithCaptions(t, lesson.Text, scene.Options{}, func(s *cluster.Session, caption string) {

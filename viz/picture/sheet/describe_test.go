@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 	"raftarium/viz/picture/sheet"
@@ -24,7 +23,7 @@ func TestADescriptionHasTheFactsOfItsLesson(t *testing.T) {
 		{"lesson-9", 3, []string{`Values: x is "old".`, `Values: x is "new".`, "C2 got OK for put x new."}},
 		{"intro", 2, []string{"S1: running, stores hello. C1 got OK for put x hello."}},
 	} {
-		file, _ := scenarios.Find(c.lesson)
+		file := mustFind(t, c.lesson)
 		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 		if err != nil {
 			t.Fatalf("parsing %s: %v", c.lesson, err)

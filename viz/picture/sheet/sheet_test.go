@@ -28,6 +28,15 @@ func parse(t *testing.T, text string) *script.Scenario {
 	return sc
 }
 
+func mustFind(t *testing.T, name string) scenarios.Scenario {
+	t.Helper()
+	file, ok := scenarios.Find(name)
+	if !ok {
+		t.Fatalf("found no built-in scenario %q, want one", name)
+	}
+	return file
+}
+
 func pages(t *testing.T, text string) (front, back string) {
 	t.Helper()
 	s, err := sheet.New(t.Context(), code, parse(t, text))
@@ -88,7 +97,10 @@ func TestPicturesShowTheViewOfTheHeader(t *testing.T) {
 
 func TestEachStopShowsItsOwnFuture(t *testing.T) {
 	front, _ := pages(t, "\"needs raftarium format 2\"\nworkload none\nfuture 1\nat 20ms note One\nfuture 2 from 1 at 10ms\nat 10ms crash s2\nat 20ms note Two\n")
-	one, two, _ := strings.Cut(front, ">Two<")
+	one, two, found := strings.Cut(front, ">Two<")
+	if !found {
+		t.Fatal("the front lacks future 2's note \"Two\", want the stops of both futures")
+	}
 	expect.Equal(t, "future 1 shows a crash", strings.Contains(one, "crashed"), false)
 	expect.Equal(t, "future 2 shows S2's crash", strings.Contains(two, "S2: crashed"), true)
 }
@@ -112,7 +124,7 @@ func TestNewFailsOnTooManyStopsOrAnInterrupt(t *testing.T) {
 }
 
 func TestTheHandoutOfTheIntroductionRevealsItsPartsInSteps(t *testing.T) {
-	intro, _ := scenarios.Find(scenarios.Intro)
+	intro := mustFind(t, scenarios.Intro)
 	s, err := sheet.New(t.Context(), code, parse(t, intro.Text))
 	if err != nil {
 		t.Fatalf("making the introduction's sheet: %v", err)

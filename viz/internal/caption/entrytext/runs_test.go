@@ -83,7 +83,7 @@ func TestCardsRowsAndCaptionsAboutEntriesAreTrueInGeneratedRuns(t *testing.T) {
 		t.Run("without "+rule.Name, func(t *testing.T) {
 			w := newWitness(t, uint64(seed), counts)
 			w.open(randomHeader(uint64(seed)))
-			w.do("without " + rule.Name)
+			w.mustDo("without " + rule.Name)
 			w.playRandomly(nil)
 		})
 	}
@@ -92,7 +92,7 @@ func TestCardsRowsAndCaptionsAboutEntriesAreTrueInGeneratedRuns(t *testing.T) {
 			w := newWitness(t, 0, counts)
 			w.open("workload none\nelection 1h..2h\n" + paper + rare.header)
 			for _, lines := range rare.steps {
-				w.do(lines)
+				w.mustDo(lines)
 				w.pass(200*time.Millisecond, 1)
 			}
 		})
@@ -117,7 +117,7 @@ var rareRuns = []struct {
 	{"an erased disk gives an old leader its majority", "", []string{
 		"timeout s4", "partition s1 s2 s3 | s4 s5; append c1 x D via s4; timeout s2", "wipe s3; restart s3", "partition s1 s2 | s3 s4 s5; timeout s5",
 	}},
-	{"Figure 8", "log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n", []string{"crash s1; timeout s5", "timeout s5", "restart s1"}},
+	{"Figure 8", "log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n", []string{"crash s1; timeout s5", "restart s1"}},
 }
 
 // A recording lacks facts, so its screen predicts nothing.

@@ -115,21 +115,32 @@ func (w *witness) pass(d time.Duration, oneIn int) {
 	}
 }
 
-// do performs actions. It ignores those that do not fit the state of the run.
-func (w *witness) do(lines string) {
+// do performs actions. It skips those that do not fit the state of the run, and returns their errors.
+func (w *witness) do(lines string) (refusals []error) {
 	for line := range strings.SplitSeq(lines, ";") {
 		a, err := script.ParseAction(line)
 		if err != nil {
 			w.t.Fatalf("parsing the action %q: %v", line, err)
 		}
 		_, err = w.run.Act(a)
-		if err == nil && slices.Contains([]string{"without", "wipe", "forget"}, a.Verb()) {
+		if err != nil {
+			refusals = append(refusals, err)
+		} else if slices.Contains([]string{"without", "wipe", "forget"}, a.Verb()) {
 			w.unsound = true
 			clear(w.safe)
 			clear(w.doomed)
 			clear(w.overwrites)
 		}
 		w.observe()
+	}
+	return refusals
+}
+
+// mustDo is like do, but stops the test if the run refuses an action.
+func (w *witness) mustDo(lines string) {
+	w.t.Helper()
+	if refusals := w.do(lines); len(refusals) > 0 {
+		w.fail("the actions %q give the errors %q, want all accepted", lines, refusals)
 	}
 }
 

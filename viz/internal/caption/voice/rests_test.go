@@ -130,6 +130,7 @@ func TestTheSettledCaptionExplainsTheRemainingFault(t *testing.T) {
 
 // Without the no-op, a leader's old entries wait for a client. The proposal must end that wait.
 func TestTheProposedStepCommitsOldEntriesWithoutANoOp(t *testing.T) {
+	lagging := 0
 	for seed := range slow.Count(3, 30) {
 		r, p := rand.New(rand.NewPCG(uint64(seed), 14)), start(t, 3+seed*len(presets))
 		p.playSteps([]string{"crash all; restart all", "crash s1 s2 s3; 1s; crash all; restart s1 s2 s3", "fire 3 x from F; 25ms; crash s1"}[r.IntN(3)])
@@ -138,6 +139,7 @@ func TestTheProposedStepCommitsOldEntriesWithoutANoOp(t *testing.T) {
 		if p.count(lags) == 0 {
 			continue
 		}
+		lagging++
 		if p.claim.name != "old entries" {
 			p.fail("the leader's commit index lags, and the claim is %q, want 'old entries'", p.claim.name)
 		}
@@ -148,6 +150,9 @@ func TestTheProposedStepCommitsOldEntriesWithoutANoOp(t *testing.T) {
 		if p.count(lags) > 0 {
 			p.fail("the leader's commit index still lags 500 ms after the proposed step, want all entries committed")
 		}
+	}
+	if lagging == 0 && slow.On() {
+		t.Error("no run has a leader whose commit index lags, want at least one to check")
 	}
 }
 

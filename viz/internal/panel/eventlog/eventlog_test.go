@@ -63,7 +63,8 @@ func TestAPressVisitsALineOrOpensAFoldedOne(t *testing.T) {
 		t.Errorf("pressing the first line gives %+v, want a visit to the last note's event %d", visit, in.Past[len(in.Past)-1].ID)
 	}
 	folded := len(p.lines(in))
-	for i := 1; s.Press(lines[i].ID) != nil; i++ {
+	if !slices.ContainsFunc(lines[1:], func(n ui.Node) bool { return s.Press(n.ID) == nil }) {
+		t.Fatalf("no line opens when pressed, want a folded one among:\n%s", s.Text())
 	}
 	if opened := len(p.lines(in)); opened < folded+minFolded {
 		t.Errorf("opening a folded line turns %d lines into %d, want at least %d", folded, opened, folded+minFolded)

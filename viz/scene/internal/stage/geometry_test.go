@@ -117,6 +117,9 @@ func TestMessagesPassAroundServers(t *testing.T) {
 		for _, c := range g.Clients() {
 			for _, s := range g.Servers() {
 				_, length, at := g.Path(c.Endpoint, s.Endpoint)
+				if length == 0 {
+					t.Fatalf("sides %v: there is no path from %v to %v, want one", sizes, c.Client, s.Server)
+				}
 				for d := float32(0); d < length-2; d += 2 {
 					if c.Side == s.Side && !c.Island.Empty() && !c.Island.Contains(at(d)) {
 						t.Fatalf("sides %v: the path from %v to %v leaves their island at %v, want it inside %v", sizes, c.Client, s.Server, at(d), c.Island)

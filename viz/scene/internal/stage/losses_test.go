@@ -28,7 +28,10 @@ func TestACutLinkIsMarkedWithOnePerpendicularBar(t *testing.T) {
 	fr, g, _ := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
 		f.View.Network.Cuts = append(f.View.Network.Cuts, cluster.CutView{From: scenetest.Endpoint("s2"), To: scenetest.Endpoint("s5")})
 	})
-	d, _, _ := g.Path(scenetest.Endpoint("s2"), scenetest.Endpoint("s5"))
+	d, length, _ := g.Path(scenetest.Endpoint("s2"), scenetest.Endpoint("s5"))
+	if length == 0 {
+		t.Fatal("there is no path from S2 to S5, want one")
+	}
 	bars := 0
 	for i := range fr.List.Cmds {
 		c := &fr.List.Cmds[i]
