@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -17,24 +18,26 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/remote"
-	"raftarium/kv/live/replay"
 	"raftarium/raft"
 )
 
-// gate lets writes hang.
-type gate struct{ mu sync.RWMutex }
+// gate lets writes hang. They wait on a channel, because virtual time stands still while a goroutine waits for a mutex.
+type gate struct{ opened atomic.Pointer[chan struct{}] }
 
 func (g *gate) pass() error {
-	g.mu.RLock()
-	defer g.mu.RUnlock()
+	if opened := g.opened.Load(); opened != nil {
+		<-*opened
+	}
 	return nil
 }
 
 func (g *gate) shut(t *testing.T) (open func()) {
-	g.mu.Lock()
-	open = sync.OnceFunc(g.mu.Unlock)
+	opened := make(chan struct{})
+	g.opened.Store(&opened)
+	open = sync.OnceFunc(func() { close(opened) })
 	t.Cleanup(open)
 	return open
 }
@@ -70,30 +73,38 @@ func TestHangingWriteIsReported(t *testing.T) {
 	c.awaitLog("recovered")
 }
 
-func TestLeaderWithAHangingWriteIsReplaced(t *testing.T) {
+// Two followers are a quorum without their leader's disk, so the leader yields only if it can't reach both.
+func TestLeaderWithAHangingWriteIsReplacedOnlyIfItCannotCommit(t *testing.T) {
 	slow.Test(t, "waits for ten election timeouts")
 	t.Parallel()
-	c := startCluster(t, 3, Config{Record: true})
-	var disks [4]gate
-	var folders []string
-	for id := range c.configs {
-		c.restart(id, func(config *Config) { config.beforeWrite, folders = disks[id].pass, append(folders, config.Data) })
-	}
-	must(t, c.append("x", "a"))
-	open := disks[c.leader().ID].shut(t)
-	noError(t, "while the leader's disk hangs", c.append("x", "b"))
-	c.want("x", "ab")
-	open()
-	for id := range c.configs {
-		must(t, c.stop(id))
-	}
-	run, err := replay.Merge(c.ctx, folders...)
-	noError(t, "merging the records", err)
-	if !run.Verdict.OK() {
-		t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
-	}
-	if len(run.Gaps) > 0 {
-		t.Errorf("the replay has the gaps %q, want none", run.Gaps)
+	for name, isCut := range map[string]bool{"it reaches both followers": false, "it reaches one follower": true} {
+		t.Run(name, func(t *testing.T) {
+			runVirtual(t, 3, Config{Record: true}, func(t *testing.T, c *virtualCluster) {
+				var disks [4]gate
+				for id := range c.configs {
+					c.restart(id, func(config *Config) { config.beforeWrite = disks[id].pass })
+				}
+				noError(t, "before the leader's disk hangs", c.append("x", "a"))
+				old := c.leader()
+				ends := []string{old.Address, virtualAddress(c.followers()[0])}
+				c.network.SetRoute(func(from, to string) livetest.Link {
+					return livetest.Link{Cut: isCut && slices.Contains(ends, from) && slices.Contains(ends, to)}
+				})
+
+				open := disks[old.ID].shut(t)
+				ctx, cancel := context.WithTimeout(c.ctx, time.Minute)
+				defer cancel()
+				_, err := c.do(ctx, kv.Op{Kind: kv.Append, Key: "x", Value: "b"})
+				noError(t, "appending while the leader's disk hangs", err)
+				time.Sleep(20 * time.Second) // a write counts as stalled after ten election timeouts
+				leader := c.leader().ID
+				expect.Equal(t, fmt.Sprintf("%v was replaced (%v leads now)", old.ID, leader), leader != old.ID, isCut)
+				c.want("x", "ab")
+
+				open()
+				expect.Len(t, "the replay's gaps", c.replayCorrectRun().Gaps, 0)
+			})
+		})
 	}
 }
 
