@@ -39,41 +39,40 @@ func textOn(l *draw.List, background draw.Color, visit func(c *draw.Cmd, on draw
 }
 
 func TestTextOfEveryWidgetIsReadableOnItsOwnBackground(t *testing.T) {
+	keepID := func(id string) string { return id }
+	c, _, tree := newContext()
+	drawAll(c, keepID)
+	states := map[string]func(*Context){"at rest": func(*Context) {}}
+	for _, n := range tree.Nodes {
+		states[n.ID+" hovered"] = func(c *Context) { c.Hover = n.ID }
+		states[n.ID+" pressed"] = func(c *Context) { c.Pressed = n.ID }
+		states[n.ID+" focused"] = func(c *Context) { c.Focus, c.FocusVisible = n.ID, true }
+	}
+
 	for _, theme := range []*Theme{&Dark, &Light} {
-		for _, state := range []string{"none", "hover", "pressed", "focus"} {
+		for state, enter := range states {
+			var l draw.List
+			c := &Context{Theme: theme}
+			c.Begin(&l, new(Tree))
+			enter(c)
+			drawAll(c, keepID)
 			for _, ground := range []draw.Color{theme.Background, theme.Panel, theme.Raised} {
-				var l draw.List
-				var tree Tree
-				c := &Context{Theme: theme}
-				c.Begin(&l, &tree)
-				id := func(s string) string {
-					switch state {
-					case "hover":
-						c.Hover = s
-					case "pressed":
-						c.Pressed = s
-					case "focus":
-						c.Focus, c.FocusVisible = s, true
-					}
-					return s
-				}
-				drawAll(c, id)
 				n := 0
 				textOn(&l, ground, func(cmd *draw.Cmd, on draw.Color) {
 					n++
 					if got := contrast(over(cmd.Fill, on), on); got < readable {
-						t.Errorf("%s theme, state %s, background %08x: %q has a contrast of %.2f on %08x, want at least %.1f", theme.Name, state, uint32(ground), cmd.Text, got, uint32(on), readable)
+						t.Errorf("%s theme, %s, background %08x: %q has a contrast of %.2f on %08x, want at least %.1f", theme.Name, state, uint32(ground), cmd.Text, got, uint32(on), readable)
 					}
 				})
 				if n < 30 {
-					t.Fatalf("%s theme, state %s: only %d texts were drawn, want at least 30", theme.Name, state, n)
+					t.Fatalf("%s theme, %s: only %d texts were drawn, want at least 30", theme.Name, state, n)
 				}
 			}
 		}
 	}
 }
 
-// drawAll draws each widget in each kind. It calls id before each.
+// drawAll draws each widget in each kind. It passes their IDs through id.
 func drawAll(c *Context, id func(string) string) {
 	y := float32(0)
 	row := func() draw.Rect {

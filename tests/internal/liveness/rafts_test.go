@@ -196,15 +196,15 @@ func (r *repairRun) leaveBehind() raft.Index {
 		first = lagging
 	}
 	r.do("timeout %v", first)
-	r.await(func() bool { return r.Glance(first).Commit >= r.plan.shared })
+	r.mustAwait("the shared entries to commit", func() bool { return r.Glance(first).Commit >= r.plan.shared })
 	r.endLoad()
-	r.await(r.isRepaired)
+	r.mustAwait("S3 to apply the shared entries", r.isRepaired)
 	shared := r.leader().Raft.Last()
 
 	r.do("load append")
 	if r.plan.damage == staleTail {
 		r.do("partition s3 c1 c2 c3 | %s", r.others(lagging))
-		r.await(func() bool { return r.server(lagging).Raft.Last() >= shared+r.plan.tail })
+		r.mustAwait("S3's stale tail", func() bool { return r.server(lagging).Raft.Last() >= shared+r.plan.tail })
 		r.do("heal")
 	}
 	switch r.plan.absence {
@@ -217,13 +217,13 @@ func (r *repairRun) leaveBehind() raft.Index {
 			r.do("cut s3 -> %s", other)
 		}
 	}
-	r.await(func() bool { return r.leader().Raft.Commit >= shared+r.plan.missed })
+	r.mustAwait("the commits that S3 misses", func() bool { return r.leader().Raft.Commit >= shared+r.plan.missed })
 	r.endLoad()
 
 	if r.plan.hasNewLeader {
 		old := r.leader().Raft.Term
 		r.do("timeout %s", strings.Fields(r.others(lagging, r.leader().ID))[0])
-		r.await(func() bool { return r.leader().Raft.Term > old && r.isIdle() })
+		r.mustAwait("a new leader", func() bool { return r.leader().Raft.Term > old && r.isIdle() })
 	}
 	return shared + r.plan.missed/2
 }
@@ -288,9 +288,18 @@ func (r *repairRun) await(holds func() bool) {
 	}
 }
 
+// mustAwait is like await, but a timeout fails the test. checkRepair reports violations.
+func (r *repairRun) mustAwait(what string, holds func() bool) {
+	r.t.Helper()
+	r.await(holds)
+	if !holds() && !r.hasViolation() {
+		r.t.Errorf("timed out waiting for %s\nplan %+v\n%s", what, r.plan, strings.Join(r.actions, "\n"))
+	}
+}
+
 func (r *repairRun) endLoad() {
 	r.do("load none")
-	r.await(r.isIdle)
+	r.mustAwait("the last replies", r.isIdle)
 }
 
 func (r *repairRun) hasViolation() bool { return len(r.Judge().Violations()) > 0 }
