@@ -22,7 +22,7 @@ import (
 func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
 	taken, err := webstart.Listen(t.Context(), "127.0.0.1:0")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("occupying a port: %v", err)
 	}
 	defer taken.Close()
 	t.Setenv("PATH", t.TempDir()) // so the build fails at once
@@ -42,7 +42,7 @@ func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
 	} {
 		var out strings.Builder
 		status := run(t.Context(), strings.Fields(c.args), &out, &out)
-		expect.Equal(t, "the status of demo "+c.args, status, c.status)
+		expect.Equal(t, "the exit status of demo "+c.args, status, c.status)
 		expect.Contains(t, "the output of demo "+c.args, out.String(), c.want)
 		if builds := strings.HasPrefix(out.String(), "building the page"); builds != c.builds {
 			t.Errorf("demo %s starts the build: got %t, want %t; its output:\n%s", c.args, builds, c.builds, &out)
@@ -73,12 +73,12 @@ func dependencies(t *testing.T, program string) (ours, others []string) {
 func TestTheDemoLauncherLinksNoSlowPackages(t *testing.T) {
 	ours, others := dependencies(t, "./cmd/demo")
 	if want := []string{"web/gotool", "internal/webstart", "cmd/demo"}; !slices.Equal(ours, want) {
-		t.Errorf("the starter links %q, want %q", ours, want)
+		t.Errorf("the launcher links %q, want only %q, because the user sees nothing until it's compiled", ours, want)
 	}
 	large := regexp.MustCompile(`^(net/http|crypto|html|text/template|encoding/json|compress|github\.com)`)
 	for _, p := range others {
 		if large.MatchString(p) {
-			t.Errorf("the starter links %s, want no package that is slow to compile", p)
+			t.Errorf("the launcher links %s, want no package that is slow to compile", p)
 		}
 	}
 }
@@ -95,7 +95,7 @@ func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 	}
 	for _, p := range ours {
 		if !strings.HasPrefix(p, "web") && !slices.Contains(allowed, p) {
-			t.Errorf("the server links %s, want only the web packages and %q", p, allowed)
+			t.Errorf("the server links %s, which slows the first start; want only the web packages and %q", p, allowed)
 		}
 	}
 }
@@ -104,12 +104,12 @@ func get(t *testing.T, address string) string {
 	t.Helper()
 	res, err := http.Get(address)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("requesting a page: %v", err)
 	}
 	defer res.Body.Close()
 	page, err := io.ReadAll(res.Body)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading %s: %v", address, err)
 	}
 	return string(page)
 }
@@ -119,12 +119,12 @@ func encodingOf(t *testing.T, address string) string {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodHead, address, nil)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("making a HEAD request: %v", err)
 	}
 	req.Header.Set("Accept-Encoding", "gzip, deflate, br")
 	res, err := http.DefaultClient.Do(req)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("requesting a file's headers: %v", err)
 	}
 	defer res.Body.Close()
 	return res.Header.Get("Content-Encoding")

@@ -22,7 +22,7 @@ exit 1
 func TestCompilersEndIfOnlyGoRunGetsTheSignal(t *testing.T) {
 	tools := t.TempDir()
 	if err := os.WriteFile(filepath.Join(tools, "go"), []byte(slowGo), 0o755); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the fake go command: %v", err)
 	}
 	pipe := filepath.Join(tools, "pipe")
 	if err := exec.Command("mkfifo", pipe).Run(); err != nil {
@@ -34,7 +34,7 @@ func TestCompilersEndIfOnlyGoRunGetsTheSignal(t *testing.T) {
 	goRun.Env = append(os.Environ(), "PIPE="+pipe)
 	goRun.Stderr = t.Output()
 	if err := goRun.Start(); err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting go run: %v", err)
 	}
 	ended := make(chan struct{})
 	go func() {
@@ -48,7 +48,7 @@ func TestCompilersEndIfOnlyGoRunGetsTheSignal(t *testing.T) {
 
 	compilers, err := os.Open(pipe)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the fake compiler's pipe: %v", err)
 	}
 	defer compilers.Close()
 	if _, err := bufio.NewReader(compilers).ReadString('\n'); err != nil {
@@ -60,10 +60,10 @@ func TestCompilersEndIfOnlyGoRunGetsTheSignal(t *testing.T) {
 		t.Fatalf("sending SIGTERM to go run: %v", err)
 	}
 	if _, err := io.Copy(io.Discard, compilers); err != nil {
-		t.Fatal(err)
+		t.Fatalf("waiting for the fake compiler to close its pipe: %v", err)
 	}
 	<-ended
 	if took := time.Since(signalled); took > 50*time.Second {
-		t.Errorf("the demo or a compiler ran for %v after the signal, want an end at once", took)
+		t.Errorf("the demo or a compiler ran for %v after SIGTERM to go run, want both to exit at once", took)
 	}
 }

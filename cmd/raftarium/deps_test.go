@@ -30,11 +30,11 @@ func dependencies(t *testing.T, tags string, env ...string) []string {
 }
 
 // Ebitengine panics under Node.js as soon as it is linked.
-func TestTheHeadlessBuildForNodeLinksNoEbitengine(t *testing.T) {
+func TestTheHeadlessBuildForNodeLinksNoEbitengineServerOrGrader(t *testing.T) {
 	deps := dependencies(t, "")
 	for _, p := range deps {
 		if strings.Contains(p, "ebiten") || strings.HasPrefix(p, module+"/viz") {
-			t.Errorf("the headless build links %s, want no package of the interface", p)
+			t.Errorf("the js/wasm build links %s, want no GUI package, because Ebitengine panics under Node.js", p)
 		}
 	}
 	for _, p := range []string{"net/http", module + "/web", module + "/cmd/raftarium/internal/grade"} {
@@ -50,7 +50,7 @@ func TestTheHeadlessBuildLinksNoInterface(t *testing.T) {
 	deps := dependencies(t, "headless", "GOOS=linux", "GOARCH=amd64")
 	for _, p := range deps {
 		if strings.Contains(p, "ebiten") || strings.HasPrefix(p, module+"/viz") {
-			t.Errorf("the headless build links %s, want no package of the interface", p)
+			t.Errorf("the headless build links %s, want no GUI package (viz or Ebitengine)", p)
 		}
 	}
 	expect.Contains(t, "the linked packages", strings.Join(deps, " "), module+"/raft/core", module+"/web")
@@ -85,10 +85,10 @@ func TestExercisesLinkTheInterfaceOnlyWithTheWindowTag(t *testing.T) {
 			t.Errorf("with tags %q, want tests/exercises/lab among the linked packages, got %q", tags, deps)
 		}
 		if got := slices.ContainsFunc(deps, func(p string) bool { return strings.Contains(p, "ebiten") || strings.HasPrefix(p, module+"/viz") }); got != window {
-			t.Errorf("with tags %q the interface is linked: %v, want %v", tags, got, window)
+			t.Errorf("with tags %q, the exercises link the GUI (viz or Ebitengine): got %t, want %t", tags, got, window)
 		}
 		if got, want := slices.Contains(deps, "net/http"), !strings.Contains(tags, "noweb"); got != want {
-			t.Errorf("with tags %q net/http is linked: %v, want %v", tags, got, want)
+			t.Errorf("with tags %q, the exercises link net/http: got %t, want %t (only noweb omits it)", tags, got, want)
 		}
 	}
 }

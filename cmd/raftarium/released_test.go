@@ -11,6 +11,7 @@ import (
 	"raftarium"
 	"raftarium/cmd/raftarium/command"
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/released"
 )
 
@@ -37,8 +38,7 @@ func TestReleasedCommandsAndFlagsStay(t *testing.T) {
 // released.txtar provokes the other statuses. These three need a student's lab or real servers, and the tests of lab
 // and kv compare them only by name.
 func TestReleasedStatusesOfLabAndKVStay(t *testing.T) {
-	got := [...]int{cli.StatusCourseTest, cli.StatusMaybe, cli.StatusMismatch}
-	if want := [...]int{8, 9, 10}; got != want {
-		t.Errorf("StatusCourseTest, StatusMaybe and StatusMismatch are %v, want the released %v", got, want)
-	}
+	expect.Equal(t, "the released exit status StatusCourseTest", cli.StatusCourseTest, 8)
+	expect.Equal(t, "the released exit status StatusMaybe", cli.StatusMaybe, 9)
+	expect.Equal(t, "the released exit status StatusMismatch", cli.StatusMismatch, 10)
 }

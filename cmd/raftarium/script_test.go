@@ -55,7 +55,7 @@ func only(ts *testscript.TestScript, neg bool, args []string) {
 			}
 		}
 		if kept.Len() == 0 {
-			ts.Fatalf("%s has no line with %q", name, args[0])
+			ts.Fatalf("%s has no line with %q, want at least one in:\n%s", name, args[0], ts.ReadFile(name))
 		}
 		ts.Check(os.WriteFile(ts.MkAbs(name), []byte(kept.String()), 0o666))
 	}
@@ -66,7 +66,9 @@ func status(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("usage: status N command [args...]")
 	}
 	want, err := strconv.Atoi(args[0])
-	ts.Check(err)
+	if err != nil {
+		ts.Fatalf("usage: status N command [args...]: N is %q, want a number", args[0])
+	}
 	got := 0
 	if err := ts.Exec(args[1], args[2:]...); err != nil {
 		exit, ok := errors.AsType[*exec.ExitError](err)

@@ -24,7 +24,7 @@ func TestAnInvalidViewCommentGivesAnError(t *testing.T) {
 		"servers 3 # vew: logs disk": wrongKey,
 	} {
 		words, err := RowWords(scenarios.New("own", comment))
-		expect.DeepEqual(t, fmt.Sprintf("the words of %q", comment), words, nil)
+		expect.DeepEqual(t, fmt.Sprintf("RowWords for the invalid comment %q", comment), words, nil)
 		expect.Contains(t, fmt.Sprintf("the error for %q", comment), fmt.Sprint(err), want)
 		if prefix := `"own" gets the usual figures: `; !strings.HasPrefix(fmt.Sprint(err), prefix) {
 			t.Errorf("%q: got the error %v, want it to start with %q", comment, err, prefix)
@@ -42,7 +42,7 @@ func TestProseAndValidViewCommentsGiveNoError(t *testing.T) {
 	}
 	for _, file := range files {
 		if _, err := RowWords(file); err != nil {
-			t.Errorf("%q: got the error %v, want none", file.Name, err)
+			t.Errorf("RowWords(%q): got the error %v, want none", file.Name, err)
 		}
 	}
 }

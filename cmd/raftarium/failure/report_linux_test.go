@@ -25,7 +25,7 @@ func TestATerminalGetsTextsAtItsWidthAndCommandsOnOneLine(t *testing.T) {
 
 	for _, width := range []int{50, 80, 130} {
 		ttytest.Resize(t, screen, width)
-		for _, text := range []string{report.Format(terminal), facts.Format(terminal), Paragraph(terminal, "FAIL  ", long)} {
+		for name, text := range map[string]string{"report": report.Format(terminal), "list of facts": facts.Format(terminal), "paragraph": Paragraph(terminal, "FAIL  ", long)} {
 			widest := 0
 			for line := range strings.Lines(text) {
 				if !strings.Contains(line, command) {
@@ -33,12 +33,12 @@ func TestATerminalGetsTextsAtItsWidthAndCommandsOnOneLine(t *testing.T) {
 				}
 			}
 			if widest > width || widest < width-len("word ") {
-				t.Errorf("the widest row has %d columns, want about %d:\n%s", widest, width, text)
+				t.Errorf("the widest row of the %s has %d columns, want from %d to the terminal's %d:\n%s", name, widest, width-len("word "), width, text)
 			}
 		}
-		expect.Contains(t, fmt.Sprintf("the report at %d columns", width), report.Format(terminal), command)
+		expect.Contains(t, fmt.Sprintf("the report at %d columns, which must not wrap its command", width), report.Format(terminal), command)
 	}
 	if got := Paragraph(nil, "FAIL  ", long); got != "FAIL  "+long+"\n" {
-		t.Errorf("without a terminal, the paragraph is %q, want one line", got)
+		t.Errorf("without a terminal, the paragraph is %q, want its prefix and text unchanged on one line", got)
 	}
 }

@@ -49,7 +49,7 @@ func TestEachReloadRedrawsAChapter(t *testing.T) {
 			got = append(got, name)
 		}
 		if want := []string{"lesson-6.html", "lesson-6.html", "lesson-6.9.wide.js", "whole-book.html"}; !slices.Equal(got, want) {
-			t.Errorf("the drawn pages are %q, want %q", got, want)
+			t.Errorf("the drawn pages are %q, want %q (reloads during a drawing share it)", got, want)
 		}
 	})
 }
@@ -64,15 +64,15 @@ func TestAChapterThatCannotBeDrawnKeepsItsText(t *testing.T) {
 		}
 		page, err := files["lesson-6.html"]()
 		if link := "open=lesson-6&amp;step="; err != nil || !strings.Contains(string(page), link) {
-			t.Errorf("the chapter has %d bytes and the error %v, want a link with %s", len(page), err, link)
+			t.Errorf("after drawing failed, lesson-6.html is %.80q with the error %v, want no error and links with %q in place of figures", page, err, link)
 		}
 		if got, want := log.String(), "note: lesson-6.html has no figures: no compiler\n"; got != want {
-			t.Errorf("the log has %q, want %q", got, want)
+			t.Errorf("after drawing failed, the log has %q, want %q", got, want)
 		}
 
 		failure = nil
 		if page, err := files["lesson-6.html"](); err != nil || string(page) != "drawn" {
-			t.Errorf("after the repair, the chapter is %.80q with the error %v, want its figures", page, err)
+			t.Errorf("once drawing works again, lesson-6.html is %.80q with the error %v, want \"drawn\"", page, err)
 		}
 	})
 }

@@ -52,26 +52,28 @@ func TestTheMessageThatArrivesFirstIsClearlyNearest(t *testing.T) {
 	const lead = 10 // pixels
 	compared := 0
 	for _, figure := range bookStoryboards(t) {
-		b := figure.storyboard(t)
-		for i := range b.direction.Beats {
-			contents := b.frameAt(i)
-			marked := slices.DeleteFunc(slices.Clone(contents.view.InFlight), func(m cluster.MessageView) bool {
-				return !slices.Contains(contents.marked, scene.ThingMessage(m.ID))
-			})
-			for _, first := range marked {
-				for _, later := range marked {
-					if first.To != later.To || later.Due.Sub(first.Due) < ms {
-						continue
-					}
-					compared++
-					near, far := wayLeft(t, b, contents, first), wayLeft(t, b, contents, later)
-					if near+lead > far {
-						t.Errorf("%s, beat %d: %v's message arrives first and is %.0f pixels from %v, want it clearly nearer than %v's, at %.0f",
-							figure.name, i+1, first.From, near, first.To, later.From, far)
+		t.Run(figure.name, func(t *testing.T) {
+			b := figure.storyboard(t)
+			for i := range b.direction.Beats {
+				contents := b.frameAt(i)
+				marked := slices.DeleteFunc(slices.Clone(contents.view.InFlight), func(m cluster.MessageView) bool {
+					return !slices.Contains(contents.marked, scene.ThingMessage(m.ID))
+				})
+				for _, first := range marked {
+					for _, later := range marked {
+						if first.To != later.To || later.Due.Sub(first.Due) < ms {
+							continue
+						}
+						compared++
+						near, far := wayLeft(t, b, contents, first), wayLeft(t, b, contents, later)
+						if near+lead > far {
+							t.Errorf("beat %d: %v's message arrives first and is %.0f pixels from %v, want it at least %d nearer than %v's, at %.0f",
+								i+1, first.From, near, first.To, lead, later.From, far)
+						}
 					}
 				}
 			}
-		}
+		})
 	}
 	if compared == 0 {
 		t.Error("no messages race to one server, want the requests for votes of chapter 2")
@@ -114,12 +116,11 @@ func TestThePictureOfABeatShowsTheTermsAndTablesOfItsSentence(t *testing.T) {
 
 func TestTheSnapshotQuestionShowsTheSessionTableOnlyInMemory(t *testing.T) {
 	places := textsOfBeat(t, "its entry has been deleted")
-	if places["C1 #1"].Empty() || places["in memory"].Empty() {
-		t.Errorf("the picture has the texts %v, want \"C1 #1\" and \"in memory\" among them", places)
-	}
+	placeOfText(t, places, "C1 #1")
+	placeOfText(t, places, "in memory")
 	for words := range places {
 		if strings.HasPrefix(words, "sessions:") || words == "no session table" {
-			t.Errorf("the snapshot says %q, want it to leave the question open", words)
+			t.Errorf("the snapshot says %q, want no word on sessions, which would give away the question's answer", words)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func TestAFilmEndsWithThePictureOfItsFigure(t *testing.T) {
 		last := data.Frames[len(data.Frames)-1]
 		for svg, colours := range map[string][]string{image.Light: data.Light, image.Dark: data.Dark} {
 			if got := markup(data, last, colours); !strings.HasSuffix(svg, ">"+got+"</svg>") {
-				t.Errorf("narrow %v: the last frame is\n%s\nwant the elements of\n%s", narrow, got, svg)
+				t.Errorf("the last frame (narrow: %t) is\n%s\nwant the same elements as the still picture\n%s", narrow, got, svg)
 			}
 		}
 		const want = "S1 hears of term 2, so it steps down."
@@ -72,11 +72,13 @@ func TestAFilmBeginsAtThePreviousFigureOrAtItsFork(t *testing.T) {
 		"in another future":          {article.Request{Moment: at(8), After: at(5)}, 440 * time.Millisecond},
 		"before the previous figure": {article.Request{Moment: at(1), After: at(2)}, 0},
 	} {
-		c.request.Form = article.Poster
-		got := filmOf(t, lesson, c.request).shots[0].at
-		if early := netsim.Time(c.want).Sub(got); early < 0 || early > 5*time.Millisecond { // a fork is at the last shared event
-			t.Errorf("%s: the film begins at %v, want %v", name, got, c.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			c.request.Form = article.Poster
+			got := filmOf(t, lesson, c.request).shots[0].at
+			if early := netsim.Time(c.want).Sub(got); early < 0 || early > 5*time.Millisecond { // a fork is at the last shared event
+				t.Errorf("the film begins at %v, want %v or up to 5ms earlier", got, c.want)
+			}
+		})
 	}
 }
 
@@ -84,33 +86,35 @@ func TestAFigureBeforeWhichNothingHappensHasNoFilm(t *testing.T) {
 	lesson, _ := scenarios.Find("lesson-4")
 	for step, want := range map[int]bool{1: false, 2: true} {
 		if got := filmOf(t, lesson, article.Request{Moment: article.Moment{Step: step}, Form: article.Poster}).poster().HasFilm; got != want {
-			t.Errorf("stop %d has a film: %v, want %v", step, got, want)
+			t.Errorf("lesson-4, stop %d has a film: got %t, want %t (the first events come after stop 1)", step, got, want)
 		}
 	}
 }
 
 func TestTheFilmOfALongOrLargeRunKeepsItsLimits(t *testing.T) {
-	for _, settings := range []string{
-		"servers 3\nworkload none\nat 10s note idle",
-		"servers 3\nworkload none\nlatency 1us\nat 1s note fast links",
-		"servers 9\nclients 10\nlatency 5ms..20ms\nat 1s note under load",
+	for name, settings := range map[string]string{
+		"idle for 10s":         "servers 3\nworkload none\nat 10s note idle",
+		"1us latency":          "servers 3\nworkload none\nlatency 1us\nat 1s note fast links",
+		"9 servers under load": "servers 9\nclients 10\nlatency 5ms..20ms\nat 1s note under load",
 	} {
-		lesson := scenarios.New("large", fmt.Sprintf("for 20s\n%s\n", settings))
-		f := filmOf(t, lesson, article.Request{Moment: article.Moment{Step: 1}, Form: article.Poster})
-		data, script := recordFilm(t, f, false)
-		var length time.Duration
-		for _, frame := range data.Frames {
-			length += time.Duration(frame.Milliseconds) * time.Millisecond
-		}
-		if n := len(data.Frames); n < 2 || n > maxFrames {
-			t.Errorf("%q: the film has %v frames, want 2 to %v", settings, n, maxFrames)
-		}
-		if length > maxLength {
-			t.Errorf("%q: the film lasts %v, want at most %v", settings, length, maxLength)
-		}
-		if !compressesTo(script, maxFilmSize) {
-			t.Errorf("%q: the film has %v bytes, want at most %v after compression", settings, len(script), maxFilmSize)
-		}
+		t.Run(name, func(t *testing.T) {
+			lesson := scenarios.New("large", fmt.Sprintf("for 20s\n%s\n", settings))
+			f := filmOf(t, lesson, article.Request{Moment: article.Moment{Step: 1}, Form: article.Poster})
+			data, script := recordFilm(t, f, false)
+			var length time.Duration
+			for _, frame := range data.Frames {
+				length += time.Duration(frame.Milliseconds) * time.Millisecond
+			}
+			if n := len(data.Frames); n < 2 || n > maxFrames {
+				t.Errorf("the film has %v frames, want 2 to %v", n, maxFrames)
+			}
+			if length > maxLength {
+				t.Errorf("the film lasts %v, want at most %v", length, maxLength)
+			}
+			if !compressesTo(script, maxFilmSize) {
+				t.Errorf("the film has %v bytes, want at most %v after compression", len(script), maxFilmSize)
+			}
+		})
 	}
 }
 
@@ -126,7 +130,7 @@ func TestEachCaptionStaysUntilItIsRead(t *testing.T) {
 		"S5 wins term 5 once it has 3 of 5 votes.": 1200 * time.Millisecond,
 	} {
 		if got := shown[caption]; got < want {
-			t.Errorf("%q shows for %v, want at least %v; all captions: %v", caption, got, want, shown)
+			t.Errorf("the caption %q shows for %v, want at least %v; all captions: %v", caption, got, want, shown)
 		}
 	}
 }

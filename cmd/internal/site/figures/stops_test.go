@@ -9,7 +9,7 @@ import (
 	"raftarium/tests/builtin"
 )
 
-func TestAnArticleRepeatsNoPicture(t *testing.T) {
+func TestAnArticlesStopsReportRepeatedPicturesRewindsAndChoices(t *testing.T) {
 	const lesson = `"needs raftarium format 3"
 servers 3
 latency 1ms
@@ -32,7 +32,7 @@ at 142ms  note drawn, in another future
 `
 	sc, err := script.Parse(strings.NewReader(lesson), "lesson.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the lesson: %v", err)
 	}
 	listed, err := Article(t.Context(), builtin.Code(), sc, nil)
 	stops := listed.Stops
@@ -41,13 +41,13 @@ at 142ms  note drawn, in another future
 	}
 	for i, stop := range stops {
 		if got, want := !stop.Repeats, strings.HasPrefix(stop.Text, "drawn"); got != want {
-			t.Errorf("the stop %q has a picture: %v, want %v", stop.Text, got, want)
+			t.Errorf("the stop %q gets a picture of its own: got %t, want %t", stop.Text, got, want)
 		}
 		if want := i == len(stops)-1; stop.Rewinds != want {
-			t.Errorf("the stop %q goes back in time: %v, want %v", stop.Text, stop.Rewinds, want)
+			t.Errorf("the stop %q goes back in time: got %t, want %t (only the stop in future 2 does)", stop.Text, stop.Rewinds, want)
 		}
 	}
 	if got, want := stops[1].Choices[0], (article.Choice{Text: "Yes", Reply: "So.", Right: true}); got != want {
-		t.Errorf("the first choice is %+v, want %+v", got, want)
+		t.Errorf("the first question's first choice is %+v, want %+v", got, want)
 	}
 }

@@ -58,7 +58,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 	page := string(files["lesson-6.html"])
 	expect.Equal(t, "figures in the chapter", strings.Count(page, "<figure"), 4)
 	expect.Equal(t, "films that start by themselves", strings.Count(page, "data-autoplay"), 0)
-	expect.Equal(t, "tables left in the chapter", strings.Count(page, "<table"), 0)
+	expect.Equal(t, "tables of beats not turned into figures", strings.Count(page, "<table"), 0)
 	wantInOrder(t, files, "lesson-6.3.narrow.js", fmt.Sprintf("form %d, from 0 to 3-a-rule", article.NarrowFilm))
 	wantInOrder(t, files, "book.html", "data-autoplay")
 	wantInOrder(t, files, wholeBookPage, `id="lesson-6"`, `data-film="lesson-6.1"`, `class="narrow light"`, `id="lesson-6-question-2"`,
@@ -110,8 +110,10 @@ func TestTheIntroductionOpensWithAModel(t *testing.T) {
 
 func TestATeachersFileDoesNotReplaceThePuzzleOfAChapter(t *testing.T) {
 	for own, want := range map[string]string{"Puzzle-1": "#s=", "other": "#open=puzzle-1"} {
-		files := buildOne(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New(own, "")}}, "lesson-8.html")
-		wantInOrder(t, files, "lesson-8.html", `data-address="../index.html`+want)
+		t.Run("the teacher's file is "+own, func(t *testing.T) {
+			files := buildOne(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New(own, "")}}, "lesson-8.html")
+			wantInOrder(t, files, "lesson-8.html", `data-address="../index.html`+want)
+		})
 	}
 }
 
@@ -192,7 +194,7 @@ func TestParseMarkReadsEachKindOfMark(t *testing.T) {
 	} {
 		want.Text = text
 		if got, ok := parseMark(text); !ok || !reflect.DeepEqual(got, want) {
-			t.Errorf("parseMark(%q) = %+v, %v; want %+v, true", text, got, ok, want)
+			t.Errorf("parseMark(%q):\n got %+v, %v\nwant %+v, true", text, got, ok, want)
 		}
 	}
 }
@@ -215,8 +217,8 @@ func TestTheOnePageBookHasEveryChapterAndUniqueAnchors(t *testing.T) {
 		seen[id[1]] = true
 	}
 	for _, p := range bookParts() {
-		expect.Equal(t, p.stem+" is in the whole book", seen[p.stem], true)
-		expect.Equal(t, p.stem+": links to its separate page", strings.Count(text, `href="`+p.stem+".html"), 0)
+		expect.Equal(t, "the whole book has the anchor #"+p.stem, seen[p.stem], true)
+		expect.Equal(t, "links that leave the whole book for "+p.stem+".html", strings.Count(text, `href="`+p.stem+".html"), 0)
 	}
 }
 

@@ -40,25 +40,25 @@ func chapterPage(t *testing.T, text string) map[string][]byte {
 	if err != nil {
 		t.Fatalf("rendering the chapter %q: %v", text, err)
 	}
-	return map[string][]byte{"page": page}
+	return map[string][]byte{"lesson-6.html": page}
 }
 
 func TestAnExperimentOpensWithNothingChosen(t *testing.T) {
 	runs := figureText("A", "step=1", "2 ms | Shared |", "3 ms | Shared too |", "4 ms | One end |") +
 		figureText("B", "step=2&default", "4 ms | Another end |")
 	files := chapterPage(t, runs+`<!-- experiment: opens at 1 ms with "Choose <one>." -->`+"\n\n"+resultsText("A", "B"))
-	wantInOrder(t, files, "page", `class="runs experiment prediction"`, `class="result">A wins`, `class="result">B wins`,
+	wantInOrder(t, files, "lesson-6.html", `class="runs experiment prediction"`, `class="result">A wins`, `class="result">B wins`,
 		`class="option"`, "At 2ms. At 3ms. At 4ms.", `class="option default"`, "Another end",
 		`class="opening"`, "<figure>", `leader. At 1ms."`, "Choose &lt;one&gt;.")
-	expect.Equal(t, "a choice is checked when the page opens", strings.Contains(string(files["page"]), " checked"), false)
-	expect.Equal(t, "tables left on the page", strings.Count(string(files["page"]), "<table"), 0)
+	expect.Equal(t, "a choice is checked when the page opens", strings.Contains(string(files["lesson-6.html"]), " checked"), false)
+	expect.Equal(t, "Markdown tables not turned into the experiment", strings.Count(string(files["lesson-6.html"]), "<table"), 0)
 }
 
 func TestEachTimeoutHasItsAverageAndABar(t *testing.T) {
 	// The average of a sample is its timeout, and one above a second is a lower bound.
 	files := chapterPage(t, "[Experiment](../scenarios/lesson-6.txt#step=1)\n\n| longest timeout | what happens |\n|---|---|\n"+
 		"| 250 | A |\n| 750 | B |\n| 1490 | C |\n")
-	wantInOrder(t, files, "page", `class="runs experiment bars"`,
+	wantInOrder(t, files, "lesson-6.html", `class="runs experiment bars"`,
 		">0.25 s<", `height="25%"`, ">0.75 s<", `height="75%"`, ">&gt; 1.4 s<", `height="100%"`, `class="opening"`)
 }
 
@@ -68,9 +68,12 @@ func TestEachExperimentOfTheBookHasAFoldedAnswer(t *testing.T) {
 	page = regexp.MustCompile(`(?s)<!-- model: .*?</details>`).ReplaceAllString(page, "")
 	answers := regexp.MustCompile(`</div>\s*</div>\s*`+answer+`<summary>[^<]*</summary>\s*<p>You should have found`).FindAllString(page, -1)
 
+	if len(answers) == 0 {
+		t.Fatal(`no figure of the book has a folded "You should have found" directly below it, want one for each experiment`)
+	}
 	for _, text := range []string{`class="runs experiment`, "You should have found", answer} {
-		if got := strings.Count(page, text); got != len(answers) || got == 0 {
-			t.Errorf("the book has %q %d times, want one for each of the %d answers directly below a figure", text, got, len(answers))
+		if got := strings.Count(page, text); got != len(answers) {
+			t.Errorf("the book has %#q %d times, want one for each of the %d answers directly below a figure", text, got, len(answers))
 		}
 	}
 }
@@ -84,7 +87,7 @@ func clicksText(opens, a, b string) string {
 
 func TestAnExperimentNamesItsServers(t *testing.T) {
 	files := chapterPage(t, clicksText("at 1 ms", "", "S3"))
-	wantInOrder(t, files, "page", `autocomplete="off">A`, `data-server="S3">B`, `class="opening"`)
+	wantInOrder(t, files, "lesson-6.html", `autocomplete="off">A`, `data-server="S3">B`, `class="opening"`)
 }
 
 func TestEachSwitchOfTheBookNamesItsRule(t *testing.T) {

@@ -23,11 +23,14 @@ func TestAFilmsHashChangesWithItsScenarioAndItsSource(t *testing.T) {
 	}
 
 	first := edition(raftarium.Source, "at 1s crash s2")
-	if again := edition(raftarium.Source, "at 1s crash s2"); first == "" || again != first {
-		t.Errorf("two builds of the same site have %q and %q, want the same, non-empty data-edition", first, again)
+	if first == "" {
+		t.Fatal("course-own.html has no data-edition attribute, want one with its films' hash")
+	}
+	if again := edition(raftarium.Source, "at 1s crash s2"); again != first {
+		t.Errorf("two builds of the same site have %s and %s, want the same hash", first, again)
 	}
 	if edition(raftarium.Source, "at 1s crash s3") == first {
-		t.Errorf("after a change to the scenario, the page still has %v, want a new hash", first)
+		t.Errorf("after the scenario changes from crashing s2 to crashing s3, the page still has %v, want a new hash", first)
 	}
 	if edition(withChapter("Other beats."), "at 1s crash s2") == first {
 		t.Errorf("after a change to a chapter, the page still has %v, want a new hash", first)

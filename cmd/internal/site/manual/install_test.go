@@ -30,17 +30,19 @@ func TestInstallInstructionsFollowTheSourceAddress(t *testing.T) {
 			"git clone https://example.org/a raftarium\ncd raftarium\ngo install ./cmd/raftarium\n", `href="https://example.org/a/releases"`,
 		},
 	} {
-		files := buildOne(t, Options{Source: source}, "readme.html")
-		wantInOrder(t, files, "readme.html", want...)
+		t.Run("source="+source, func(t *testing.T) {
+			files := buildOne(t, Options{Source: source}, "readme.html")
+			wantInOrder(t, files, "readme.html", want...)
 
-		readme := string(files["readme.html"])
-		if got := strings.Contains(readme, "git clone"); got != strings.Contains(source, "/blob/") {
-			t.Errorf("with the source %q, the page tells the reader to clone: %v, want %v", source, got, !got)
-		}
-		for _, text := range []string{"checkout", "#publishing"} {
-			if strings.Contains(readme, text) {
-				t.Errorf("with the source %q, the page has %q, want no such text", source, text)
+			readme := string(files["readme.html"])
+			if got := strings.Contains(readme, "git clone"); got != strings.Contains(source, "/blob/") {
+				t.Errorf(`readme.html says "git clone": got %t, want %t (only a source with /blob/ names a repository)`, got, !got)
 			}
-		}
+			for _, text := range []string{"checkout", "#publishing"} {
+				if strings.Contains(readme, text) {
+					t.Errorf("readme.html has %q, want no text meant for readers who already have the source", text)
+				}
+			}
+		})
 	}
 }

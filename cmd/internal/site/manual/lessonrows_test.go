@@ -32,9 +32,9 @@ func TestALessonAsksForRowsInAComment(t *testing.T) {
 		if d := article.DirectionOf(r); d != nil {
 			parts = d.RowParts
 		}
-		expect.Equal(t, fmt.Sprintf("%q: error", c.comment), err, nil)
-		expect.Equal(t, fmt.Sprintf("%q: view", c.comment), r.View, c.view)
-		expect.Equal(t, fmt.Sprintf("%q: row parts", c.comment), parts, c.parts)
+		expect.Equal(t, fmt.Sprintf("figureStyle's error for the comment %q", c.comment), err, nil)
+		expect.DeepEqual(t, fmt.Sprintf("the view for the comment %q", c.comment), r.View, c.view)
+		expect.DeepEqual(t, fmt.Sprintf("the row parts for the comment %q", c.comment), parts, c.parts)
 	}
 	for _, detail := range article.RowDetails {
 		if _, err := figureStyle(scenarios.New("own", "# view: rows, "+detail)); err != nil {
@@ -58,6 +58,6 @@ func TestATeacherLearnsWhyAFigureHasNoRows(t *testing.T) {
 
 	// The command reports the typo when it reads the file.
 	if got, want := notes.String(), `note: stop 3 of "wide" gets the usual figure: too wide`+"\n"; got != want {
-		t.Errorf("the notes are %q, want %q", got, want)
+		t.Errorf("with one mistyped view and one figure that is too wide, the build's notes are %q, want only %q", got, want)
 	}
 }

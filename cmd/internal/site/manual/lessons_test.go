@@ -75,7 +75,7 @@ func TestThePictureAfterAQuestionIsCovered(t *testing.T) {
 		got = append(got, s.Spoils)
 	}
 	if want := []int{0, 0, 1, 0, 3, 0}; !slices.Equal(got, want) { // the third stop is folded below its question
-		t.Errorf("got %v as the question that covers each stop's picture (0 for none), want %v", got, want)
+		t.Errorf("the question that covers the picture (0 for none) of a note, questions 1 to 3, a rewind and a task: got %v, want %v", got, want)
 	}
 }
 
@@ -105,10 +105,10 @@ func TestFiguresBeyondACoursesFilmLimitGetNoFilm(t *testing.T) {
 		films += strings.Count(name, ".wide.js")
 	}
 	expect.Equal(t, "figures in the course", figures, figuresPerLesson*len(o.Course))
-	expect.Equal(t, "figures with a player", players, maxCourseFilms)
-	expect.Equal(t, "film files", films, maxCourseFilms)
+	expect.Equal(t, "figures with a player, limited by maxCourseFilms", players, maxCourseFilms)
+	expect.Equal(t, "*.wide.js films, limited by maxCourseFilms", films, maxCourseFilms)
 	if want := "the course has 204 figures, but only the first 200 get a film; the other 4 are still pictures"; !strings.Contains(notes.String(), want) {
-		t.Errorf("the notes are %q, want %q", &notes, want)
+		t.Errorf("the build's notes are %q, want %q in them", &notes, want)
 	}
 }
 

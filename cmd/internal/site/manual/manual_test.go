@@ -51,41 +51,49 @@ func buildOnce(t *testing.T) map[string][]byte {
 func wantInOrder(t *testing.T, files map[string][]byte, name string, texts ...string) {
 	t.Helper()
 	rest := string(files[name])
-	for _, text := range texts {
+	for i, text := range texts {
 		var found bool
-		if _, rest, found = strings.Cut(rest, text); !found {
-			t.Errorf("%s: %q is missing or too early, want these texts in order: %q", name, text, texts)
-			return
+		if _, rest, found = strings.Cut(rest, text); found {
+			continue
 		}
+		if strings.Contains(string(files[name]), text) {
+			t.Errorf("%s has %#q too early, want it after %#q", name, text, texts[max(0, i-3):i])
+		} else {
+			t.Errorf("%s (%d bytes) lacks the wanted text %#q", name, len(files[name]), text)
+		}
+		return
 	}
 }
 
 func TestNoLinkIsDead(t *testing.T) {
 	course := []scenarios.Scenario{scenarios.New("own #1?", "")}
-	for _, o := range []Options{{Source: sourceAddress, Course: course, Article: sampleArticle}, {}} {
-		files := build(t, o)
-		for name, data := range files {
-			if path.Ext(name) != ".html" {
-				continue
-			}
-			for _, match := range reference.FindAllStringSubmatch(string(data), -1) {
-				address := html.UnescapeString(match[2])
-				if strings.HasPrefix(address, "#") {
-					address = name + address
+	for site, o := range map[string]Options{"with source, course and figures": {Source: sourceAddress, Course: course, Article: sampleArticle}, "default options": {}} {
+		t.Run(site, func(t *testing.T) {
+			files := build(t, o)
+			for name, data := range files {
+				if path.Ext(name) != ".html" {
+					continue
 				}
-				loadsExternal := match[1] != "a" && strings.Contains(address, "//") && !strings.HasPrefix(address, "data:")
-				if loadsExternal || !leadsSomewhere(address, files, o) {
-					t.Errorf("with the source %q, %s refers to %s in <%s>, want a target that exists, and on this site unless it's a link",
-						o.Source, name, address, match[1])
+				for _, match := range reference.FindAllStringSubmatch(string(data), -1) {
+					address := html.UnescapeString(match[2])
+					if strings.HasPrefix(address, "#") {
+						address = name + address
+					}
+					loadsExternal := match[1] != "a" && strings.Contains(address, "//") && !strings.HasPrefix(address, "data:")
+					if loadsExternal {
+						t.Errorf("%s loads %s in <%s>, want nothing loaded from another site", name, address, match[1])
+					} else if !leadsSomewhere(address, files, o) {
+						t.Errorf("%s refers to %s in <%s>, want a target that exists", name, address, match[1])
+					}
 				}
 			}
-		}
-		if got := strings.Contains(string(files["design.html"]), `viz/app/game.go"`); got != (o.Source != "") {
-			t.Errorf("with the repository %q, a source file is a link: %v, want %v", o.Source, got, !got)
-		}
-		if got := strings.Count(string(files["questions.html"]), `href="../index.html#`); got < len(scenarios.Questions()) {
-			t.Errorf("the questions and lessons have %d links to the visualizer, want at least %d", got, len(scenarios.Questions()))
-		}
+			if got := strings.Contains(string(files["design.html"]), `viz/app/game.go"`); got != (o.Source != "") {
+				t.Errorf("with the repository %q, design.html links to viz/app/game.go: got %v, want %v", o.Source, got, !got)
+			}
+			if got := strings.Count(string(files["questions.html"]), `href="../index.html#`); got < len(scenarios.Questions()) {
+				t.Errorf("questions.html has %d links to the visualizer, want at least %d, one for each question", got, len(scenarios.Questions()))
+			}
+		})
 	}
 }
 
@@ -164,7 +172,7 @@ func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {
 
 	described := regexp.MustCompile(`</a> <span dir="auto">[^<]+</span>`).FindAll(files["index.html"], -1)
 	if len(described) != len(pages)-1 {
-		t.Errorf("the front page describes %d pages, want %d", len(described), len(pages)-1)
+		t.Errorf("the front page describes %d pages, want all %d other pages", len(described), len(pages)-1)
 	}
 	wantInOrder(t, files, "intro.html", `rel="next" href="lesson-1.html"`)
 	wantInOrder(t, files, "01-election.html", `rel="next" href="02-replication.html"`)
@@ -194,11 +202,9 @@ func TestTheIndexHasEachHeadingAndTheRowsOfTables(t *testing.T) {
 		t.Errorf("the search index has %d sections, want %d, one for each heading", len(entries), headings)
 	}
 	if got := lines["commands.html#raftarium-grade"]; !strings.Contains(got, "\n--seeds-from FILE · ") {
-		t.Errorf("the flags of grade are %q, want a line for --seeds-from", got)
+		t.Errorf("the search index for commands.html#raftarium-grade has %q, want a line for --seeds-from", got)
 	}
-	if got := lines["course-own.html#question-1"]; got != "Who wins?\nAfterwards\nLater\nSuppose" {
-		t.Errorf("in the search index, a question has the lines %q, want them without its answer", got)
-	}
+	expect.Equal(t, "a question's lines in the search index, which omit its answer", lines["course-own.html#question-1"], "Who wins?\nAfterwards\nLater\nSuppose")
 }
 
 func TestCodeIsEscapedAndKeepsItsText(t *testing.T) {
@@ -222,10 +228,10 @@ func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
 	}
 	sc, err := script.Parse(strings.NewReader(start.Scenario), "the link")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario in the first link of exams.html: %v", err)
 	}
-	expect.Equal(t, "the example's logs", len(sc.Config.Given.Logs), 5)
-	expect.Equal(t, "the example's workload", sc.Config.Workload, script.NoWorkload)
+	expect.Equal(t, "logs in the first link of exams.html", len(sc.Config.Given.Logs), 5)
+	expect.Equal(t, "the workload in the first link of exams.html", sc.Config.Workload, script.NoWorkload)
 }
 
 func TestEveryPageHasAnAudience(t *testing.T) {
@@ -243,7 +249,7 @@ func TestHeadingAnchorsMatchGitHubs(t *testing.T) {
 	used := anchors{}
 	for _, c := range [][2]string{{"1. Raft's log", "1-rafts-log"}, {"run --at", "run---at"}, {"Keys", "keys"}, {"Keys?", "keys-1"}} {
 		if got := used.add(c[0]); got != c[1] {
-			t.Errorf("%q has the anchor %q, want %q", c[0], got, c[1])
+			t.Errorf("the heading %q has the anchor %q, want %q", c[0], got, c[1])
 		}
 	}
 }

@@ -34,9 +34,9 @@ func TestAModelHasItsChallengeAndItsTable(t *testing.T) {
 }
 
 func TestAMisplacedModelIsAnError(t *testing.T) {
-	for _, text := range []string{"<!-- model: a -->\n", strings.Repeat("<!-- model: a -->\n\nCan you?\n\n", 2)} {
+	for name, text := range map[string]string{"a model without a challenge": "<!-- model: a -->\n", "two models": strings.Repeat("<!-- model: a -->\n\nCan you?\n\n", 2)} {
 		if _, err := Files(withChapter(text), Options{}); err == nil || !strings.Contains(err.Error(), "one model") {
-			t.Errorf("%q gives the error %v, want \"one model\" in it", text, err)
+			t.Errorf("a chapter with %s (%q) gives the error %v, want \"one model\" in it", name, text, err)
 		}
 	}
 }
@@ -44,7 +44,9 @@ func TestAMisplacedModelIsAnError(t *testing.T) {
 func TestEachModelOfTheBookHasItsAnswer(t *testing.T) {
 	page := buildOne(t, Options{Model: sampleModel}, wholeBookPage)[wholeBookPage]
 	answers := regexp.MustCompile(`</figure>\s*<details class="answer" open>`).FindAll(page, -1)
-	if models := strings.Count(string(page), "data-model="); len(answers) != models || models == 0 {
-		t.Errorf("the book has %d answers directly below a model, want one for each of its %d models, and at least one", len(answers), models)
+	if models := strings.Count(string(page), "data-model="); models == 0 {
+		t.Error("the book has no data-model attribute, want at least one model")
+	} else if len(answers) != models {
+		t.Errorf("the book has %d answers directly below a model, want one for each of its %d models", len(answers), models)
 	}
 }

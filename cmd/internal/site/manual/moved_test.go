@@ -80,7 +80,7 @@ func withCurrentAnchors(list string, files map[string][]byte) string {
 func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 	list, err := os.ReadFile(releasedAnchors)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the released anchors: %v", err)
 	}
 	played := map[string][]article.Stop{}
 	files := build(t, Options{Article: func(s scenarios.Scenario, requests []article.Request) (_ article.Article, err error) {
@@ -93,7 +93,7 @@ func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 	if *release {
 		list = []byte(withCurrentAnchors(string(list), files))
 		if err := os.WriteFile(releasedAnchors, list, 0o644); err != nil {
-			t.Fatal(err)
+			t.Fatalf("updating the released anchors: %v", err)
 		}
 	}
 
@@ -122,7 +122,7 @@ func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
 	}
 	for former, address := range movedSections {
 		if !isForward(former) {
-			t.Errorf("%s has not moved: remove it from movedSections", former)
+			t.Errorf("movedSections lists %s, but its page has no forwarding link there: remove the entry if the section hasn't moved", former)
 		}
 		if isForward(address) {
 			t.Errorf("%s leads to %s, which has moved too: put the final address in movedSections", former, address)

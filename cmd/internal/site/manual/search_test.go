@@ -44,15 +44,17 @@ func readIndex(t *testing.T, files map[string][]byte) (x index) {
 func TestIndexHasStopWordsSynonymsAndQuestions(t *testing.T) {
 	x := readIndex(t, buildOne(t, Options{}, indexName))
 	if !slices.Contains(x.StopWords, "why") {
-		t.Errorf("the stop words are %q, want why among them", x.StopWords)
+		t.Errorf("the stop words are %q, want \"why\" among them", x.StopWords)
 	}
 	if !slices.ContainsFunc(x.Synonyms, func(group []string) bool { return slices.Contains(group, "split-brain") }) {
-		t.Errorf("the synonyms are %q, want split-brain among them", x.Synonyms)
+		t.Errorf("the synonyms are %q, want \"split-brain\" among them", x.Synonyms)
 	}
 	for _, q := range scenarios.Questions() {
 		i := slices.IndexFunc(x.Sections, func(e indexEntry) bool { return e.File == "questions.html" && e.Heading == q.Text })
-		if i < 0 || x.Sections[i].Keywords != q.Keywords() {
-			t.Errorf("the index lacks the question %q with its keywords %q", q.Text, q.Keywords())
+		if i < 0 {
+			t.Errorf("the search index lacks the question %q, want a section of questions.html for it", q.Text)
+		} else if got := x.Sections[i].Keywords; got != q.Keywords() {
+			t.Errorf("the indexed keywords of %q are %q, want %q", q.Text, got, q.Keywords())
 		}
 	}
 }
@@ -71,8 +73,10 @@ func TestManualPagesNeitherOutrankAnswersNorAnswerUnrelatedQueries(t *testing.T)
 	x := scenarios.NewIndexWithPages(scenarios.Library(), pages)
 
 	for _, q := range scenarios.Questions() {
-		if best := x.Rank(q.Text)[0]; best.Question == nil || *best.Question != q {
-			t.Errorf("%q finds %+v first, want its own answer", q.Text, best)
+		if matches := x.Rank(q.Text); len(matches) == 0 {
+			t.Errorf("the query %q finds nothing, want its own answer", q.Text)
+		} else if best := matches[0]; best.Question == nil || *best.Question != q {
+			t.Errorf("the query %q first finds the question %+v or the page %+v, want its own answer", q.Text, best.Question, best.Page)
 		}
 	}
 	for _, query := range []string{
@@ -80,7 +84,7 @@ func TestManualPagesNeitherOutrankAnswersNorAnswerUnrelatedQueries(t *testing.T)
 		"what time does the train leave", "how to lose weight fast", "how do I write a good essay", "where can I buy a new phone",
 	} {
 		if matches := x.Rank(query); len(matches) > 0 && !matches[0].Partial {
-			t.Errorf("%q has the direct answer %+v, want none", query, matches[0].Page)
+			t.Errorf("the unrelated query %q has the direct answer %+v, want at most partial matches", query, matches[0].Page)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/internal/site/models/internal/sim"
+	"raftarium/internal/testutil/expect"
 )
 
 // followsRaft reports whether the servers follow Raft's rule in a position. They always do in a model without a switch.
@@ -32,41 +33,46 @@ func movesFromOpening(m model) map[sim.Position]int {
 
 func TestOnlyTheWrongRuleLetsTheReaderWin(t *testing.T) {
 	for name, m := range byName {
-		var winsAfter []int
-		for at, moves := range movesFromOpening(m) {
-			if !m.view(at, laptop).won {
-				continue
+		t.Run(name, func(t *testing.T) {
+			var winsAfter []int
+			for at, moves := range movesFromOpening(m) {
+				if !m.view(at, laptop).won {
+					continue
+				}
+				if followsRaft(at) {
+					t.Errorf("the reader beats Raft in %+v, want a win only with the wrong rule", at)
+				}
+				winsAfter = append(winsAfter, moves)
 			}
-			if followsRaft(at) {
-				t.Errorf("%s: the reader beats Raft in %+v, want a win only with the wrong rule", name, at)
+			if m.raftLabel == "" {
+				return
 			}
-			winsAfter = append(winsAfter, moves)
-		}
-		if m.raftLabel == "" {
-			continue
-		}
-		if len(winsAfter) == 0 {
-			t.Errorf("%s cannot be won, want a win with the wrong rule", name)
-		} else if nearest := slices.Min(winsAfter); nearest < 1 || nearest > 2 {
-			t.Errorf("%s opens %d moves before a win, want 1 or 2", name, nearest)
-		}
+			if len(winsAfter) == 0 {
+				t.Error("the model cannot be won, want a win with the wrong rule")
+			} else if nearest := slices.Min(winsAfter); nearest < 1 || nearest > 2 {
+				t.Errorf("the model opens %d moves before a win, want 1 or 2", nearest)
+			}
+		})
 	}
 }
 
 func TestATourGoesFromTheWrongRuleToRaft(t *testing.T) {
 	for name, m := range byName {
-		all := m.reachable()
-		showsWin := false
-		for _, at := range m.tour {
-			if !slices.Contains(all, at) {
-				t.Fatalf("%s: the tour has the unreachable position %+v, want only reachable ones", name, at)
+		t.Run(name, func(t *testing.T) {
+			all := m.reachable()
+			showsWin := false
+			for _, at := range m.tour {
+				if !slices.Contains(all, at) {
+					t.Fatalf("the tour has the unreachable position %+v, want only reachable ones", at)
+				}
+				showsWin = showsWin || m.view(at, laptop).won
 			}
-			showsWin = showsWin || m.view(at, laptop).won
-		}
-		changesRule := !followsRaft(m.tour[0]) && followsRaft(m.tour[len(m.tour)-1])
-		if isComplete := showsWin && changesRule; m.raftLabel != "" && !isComplete {
-			t.Errorf("%s has the tour %+v, want the wrong rule, a win, and then Raft's rule", name, m.tour)
-		}
+			if m.raftLabel != "" {
+				expect.Equal(t, "the tour begins with the wrong rule", !followsRaft(m.tour[0]), true)
+				expect.Equal(t, "the tour shows a win", showsWin, true)
+				expect.Equal(t, "the tour ends with Raft's rule", followsRaft(m.tour[len(m.tour)-1]), true)
+			}
+		})
 	}
 }
 
@@ -76,7 +82,7 @@ func TestEachPositionHasItsOwnKey(t *testing.T) {
 		for _, at := range m.reachable() {
 			key := positionKey(at)
 			if other, isTaken := byKey[key]; isTaken {
-				t.Errorf("%s: %+v and %+v share the key %q, want each field in Knobs", name, at, other, key)
+				t.Errorf("%s: %+v and %+v share the key %q, want distinct keys: check that Knobs lists every field", name, at, other, key)
 			}
 			byKey[key] = at
 		}
@@ -85,36 +91,38 @@ func TestEachPositionHasItsOwnKey(t *testing.T) {
 
 func TestEachPictureIsWellFormed(t *testing.T) {
 	for name, m := range byName {
-		for _, at := range m.reachable() {
-			v := m.view(at, laptop)
-			text := strings.Join(v.elements(at), "")
-			var svg struct {
-				Pieces []struct {
-					Key string `xml:"data-key,attr"`
-				} `xml:"g"`
-			}
-			err := xml.Unmarshal([]byte("<svg>"+text+"</svg>"), &svg)
-			if err != nil {
-				t.Fatalf("%v %+v: got the error %v, want valid XML in %v", name, at, err, text)
-			}
-			if v.caption == "" {
-				t.Fatalf("%v %+v has no caption, want one", name, at)
-			}
-			if strings.Contains(text+v.caption, "%!") {
-				t.Fatalf("%v %+v: want no formatting error in the caption %q or the picture %v", name, at, v.caption, text)
-			}
+		t.Run(name, func(t *testing.T) {
+			for _, at := range m.reachable() {
+				v := m.view(at, laptop)
+				text := strings.Join(v.elements(at), "")
+				var svg struct {
+					Pieces []struct {
+						Key string `xml:"data-key,attr"`
+					} `xml:"g"`
+				}
+				err := xml.Unmarshal([]byte("<svg>"+text+"</svg>"), &svg)
+				if err != nil {
+					t.Fatalf("position %+v: got the error %v, want valid XML in %v", at, err, text)
+				}
+				if v.caption == "" {
+					t.Fatalf("position %+v has no caption, want one", at)
+				}
+				if strings.Contains(text+v.caption, "%!") {
+					t.Fatalf("position %+v: want no formatting error in the caption %q or the picture %v", at, v.caption, text)
+				}
 
-			keys := map[string]bool{}
-			for _, piece := range svg.Pieces {
-				keys[piece.Key] = true
+				keys := map[string]bool{}
+				for _, piece := range svg.Pieces {
+					if keys[piece.Key] {
+						t.Errorf("position %+v has two pieces with the data-key %q, want unique keys", at, piece.Key)
+					}
+					keys[piece.Key] = true
+				}
+				if len(v.sliders) > 3 {
+					t.Errorf("position %+v has %d sliders, want at most 3", at, len(v.sliders))
+				}
 			}
-			if len(keys) != len(svg.Pieces) {
-				t.Errorf("%s %+v has %d keys, want one for each of its %d pieces", name, at, len(keys), len(svg.Pieces))
-			}
-			if len(v.sliders) > 3 {
-				t.Errorf("%s %+v has %d sliders, want at most 3", name, at, len(v.sliders))
-			}
-		}
+		})
 	}
 }
 

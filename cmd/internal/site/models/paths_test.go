@@ -43,7 +43,9 @@ func eachPath(t *testing.T, m model, left, right, wantStates int, check func(c c
 		}
 		visited[state] = true
 
-		check(claimsOf(t, m, at), arrived, followsRaft(at))
+		t.Run(fmt.Sprint("candidates in order of arrival at columns 2 to 4: ", arrived[2:sim.RivalColumns]), func(t *testing.T) {
+			check(claimsOf(t, m, at), arrived, followsRaft(at))
+		})
 		for _, next := range m.successors(at) {
 			walk(next, arrived)
 		}
@@ -51,7 +53,7 @@ func eachPath(t *testing.T, m model, left, right, wantStates int, check func(c c
 	walk(m.tour[0], arrivals{})
 
 	if len(visited) != wantStates {
-		t.Errorf("the paths lead to %d states, want %d", len(visited), wantStates)
+		t.Errorf("the paths lead to %d distinct pairs of a position and an arrival order, want %d", len(visited), wantStates)
 	}
 }
 
@@ -115,26 +117,28 @@ func TestJointConsensusModelFollowsThePaper(t *testing.T) {
 
 func TestNoMoveTakesBackAVote(t *testing.T) {
 	for name, m := range map[string]model{"votes": votes, "lists": lists} {
-		showsVotes := false
-		for _, at := range m.reachable() {
-			if !followsRaft(at) {
-				continue
-			}
-			before := m.view(at, laptop)
-			for _, next := range before.moves() {
-				after := m.view(next, laptop)
-				for id := 1; id <= sim.RivalColumns; id++ {
-					got := shownVote(after, id)
-					showsVotes = showsVotes || got != ""
-					if want := shownVote(before, id); want != "" && got != want {
-						t.Errorf("%s: after the move from %+v to %+v, S%d votes for %q, want %q", name, at, next, id, got, want)
+		t.Run(name, func(t *testing.T) {
+			showsVotes := false
+			for _, at := range m.reachable() {
+				if !followsRaft(at) {
+					continue
+				}
+				before := m.view(at, laptop)
+				for _, next := range before.moves() {
+					after := m.view(next, laptop)
+					for id := 1; id <= sim.RivalColumns; id++ {
+						got := shownVote(after, id)
+						showsVotes = showsVotes || got != ""
+						if want := shownVote(before, id); want != "" && got != want {
+							t.Errorf("after the move from %+v to %+v, S%d votes for %q, want it to keep its vote for %q", at, next, id, got, want)
+						}
 					}
 				}
 			}
-		}
-		if !showsVotes {
-			t.Errorf("%s: shownVote finds no vote in any picture, want some to compare", name)
-		}
+			if !showsVotes {
+				t.Error("shownVote finds no vote in any picture, want some to compare")
+			}
+		})
 	}
 }
 

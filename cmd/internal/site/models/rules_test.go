@@ -36,21 +36,21 @@ func claimsOf(t *testing.T, m model, at sim.Position) claims {
 func (c claims) shows(key, text string, want bool) {
 	c.Helper()
 	if got := strings.Contains(shown(c.picture, key), text); got != want {
-		c.Errorf("at %+v, the picture's piece %s shows %q: got %t, want %t\n%s", c.at, key, text, got, want, shown(c.picture, key))
+		c.Errorf("in position %+v, the picture's piece %s shows %q: got %t, want %t\n%s", c.at, key, text, got, want, shown(c.picture, key))
 	}
 }
 
 func (c claims) says(text string, want bool) {
 	c.Helper()
 	if got := strings.Contains(c.caption, text); got != want {
-		c.Errorf("at %+v, the caption %q says %q: got %t, want %t", c.at, c.caption, text, got, want)
+		c.Errorf("in position %+v, the caption %q contains %q: got %t, want %t", c.at, c.caption, text, got, want)
 	}
 }
 
 func (c claims) wins(want bool) {
 	c.Helper()
 	if c.won != want {
-		c.Errorf("at %+v, the reader wins: got %t, want %t", c.at, c.won, want)
+		c.Errorf("in position %+v, the reader wins the model's challenge: got %t, want %t; the caption is %q", c.at, c.won, want, c.caption)
 	}
 }
 
@@ -58,7 +58,7 @@ func eachPosition[P sim.Position](t *testing.T, m model, want int, check func(c 
 	t.Helper()
 	all := m.reachable()
 	if len(all) != want {
-		t.Errorf("the model has %d positions, want %d", len(all), want)
+		t.Errorf("the model has %d reachable positions, want %d", len(all), want)
 	}
 	for _, at := range all {
 		check(claimsOf(t, m, at), at.(P), followsRaft(at))
@@ -178,7 +178,7 @@ func TestCrashesFollowThePaper(t *testing.T) {
 		hasMajority := count(at.Down[:]...) <= 1
 		latest := slices.Sorted(slices.Values(at.Words[:]))[1] // the last word on a majority
 		if slices.Max(at.Words[:]) != latest {
-			t.Errorf("%+v: the newest word is %v, want %v, the last one on a majority", at, slices.Max(at.Words[:]), latest)
+			t.Errorf("in position %+v, the newest write on any server is number %v, want %v, the last write on a majority", at, slices.Max(at.Words[:]), latest)
 		}
 		if at.Candidate != 0 {
 			c.says("gets a majority", hasMajority && at.Words[at.Candidate-1] == latest)
@@ -190,7 +190,7 @@ func TestCrashesFollowThePaper(t *testing.T) {
 
 		for steps := 0; c.then != nil; steps++ {
 			if steps == 4 {
-				t.Fatalf("%+v still moves after %v steps, want it at rest", at, steps)
+				t.Fatalf("position %+v still advances by itself after %v steps, want it to wait for the reader", at, steps)
 			}
 			c = claimsOf(t, crashes, c.then)
 		}

@@ -18,7 +18,7 @@ func TestWithoutADisplayTheAdviceIsRunOrWebForARecording(t *testing.T) {
 		{Opening{Argument: "a.rec.txt"}, "raftarium web a.rec.txt"},
 	} {
 		if got := Elsewhere(errors.New("no display"), "raftarium", c.opening).Error(); !strings.HasSuffix(got, c.want) {
-			t.Errorf("the advice for %+v is %q, want it to end with %q", c.opening, got, c.want)
+			t.Errorf("the advice for the argument %q is %q, want it to end with %q", c.opening.Argument, got, c.want)
 		}
 	}
 }

@@ -81,19 +81,19 @@ func TestRunChildSignalsTheChildBeforeKillingIt(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			self, err := os.Executable()
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("finding the test program: %v", err)
 			}
 			cmd := exec.Command(self)
 			cmd.Env = append(os.Environ(), deafTo+"="+c.deaf)
 			stdin, in, err := os.Pipe()
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("making the child's stdin: %v", err)
 			}
 			defer stdin.Close()
 			defer in.Close()
 			out, w, err := os.Pipe()
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("making the child's stdout: %v", err)
 			}
 			defer out.Close()
 			defer w.Close()
@@ -111,7 +111,7 @@ func TestRunChildSignalsTheChildBeforeKillingIt(t *testing.T) {
 				if times <= c.out {
 					if times == 2 {
 						if line, _ := lines.ReadString('\n'); line != c.said+"\n" {
-							t.Errorf("the child received the signal %q, want %q", line, c.said)
+							t.Errorf("before it's killed, the child reports the signal %q, want %q", line, c.said+"\n")
 						}
 					}
 					out <- time.Time{}
@@ -131,7 +131,7 @@ func TestRunChildSignalsTheChildBeforeKillingIt(t *testing.T) {
 				in.Close()
 			}
 			if got := fmt.Sprint(<-ended); got != c.want {
-				t.Errorf("runChild returned %q, want %q", got, c.want)
+				t.Errorf("runChild returned %q, want %q (the child exits with the signal's number, or 128 more without a handler)", got, c.want)
 			}
 		})
 	}

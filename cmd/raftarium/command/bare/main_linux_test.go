@@ -28,10 +28,10 @@ func interruptCommand(t *testing.T, word string, sig syscall.Signal, args ...str
 	cmd.Stdout = &out
 	diag, err := cmd.StderrPipe()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the stderr of %q: %v", args, err)
 	}
 	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting %q: %v", args, err)
 	}
 	sent := false
 	for lines := bufio.NewScanner(diag); lines.Scan(); {
@@ -57,22 +57,28 @@ func TestAnInterruptedRunReportsAndEndsByTheSignal(t *testing.T) {
 		Verdict     struct{ Safety bool }
 	}
 	for _, sig := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM} {
-		var r report
-		state, out := interruptCommand(t, "is done", sig, "run", "--json", "--explain", "--for", "24h")
-		if !state.Signaled() || state.Signal() != sig {
-			t.Errorf("got the signal %q and exit status %d, want an end by the signal %q", state.Signal(), state.ExitStatus(), sig)
-		}
-		expect.Equal(t, sig.String()+": error from decoding the report", json.Unmarshal([]byte(out), &r), nil)
-		expect.Equal(t, sig.String()+": the JSON field interrupted", r.Interrupted, true)
-		expect.Equal(t, sig.String()+": verdict.safety", r.Verdict.Safety, true)
-		// A program that stops the command receives its findings.
-		r = report{}
-		state, out = interruptCommand(t, "iolat", sig, "run", "--json", "--explain", "--for", "24h", "--without", "majority-to-commit", "--faults", "crash,partition")
-		what := sig.String() + " after a violation: "
-		expect.Equal(t, what+"exit status", state.ExitStatus(), 3)
-		expect.Equal(t, what+"error from decoding the report", json.Unmarshal([]byte(out), &r), nil)
-		expect.Equal(t, what+"the JSON field interrupted", r.Interrupted, true)
-		expect.Equal(t, what+"verdict.safety", r.Verdict.Safety, false)
+		t.Run(sig.String(), func(t *testing.T) {
+			var r report
+			state, out := interruptCommand(t, "is done", sig, "run", "--json", "--explain", "--for", "24h")
+			if !state.Signaled() || state.Signal() != sig {
+				t.Errorf("got the signal %q and exit status %d, want an end by the signal %q", state.Signal(), state.ExitStatus(), sig)
+			}
+			if err := json.Unmarshal([]byte(out), &r); err != nil {
+				t.Fatalf("decoding the report %q: %v", out, err)
+			}
+			expect.Equal(t, "the JSON field interrupted", r.Interrupted, true)
+			expect.Equal(t, "verdict.safety with all rules on", r.Verdict.Safety, true)
+			// A program that stops the command receives its findings.
+			r = report{}
+			state, out = interruptCommand(t, "iolat", sig, "run", "--json", "--explain", "--for", "24h", "--without", "majority-to-commit", "--faults", "crash,partition")
+			const what = "after a violation: "
+			expect.Equal(t, what+"exit status (3 is unsafe, -1 an end by the signal)", state.ExitStatus(), 3)
+			if err := json.Unmarshal([]byte(out), &r); err != nil {
+				t.Fatalf("decoding the report %q after a violation: %v", out, err)
+			}
+			expect.Equal(t, what+"the JSON field interrupted", r.Interrupted, true)
+			expect.Equal(t, what+"verdict.safety", r.Verdict.Safety, false)
+		})
 	}
 }
 
@@ -82,49 +88,51 @@ func TestOneInterruptEndsAShellLoop(t *testing.T) {
 	if err != nil {
 		shell = "/bin/sh"
 	}
-	for _, args := range []string{"", " --without majority-to-commit --faults crash,partition"} {
-		screen, terminal := ttytest.Open(t)
-		loop := fmt.Sprintf(`for i in 1 2 3; do echo "round $i"; "$0" run --explain --for 24h%s; done; echo after`, args)
-		cmd := exec.CommandContext(t.Context(), shell, "-c", loop, os.Args[0])
-		cmd.Env = append(os.Environ(), asCommand+"=1")
-		cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
-		cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
-		if err := cmd.Start(); err != nil {
-			t.Fatal(err)
-		}
-		terminal.Close()
-		word := "is done"
-		if args != "" {
-			word = "iolat"
-		}
-		var said strings.Builder
-		typed := false
-		for lines := bufio.NewReader(screen); ; {
-			line, err := lines.ReadString('\n')
-			if !typed && strings.Contains(line, word) {
-				typed = true
-				if _, err := io.WriteString(screen, "\x03"); err != nil {
-					t.Errorf("flags %q: typing Ctrl-C: %v", args, err)
+	for name, args := range map[string]string{"correct run": "", "run with a violation": " --without majority-to-commit --faults crash,partition"} {
+		t.Run(name, func(t *testing.T) {
+			screen, terminal := ttytest.Open(t)
+			loop := fmt.Sprintf(`for i in 1 2 3; do echo "round $i"; "$0" run --explain --for 24h%s; done; echo after`, args)
+			cmd := exec.CommandContext(t.Context(), shell, "-c", loop, os.Args[0])
+			cmd.Env = append(os.Environ(), asCommand+"=1")
+			cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
+			cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
+			if err := cmd.Start(); err != nil {
+				t.Fatalf("starting %s: %v", shell, err)
+			}
+			terminal.Close()
+			word := "is done"
+			if args != "" {
+				word = "iolat"
+			}
+			var said strings.Builder
+			typed := false
+			for lines := bufio.NewReader(screen); ; {
+				line, err := lines.ReadString('\n')
+				if !typed && strings.Contains(line, word) {
+					typed = true
+					if _, err := io.WriteString(screen, "\x03"); err != nil {
+						t.Errorf("typing Ctrl-C: %v", err)
+					}
+				}
+				if !strings.Contains(line, "s  ") { // the narration is long
+					said.WriteString(line)
+				}
+				if err != nil { // all programs have closed the terminal
+					break
+				}
+				if strings.HasPrefix(line, "round 2") {
+					_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
 				}
 			}
-			if !strings.Contains(line, "s  ") { // the narration is long
-				said.WriteString(line)
+			err := cmd.Wait()
+			if !typed {
+				t.Fatalf("the shell ended (%v) before the run printed %q:\n%s", err, word, &said)
 			}
-			if err != nil { // all programs have closed the terminal
-				break
+			if strings.Contains(said.String(), "round 2") || strings.Contains(said.String(), "after") {
+				t.Errorf("the shell went on after Ctrl-C, want it to stop in round 1:\n%s", &said)
 			}
-			if strings.HasPrefix(line, "round 2") {
-				_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
-			}
-		}
-		err := cmd.Wait()
-		if !typed {
-			t.Fatalf("flags %q: the shell ended (%v) before the run printed %q:\n%s", args, err, word, &said)
-		}
-		if strings.Contains(said.String(), "round 2") || strings.Contains(said.String(), "after") {
-			t.Errorf("flags %q: the shell went on after Ctrl-C, want it to stop in round 1:\n%s", args, &said)
-		}
-		expect.Contains(t, fmt.Sprintf("the output with the flags %q", args), said.String(), "interrupted at")
+			expect.Contains(t, "the output after Ctrl-C", said.String(), "interrupted at")
+		})
 	}
 }
 
@@ -139,5 +147,5 @@ func TestAHangupLetsTheRunReportBeforeItEnds(t *testing.T) {
 	if !state.Signaled() || state.Signal() != syscall.SIGHUP {
 		t.Errorf("got the signal %q and exit status %d, want an end by SIGHUP", state.Signal(), state.ExitStatus())
 	}
-	expect.Contains(t, "the report", out, `"interrupted": true`)
+	expect.Contains(t, "the report after SIGHUP", out, `"interrupted": true`)
 }

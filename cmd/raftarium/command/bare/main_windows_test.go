@@ -32,6 +32,6 @@ func TestADoubleClickOpensTheWindow(t *testing.T) {
 	explorer := testdir.CopyOfProgram(t, "explorer")
 	got, err := exec.CommandContext(t.Context(), explorer, testdir.CopyOfProgram(t, "clicked")).CombinedOutput()
 	if want := "the window is open, error <nil>"; string(got) != want {
-		t.Errorf("the program that Explorer started printed %q (error: %v), want %q", got, err, want)
+		t.Errorf("a fake explorer.exe started the program, and reports its output and error as %q (its own error: %v), want %q", got, err, want)
 	}
 }

@@ -4,6 +4,7 @@ package bare
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"syscall"
 	"testing"
@@ -35,7 +36,7 @@ func TestInterruptEndsBySignalOrWithAFinding(t *testing.T) {
 		{"another program that was terminated", context.Canceled, 143, false, syscall.SIGTERM},
 	} {
 		if got := exitSignal(c.cause, c.status, func() bool { return c.terminal }); got != c.want {
-			t.Errorf("%s: got the exit signal %q, want %q (signal 0 is a normal exit)", c.name, got, c.want)
+			t.Errorf("%s: exitSignal for status %d (on a terminal: %t) = %q, want %q (signal 0 is a normal exit)", c.name, c.status, c.terminal, got, c.want)
 		}
 	}
 }
@@ -47,7 +48,8 @@ func TestDebounceMergesSignalsThatArriveTogether(t *testing.T) {
 		first := debounce(signals, time.Now)
 		start := time.Now()
 		var relayed []time.Duration
-		for _, at := range []time.Duration{0, signalDebounce / 2, signalDebounce + 1, 2 * signalDebounce} {
+		sent := []time.Duration{0, signalDebounce / 2, signalDebounce + 1, 2 * signalDebounce}
+		for _, at := range sent {
 			time.Sleep(time.Until(start.Add(at)))
 			signals <- syscall.SIGTERM
 			synctest.Wait()
@@ -56,6 +58,7 @@ func TestDebounceMergesSignalsThatArriveTogether(t *testing.T) {
 				relayed = append(relayed, at)
 			}
 		}
-		expect.DeepEqual(t, "the times of the relayed signals", relayed, []time.Duration{0, signalDebounce + 1})
+		what := fmt.Sprintf("of the signals at %v, those that pass a debounce of %v", sent, signalDebounce)
+		expect.DeepEqual(t, what, relayed, []time.Duration{0, signalDebounce + 1})
 	})
 }

@@ -13,7 +13,7 @@ import (
 func TestEditedFilesOfStudentsAreListedAndNoOthers(t *testing.T) {
 	if _, err := exec.LookPath("git"); err != nil {
 		if os.Getenv("RAFTARIUM_REQUIRE_GIT") != "" {
-			t.Fatal(err)
+			t.Fatalf("RAFTARIUM_REQUIRE_GIT is set, but git is missing: %v", err)
 		}
 		t.Skip("there is no git (RAFTARIUM_REQUIRE_GIT=1 makes that an error)")
 	}
@@ -34,10 +34,10 @@ func TestEditedFilesOfStudentsAreListedAndNoOthers(t *testing.T) {
 		} {
 			name = filepath.Join(root, "tests", "exercises", name)
 			if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
-				t.Fatal(err)
+				t.Fatalf("making an exercise's folder: %v", err)
 			}
 			if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
-				t.Fatal(err)
+				t.Fatalf("writing an exercise's file: %v", err)
 			}
 		}
 	}
@@ -48,6 +48,6 @@ func TestEditedFilesOfStudentsAreListedAndNoOthers(t *testing.T) {
 	git("commit", "-qm", "given")
 	expect.DeepEqual(t, "edited files after the commit", checkout.Edited(root, ""), nil)
 	write("edited\n")
-	expect.DeepEqual(t, "edited files after a change to each file", checkout.Edited(root, ""), []string{"01-election/node.go", "02-replication/node.go"})
+	expect.DeepEqual(t, "edited files after a change to each file (only node.go is the student's)", checkout.Edited(root, ""), []string{"01-election/node.go", "02-replication/node.go"})
 	expect.DeepEqual(t, "edited files of exercise 2", checkout.Edited(root, "02-replication"), []string{"02-replication/node.go"})
 }

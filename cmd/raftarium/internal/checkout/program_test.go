@@ -16,7 +16,7 @@ func TestCheckProgramAcceptsItsOwnCheckout(t *testing.T) {
 		t.Errorf("CheckProgram(%q) = %v, want no error", root, err)
 	}
 	if got := Unlisted(root); got != nil {
-		t.Errorf("got the unlisted exercises %q, want none", got)
+		t.Errorf("Unlisted finds the exercises %q in this checkout, want the program to know them all", got)
 	}
 	for _, folder := range sharedFolders {
 		if len(programFiles(raftarium.Source, folder)) == 0 {
@@ -54,11 +54,11 @@ func TestOnlyAChangeOfTestsOrSolutionsNeedsANewProgram(t *testing.T) {
 			"removed": {with("Points: 1"), fstest.MapFS{}},
 		} {
 			if got := changedFiles(sources[0], sources[1]); !slices.Equal(got, want) {
-				t.Errorf("%s is %s: got the changed files %q, want %q", name, change, got, want)
+				t.Errorf("%s is %s: the files that need a new program are %q, want %q", name, change, got, want)
 			}
 		}
 		if got := changedFiles(with("a\nb\n"), with("a\r\nb\r\n")); got != nil {
-			t.Errorf("%s has other line endings: got the changed files %q, want none", name, got)
+			t.Errorf("%s changes only from LF to CRLF: the files that need a new program are %q, want none", name, got)
 		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 
 const oneAppend = "servers 3\nclients 1\nseed 3\nworkload none\nfor 3s\nat 1s append c1 x a\n"
 
-func TestRunTellsTheStoryOfAnEntry(t *testing.T) {
+func TestAboutExplainsAnEntryOrAnOperation(t *testing.T) {
 	r := invoke(t, oneAppend, "run", "-", "--explain", "--about", "entry:2")
 	r.wantStatus(StatusOK)
 	r.wantInStdout("C1 asks S", "committed when S")
@@ -27,14 +27,14 @@ func TestRunTellsTheStoryOfAnEntry(t *testing.T) {
 		t.Fatalf("decoding the report: %v\n%v", err, r)
 	}
 	if len(rep.Story) < 5 {
-		t.Fatalf("got the story %+v, want at least 5 lines", rep.Story)
+		t.Fatalf("--about operation:c1:1 gives the story %+v, want at least 5 lines", rep.Story)
 	}
 	first, last := rep.Story[0], rep.Story[len(rep.Story)-1]
 	if last.Event <= first.Event {
-		t.Errorf("the story ends with event %d, want one after its first, %d", last.Event, first.Event)
+		t.Errorf("the story of operation:c1:1 ends with event %d, want one after its first, %d", last.Event, first.Event)
 	}
 	if first.AtSeconds < 1 {
-		t.Errorf("the story begins at %vs, want nothing before the append at 1s", first.AtSeconds)
+		t.Errorf("the story of operation:c1:1 begins at %vs, want nothing before the append at 1s", first.AtSeconds)
 	}
 }
 
@@ -47,8 +47,10 @@ func TestAboutSaysWhyItHasNoStory(t *testing.T) {
 		{"--explain --about leader", `"leader" is not something`, StatusMisuse},
 		{"--explain --about entry:99", "nothing happened to entry:99", StatusOK},
 	} {
-		r := invoke(t, oneAppend, strings.Fields("run - "+c.flags)...)
-		r.wantStatus(c.status)
-		r.wantInOutput(c.want)
+		t.Run(c.flags, func(t *testing.T) {
+			r := invoke(t, oneAppend, strings.Fields("run - "+c.flags)...)
+			r.wantStatus(c.status)
+			r.wantInOutput(c.want)
+		})
 	}
 }

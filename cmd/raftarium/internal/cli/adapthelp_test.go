@@ -30,39 +30,43 @@ func TestHelpNamesOnlyAvailableFeatures(t *testing.T) {
 	named := whole
 	named.Name = "go run ./tests/exercises/10-find-the-bug"
 	command := regexp.MustCompile("(^|[ '`])raftarium (run|hunt|web|rules|bug|grade|try|handout)\\b")
-	for _, p := range []Program{whole, bare, named} {
-		root := newRoot(p, Streams{}, "")
-		walkCommands(root, func(cmd *cobra.Command) {
-			for line := range strings.Lines(cmd.Example) {
-				line, _, _ = strings.Cut(strings.TrimSpace(line), " > ")
-				rest, ok := strings.CutPrefix(line, p.name())
-				if !ok {
-					t.Errorf("%s: got the example %q, want it to begin with %q", cmd.CommandPath(), line, p.name())
-					continue
+	for name, p := range map[string]Program{"full program": whole, "exercise without rules or bugs": bare, "renamed full program": named} {
+		t.Run(name, func(t *testing.T) {
+			root := newRoot(p, Streams{}, "")
+			walkCommands(root, func(cmd *cobra.Command) {
+				for line := range strings.Lines(cmd.Example) {
+					line, _, _ = strings.Cut(strings.TrimSpace(line), " > ")
+					rest, ok := strings.CutPrefix(line, p.name())
+					if !ok {
+						t.Errorf("%s: got the example %q, want it to begin with %q", cmd.CommandPath(), line, p.name())
+						continue
+					}
+					rest, _, _ = strings.Cut(rest, "   ") // remove the description
+					args := strings.Fields(strings.ReplaceAll(rest, `"log matching"`, "log-matching"))
+					found, args, err := root.Find(args)
+					if err != nil {
+						t.Errorf("%s: finding the command of the example %q: %v", cmd.CommandPath(), line, err)
+					} else if found == root && len(args) > 0 && !strings.HasSuffix(args[0], ".txt") {
+						t.Errorf("%s: the example %q begins with %q, want a command or a .txt file", cmd.CommandPath(), line, args[0])
+					} else if err := found.ParseFlags(args); err != nil {
+						t.Errorf("%s: the example %q has invalid flags: %v", cmd.CommandPath(), line, err)
+					}
 				}
-				rest, _, _ = strings.Cut(rest, "   ") // remove the description
-				args := strings.Fields(strings.ReplaceAll(rest, `"log matching"`, "log-matching"))
-				found, args, err := root.Find(args)
-				if err != nil || found == root && len(args) > 0 && !strings.HasSuffix(args[0], ".txt") {
-					t.Errorf("%s: the example %q names no existing command (error: %v)", cmd.CommandPath(), line, err)
-				} else if err := found.ParseFlags(args); err != nil {
-					t.Errorf("%s: the example %q has invalid flags: %v", cmd.CommandPath(), line, err)
+				for _, word := range []string{"--picture", "--sheet", "lesson-", "puzzle-"} {
+					if p.Name == bare.Name && strings.Contains(cmd.Example, word) {
+						t.Errorf("%s: an example has %q, which cannot run in an exercise:\n%s", cmd.CommandPath(), word, cmd.Example)
+					}
 				}
-			}
-			for _, word := range []string{"--picture", "--sheet", "lesson-", "puzzle-"} {
-				if p.Name == bare.Name && strings.Contains(cmd.Example, word) {
-					t.Errorf("%s: an example has %q, which cannot run in an exercise:\n%s", cmd.CommandPath(), word, cmd.Example)
+				help := cmd.Long + cmd.Short + cmd.Flags().FlagUsages()
+				if p.Name != "" && command.MatchString(help) {
+					t.Errorf("%s: the help says %q, want the program to be called %q", cmd.CommandPath(), command.FindString(help), p.Name)
 				}
-			}
-			help := cmd.Long + cmd.Short + cmd.Flags().FlagUsages()
-			if p.Name != "" && command.MatchString(help) {
-				t.Errorf("%s: the help says %q, want the program to be called %q", cmd.CommandPath(), command.FindString(help), p.Name)
-			}
-			for word, has := range map[string]bool{"bug:": len(p.Code.Bugs) > 0, "--without": len(p.Code.Rules()) > 0} {
-				if !has && strings.Contains(help, word) {
-					t.Errorf("%s: the help mentions %q, which the program %q lacks:\n%s", cmd.CommandPath(), word, p.name(), help)
+				for word, has := range map[string]bool{"bug:": len(p.Code.Bugs) > 0, "--without": len(p.Code.Rules()) > 0} {
+					if !has && strings.Contains(help, word) {
+						t.Errorf("%s: the help mentions %q, which the program %q lacks:\n%s", cmd.CommandPath(), word, p.name(), help)
+					}
 				}
-			}
+			})
 		})
 	}
 }

@@ -8,12 +8,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestOnlyAFailureOfTheWindowRaisesAnAlert(t *testing.T) {
 	faulty := filepath.Join(t.TempDir(), "faulty.raft")
 	if err := os.WriteFile(faulty, []byte("servers 3\nat 1s crash s9\n"), 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the faulty scenario: %v", err)
 	}
 	for _, c := range []struct {
 		name   string
@@ -26,15 +28,19 @@ func TestOnlyAFailureOfTheWindowRaisesAnAlert(t *testing.T) {
 		{"a faulty file for the window", []string{faulty}, nil, "s9"},
 		{"a faulty file for run", []string{"run", faulty}, nil, ""}, // a script must never wait for a click
 	} {
-		p := program()
-		p.Window = func(context.Context, Opening) error { return c.window }
-		var got string
-		Main(t.Context(), p, append([]string{}, c.args...), Streams{
-			In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
-			Alert: func(message string) { got += message },
+		t.Run(c.name, func(t *testing.T) {
+			p := program()
+			p.Window = func(context.Context, Opening) error { return c.window }
+			var got string
+			Main(t.Context(), p, append([]string{}, c.args...), Streams{
+				In: strings.NewReader(""), Out: io.Discard, Err: io.Discard,
+				Alert: func(message string) { got += message },
+			})
+			if c.want == "" {
+				expect.Equal(t, "the alert dialog's text", got, "")
+			} else {
+				expect.Contains(t, "the alert dialog's text", got, c.want)
+			}
 		})
-		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
-			t.Errorf("%s: got the alert %q, want %q in it (empty for no alert)", c.name, got, c.want)
-		}
 	}
 }

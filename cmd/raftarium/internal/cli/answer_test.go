@@ -42,9 +42,11 @@ func TestQuestionsAndPracticeGiveAnAnswerOrAUsageError(t *testing.T) {
 		{"run practice:3", 2, "impossible"},
 		{"run practice:x", 2, "like practice:2"},
 	} {
-		r := invoke(t, figure8c, strings.Fields(c.args)...)
-		r.wantStatus(c.status)
-		r.wantInOutput(c.want)
+		t.Run(c.args, func(t *testing.T) {
+			r := invoke(t, figure8c, strings.Fields(c.args)...)
+			r.wantStatus(c.status)
+			r.wantInOutput(c.want)
+		})
 	}
 }
 
@@ -85,9 +87,10 @@ func TestAnAnswerKeyHasTheSingleAnswersInOrder(t *testing.T) {
 		}
 		for _, a := range want {
 			_, rest, found := strings.Cut(text, a.Question+"\n")
-			if !found || !strings.Contains(rest, a.Reason) {
-				t.Fatalf("the text for %s lacks the answer to %q in\n%s", asked, a.Question, text)
+			if !found {
+				t.Fatalf("--about %s: want the question %q in the text after the previous question:\n%s", asked, a.Question, text)
 			}
+			expect.Contains(t, "--about "+asked+": the text after the question "+a.Question, rest, a.Reason)
 			text = rest
 		}
 	}
@@ -99,8 +102,8 @@ func TestTheScenarioOfAnAnswerRuns(t *testing.T) {
 	if err := json.Unmarshal([]byte(stdout), &out); err != nil {
 		t.Fatalf("decoding the answer: %v\n%s", err, stdout)
 	}
-	expect.Equal(t, "the answer to safe 2 2", out.Answer.Decision, "yes")
-	expect.Equal(t, "number of votes in\n"+stdout, len(out.Answer.Votes), 5)
+	expect.Equal(t, "the answer to --about 'safe 2 2' for the logs of Figure 8(c)", out.Answer.Decision, "yes")
+	expect.Len(t, "the answer's votes, one for each server", out.Answer.Votes, 5)
 	r := invoke(t, out.Answer.Scenario, "run", "-", "--explain")
 	r.wantStatus(StatusOK)
 	r.wantInStdout("No server has entry 2 of term 2")
@@ -112,17 +115,17 @@ func TestPracticeSheetsDifferAndPrecedeTheKey(t *testing.T) {
 	invoke(t, "", "practice", "--students", "2", "--questions", "3", "--sheet", file).wantStatus(StatusOK)
 	page, err := os.ReadFile(file)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the practice sheets: %v", err)
 	}
 	front, key, _ := strings.Cut(string(page), "Key for sheet 1")
 	tables := strings.Split(front, "<table>")
 	if len(tables) != 7 {
-		t.Fatalf("got %d tables before the key, want 6:\n%s", len(tables)-1, page)
+		t.Fatalf("got %d tables before the key, want 6 (2 students with 3 questions each):\n%s", len(tables)-1, page)
 	}
 	if tables[1] == tables[4] {
 		t.Errorf("both sheets begin with this question, want different ones:\n%s", tables[1])
 	}
-	expect.Equal(t, "scenario names before the key", strings.Count(front, practicePrefix), 0)
+	expect.Equal(t, "mentions of "+practicePrefix+" before the key", strings.Count(front, practicePrefix), 0)
 	expect.Equal(t, "answers in the key", strings.Count(key, `class="key"`), 6)
 }
 
@@ -167,13 +170,15 @@ func TestQuestionsOnGivenLogsGetAnAnswerOrAdvice(t *testing.T) {
 		{"124\n124\n124\n1\n13\n", "--at 0s --about committable:2:3", 0, "No. No log can have both"},
 		{figure8c, "--at 0s --about committable:2", 2, "like committable:2:2"},
 	} {
-		r := invoke(t, c.file, strings.Fields("run - "+c.args)...)
-		r.wantStatus(c.status)
-		r.wantInOutput(c.want)
+		t.Run(c.args, func(t *testing.T) {
+			r := invoke(t, c.file, strings.Fields("run - "+c.args)...)
+			r.wantStatus(c.status)
+			r.wantInOutput(c.want)
+		})
 	}
 }
 
-func TestTheAnswerComesFirst(t *testing.T) {
+func TestTheAnswerComesFirstAndPlainLogsGetNoStateTables(t *testing.T) {
 	for file, wantTables := range map[string]bool{
 		"S1: 1 2\nS2: 1\nS3: 1\n":     false,
 		figure8c:                      false,
@@ -181,8 +186,11 @@ func TestTheAnswerComesFirst(t *testing.T) {
 		"servers 3\n":                 true,
 	} {
 		_, out, diag := command(t.Context(), program(), file, false, "run", "-", "--at", "0s", "--about", "electable:s1")
-		if !strings.HasPrefix(out, "Can S1 win") || strings.Contains(out, "last index") != wantTables {
-			t.Errorf("for %q, want the answer first, and tables: %t; got\n%s%s", file, wantTables, out, diag)
+		if want := "Can S1 win"; !strings.HasPrefix(out, want) {
+			t.Errorf("for %q, want the output to begin with %q, got\n%s%s", file, want, out, diag)
+		}
+		if got := strings.Contains(out, "last index"); got != wantTables {
+			t.Errorf("for %q, the output has state tables (\"last index\"): got %t, want %t\n%s%s", file, got, wantTables, out, diag)
 		}
 	}
 }

@@ -57,7 +57,7 @@ func TestAChainOfCausesFoldsRepeatedEventsIntoOneLine(t *testing.T) {
 func TestALongChainKeepsItsEnd(t *testing.T) {
 	got := texts(chainLines(beats(2, 2*story.ChainLength), nil))
 	if len(got) != story.ChainLength+1 {
-		t.Fatalf("got %d lines, want %d:\n%s", len(got), story.ChainLength+1, strings.Join(got, "\n"))
+		t.Fatalf("the chain has %d lines, want %d (story.ChainLength and a line about the omitted events):\n%s", len(got), story.ChainLength+1, strings.Join(got, "\n"))
 	}
 	expect.Contains(t, "the first line", got[0], "omitted")
 	if want := "2 times until 100.000000s (events 100 to 101)"; !strings.HasSuffix(got[story.ChainLength], want) {
@@ -76,7 +76,9 @@ func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 	if err := r.print(&b, postmortem.Style{}); err != nil {
 		t.Fatalf("printing the report: %v", err)
 	}
-	expect.Equal(t, "copies of the shared event b in\n"+b.String(), strings.Count(b.String(), "2s  b"), 1)
+	if n := strings.Count(b.String(), "2s  b"); n != 1 {
+		t.Errorf("the event \"2s  b\", a cause of both violations, appears %d times, want once:\n%s", n, &b)
+	}
 	expect.Contains(t, "the report", b.String(), "(the same events as above, up to 3.000000s)\n", "4s  d2")
 }
 
@@ -85,7 +87,7 @@ func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 func TestContradictedEventIsNarrated(t *testing.T) {
 	text, err := os.ReadFile("../../../../docs/scenarios/election-restriction.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the scenario: %v", err)
 	}
 	sc, err := script.Parse(bytes.NewReader(text), "")
 	if err != nil {
@@ -95,13 +97,16 @@ func TestContradictedEventIsNarrated(t *testing.T) {
 	if err != nil || against == nil {
 		t.Fatalf("got %+v and the error %v from causesOf, want a contradicted event", against, err)
 	}
-	if len(causes) == 0 || len(against.Causes) == 0 {
-		t.Fatalf("the violation has %d causes and the contradicted event %d, want some for both", len(causes), len(against.Causes))
+	if len(causes) == 0 {
+		t.Fatal("the violation in election-restriction.txt has no causes, want some")
+	}
+	if len(against.Causes) == 0 {
+		t.Fatalf("the contradicted event %d has no causes, want a chain of its own", against.Event)
 	}
 	var b strings.Builder
 	against.print(func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }, causes, nil)
 	if want := fmt.Sprintf("this contradicts the event at %v (event %d): S", against.at, against.Event); !strings.HasPrefix(b.String(), want) {
-		t.Errorf("got\n%s\nwant it to begin with %q", &b, want)
+		t.Errorf("the contradicted event's narration is\n%s\nwant it to begin with %q", &b, want)
 	}
 	expect.Contains(t, "the narration", b.String(), " was the first to apply the entry at index 2, of term 1\n")
 }
@@ -128,7 +133,7 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			sc, err := script.Parse(strings.NewReader(c.sc), "")
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("parsing the scenario: %v", err)
 			}
 			causes, _, err := causesOf(program().Code, sc)
 			if err != nil {
@@ -180,21 +185,21 @@ func TestAMissingRulesLastEffectIsMarkedEvenAtAnotherServer(t *testing.T) {
 	const run = "servers 3\nclients 3\nseed 4\nfor 6s\nfaults crash,partition,pause\nloss 5%\nduplicate 3%\nreorder 3%\nkeys 2\nwithout truncate-only-on-conflict\n"
 	sc, err := script.Parse(strings.NewReader(run), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	causes, _, err := causesOf(program().Code, sc)
 	isCause := func(l chainLine) bool {
 		return l.marked && strings.Contains(l.text, "S2 gets from S1") && strings.Contains(l.text, "(event 530,")
 	}
 	if err != nil || !slices.ContainsFunc(causes, isCause) {
-		t.Errorf("got the causes %v and the error %v, want a mark on S2's event 530", causes, err)
+		t.Errorf("want \"<- without\" on event 530, where S2 gets S1's late heartbeat; got the error %v and the causes\n%s", err, strings.Join(texts(causes), "\n"))
 	}
 }
 
 func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "forgotten-vote.txt")
 	if err := os.WriteFile(file, []byte(forgottenVote), 0o600); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the scenario: %v", err)
 	}
 	var out strings.Builder
 	Main(t.Context(), program(), []string{"run", file, "--explain", "--about", "violation:1"}, Streams{Out: &out, Err: &out})
@@ -204,7 +209,7 @@ func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
 		event + ` <- without keep-vote-within-term(?s:.*)the chain of causes:`,
 	} {
 		if !regexp.MustCompile(want).MatchString(out.String()) {
-			t.Errorf("want a match for %q in:\n%s", want, &out)
+			t.Errorf("want a mark where S2 forgets its vote in term 3, matching %#q, in:\n%s", want, &out)
 		}
 	}
 }
@@ -229,10 +234,13 @@ func TestFinalViolationsHaveCauses(t *testing.T) {
 	if err != nil {
 		t.Fatalf("opening the run: %v", err)
 	}
-	if !s.AdvanceTo(netsim.Time(cfg.For)) || len(s.Final().Violations) == 0 {
+	if !s.AdvanceTo(netsim.Time(cfg.For)) {
+		t.Fatalf("setup: the run stops at %v, want it to reach its end at %v", s.Now(), cfg.For)
+	}
+	if len(s.Final().Violations) == 0 {
 		t.Fatalf("setup: got the verdict %+v, want a violation only at the end of the run", s.Final())
 	}
 	if causes, _, err := causesOf(program().Code, sc); err != nil || len(causes) == 0 {
-		t.Errorf("got the causes %q and the error %v, want at least one cause", causes, err)
+		t.Errorf("a stall until the end of the run has the causes %q and the error %v, want at least one cause", causes, err)
 	}
 }

@@ -7,9 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -36,36 +38,33 @@ func TestJSONIsExactlyOneObjectWithExactlyTheseFields(t *testing.T) {
 		"":           {"run", "--json", "--for", "1s"},
 		" open link": {"run", "--json", "--for", "1s", "--without", "majority-to-commit", "--explain"},
 	} {
-		_, stdout, _ := command(t.Context(), program(), "", false, args...)
-		dec := json.NewDecoder(strings.NewReader(stdout))
-		var got map[string]any
-		if err := dec.Decode(&got); err != nil {
-			t.Fatalf("%v: decoding the report: %v in\n%s", args, err, stdout)
-		}
-		if err := dec.Decode(new(any)); !errors.Is(err, io.EOF) {
-			t.Errorf("%v: reading past the JSON object gives the error %v, want EOF", args, err)
-		}
-		fields := func(m map[string]any, names string) {
-			t.Helper()
-			for name := range strings.FieldsSeq(names) {
-				if _, ok := m[name]; !ok {
-					t.Errorf("%v: want the field %s in %v", args, name, m)
-				}
+		t.Run(strings.Join(args, " "), func(t *testing.T) {
+			_, stdout, _ := command(t.Context(), program(), "", false, args...)
+			dec := json.NewDecoder(strings.NewReader(stdout))
+			var got map[string]any
+			if err := dec.Decode(&got); err != nil {
+				t.Fatalf("decoding the report: %v in\n%s", err, stdout)
 			}
-			if n := len(strings.Fields(names)); len(m) != n {
-				t.Errorf("%v: got the object %v, want exactly the %d fields %s", args, m, n, names)
+			if err := dec.Decode(new(any)); !errors.Is(err, io.EOF) {
+				t.Errorf("reading past the JSON object gives the error %v, want EOF", err)
 			}
-		}
-		fields(got, "seed servers clients virtual_seconds wall_seconds events messages elections ops committed verdict digest"+more)
-		fields(got["ops"].(map[string]any), "put append get retries duplicates_suppressed answered_from_session expired busy")
-		fields(got["verdict"].(map[string]any), "safety exactly_once linearizable progress violations")
-		if _, ok := got["verdict"].(map[string]any)["violations"].([]any); !ok {
-			t.Errorf("%v: got the verdict %v, want a list in its violations", args, got["verdict"])
-		}
+			fields := func(what string, value any, names string) map[string]any {
+				t.Helper()
+				object, _ := value.(map[string]any)
+				expect.DeepEqual(t, "the fields of "+what, slices.Sorted(maps.Keys(object)), slices.Sorted(strings.FieldsSeq(names)))
+				return object
+			}
+			fields("the report", got, "seed servers clients virtual_seconds wall_seconds events messages elections ops committed verdict digest"+more)
+			fields("ops", got["ops"], "put append get retries duplicates_suppressed answered_from_session expired busy")
+			verdict := fields("verdict", got["verdict"], "safety exactly_once linearizable progress violations")
+			if _, ok := verdict["violations"].([]any); !ok {
+				t.Errorf("verdict.violations is %v, want a list, even if it's empty", verdict["violations"])
+			}
+		})
 	}
 }
 
-func TestTheWindowGetsFileAndFlagsAndRepeatedWithoutFlagsAddUp(t *testing.T) {
+func TestTheWindowGetsItsFileAndFlags(t *testing.T) {
 	p := program()
 	var got Opening
 	p.Window = func(_ context.Context, o Opening) error { got = o; return nil }
@@ -73,9 +72,12 @@ func TestTheWindowGetsFileAndFlagsAndRepeatedWithoutFlagsAddUp(t *testing.T) {
 	if got.Scenario == nil {
 		t.Fatalf("the window opens %+v, want a scenario", got)
 	}
-	expect.Equal(t, "servers in the window", got.Scenario.Config.Servers, 3)
-	expect.Equal(t, "time in the window", got.At, 1500*time.Millisecond)
-	r := invokeWith(t.Context(), t, p, "", "run", "--for", "1s", "--without", "batching", "--without", "fast-backup,leader-hint")
+	expect.Equal(t, "servers in the window for the file `servers 3`", got.Scenario.Config.Servers, 3)
+	expect.Equal(t, "the window's time for --at 1.5s", got.At, 1500*time.Millisecond)
+}
+
+func TestRepeatedWithoutFlagsAddUp(t *testing.T) {
+	r := invoke(t, "", "run", "--for", "1s", "--without", "batching", "--without", "fast-backup,leader-hint")
 	r.wantInStdout("rules off: batching, fast-backup, leader-hint")
 }
 
@@ -130,38 +132,42 @@ func (n noticing) Write(b []byte) (int, error) {
 
 func TestInterruptedRunReportsItsFindings(t *testing.T) {
 	for _, form := range []string{"words", "json"} {
-		ctx, cancel := context.WithCancel(t.Context())
-		history := filepath.Join(t.TempDir(), "history.html")
-		args := []string{"run", "--explain", "--without", "majority-to-commit", "--faults", "crash,partition", "--for", "10h", "--history", history}
-		if form == "json" {
-			args = append(args, "--json")
-		}
-		var stdout, stderr bytes.Buffer
-		status := Main(ctx, program(), args, Streams{
-			Out: noticing{&stdout, "Violation of", cancel}, Err: noticing{&stderr, "Violation of", cancel},
+		t.Run(form, func(t *testing.T) {
+			ctx, cancel := context.WithCancel(t.Context())
+			history := filepath.Join(t.TempDir(), "history.html")
+			args := []string{"run", "--explain", "--without", "majority-to-commit", "--faults", "crash,partition", "--for", "10h", "--history", history}
+			if form == "json" {
+				args = append(args, "--json")
+			}
+			var stdout, stderr bytes.Buffer
+			status := Main(ctx, program(), args, Streams{
+				Out: noticing{&stdout, "Violation of", cancel}, Err: noticing{&stderr, "Violation of", cancel},
+			})
+			expect.Equal(t, "exit status", namedStatus(status), StatusUnsafe)
+			expect.Contains(t, "stderr", stderr.String(), "interrupted at ")
+			if _, err := os.Stat(history); err != nil {
+				t.Errorf("the history wasn't written: %v", err)
+			}
+			if form == "words" {
+				expect.Contains(t, "stdout", stdout.String(), "\ninterrupted: ", "\nviolation of ")
+				return
+			}
+			var got struct {
+				Interrupted bool    `json:"interrupted"`
+				Seconds     float64 `json:"virtual_seconds"`
+				Verdict     struct {
+					Safety bool `json:"safety"`
+				} `json:"verdict"`
+			}
+			if err := json.Unmarshal(stdout.Bytes(), &got); err != nil {
+				t.Fatalf("decoding the report %q: %v", &stdout, err)
+			}
+			expect.Equal(t, "the JSON field interrupted", got.Interrupted, true)
+			expect.Equal(t, "verdict.safety without majority-to-commit", got.Verdict.Safety, false)
+			if got.Seconds <= 0 || got.Seconds > 3600 {
+				t.Errorf("the 10h run stopped at %vs, want the interrupt to stop it within its first hour", got.Seconds)
+			}
 		})
-		expect.Equal(t, form+": exit status", namedStatus(status), StatusUnsafe)
-		expect.Contains(t, form+": stderr", stderr.String(), "interrupted at ")
-		if _, err := os.Stat(history); err != nil {
-			t.Errorf("%s: the history wasn't written: %v", form, err)
-		}
-		if form == "words" {
-			expect.Contains(t, "stdout", stdout.String(), "\ninterrupted: ", "\nviolation of ")
-			continue
-		}
-		var got struct {
-			Interrupted bool    `json:"interrupted"`
-			Seconds     float64 `json:"virtual_seconds"`
-			Verdict     struct {
-				Safety bool `json:"safety"`
-			} `json:"verdict"`
-		}
-		expect.Equal(t, "error from decoding the report", json.Unmarshal(stdout.Bytes(), &got), nil)
-		expect.Equal(t, "the JSON field interrupted", got.Interrupted, true)
-		expect.Equal(t, "verdict.safety", got.Verdict.Safety, false)
-		if got.Seconds <= 0 || got.Seconds > 3600 {
-			t.Errorf("the run stopped at %vs, want a time within its first hour", got.Seconds)
-		}
 	}
 }
 
@@ -182,17 +188,17 @@ func TestRulesAreListedWithNothingMissing(t *testing.T) {
 		t.Fatalf("decoding the output of rules --json, %q: %v", stdout, err)
 	}
 	if len(list) < 20 {
-		t.Errorf("got %d rules, want at least 20", len(list))
+		t.Errorf("rules --json lists %d rules, want at least 20", len(list))
 	}
 	for _, r := range list {
 		for _, field := range []string{"name", "kind", "layer", "defends", "section", "summary"} {
 			if text, ok := r[field].(string); !ok || text == "" {
-				t.Errorf("got the rule %v, want a text in its field %s", r, field)
+				t.Errorf("rule %v: the field %q is %#v, want a non-empty string", r["name"], field, r[field])
 			}
 		}
 		if n, ok := r["seeds"].(float64); !ok || n < 1 && r["kind"] != "cost" {
-			t.Errorf("%v: got no number of seeds for a hunt; regenerate them with go run ./tests/tools/seeds > cmd/raftarium/internal/cli/seeds.txt",
-				r["name"])
+			t.Errorf("rule %v: the field seeds is %v, want the number that a hunt needs; regenerate them with go run ./tests/tools/seeds > cmd/raftarium/internal/cli/seeds.txt",
+				r["name"], r["seeds"])
 		}
 	}
 }
@@ -217,7 +223,7 @@ func TestAResultThatCannotBeWrittenIsAFailure(t *testing.T) {
 	for _, args := range [][]string{{"rules"}, {"rules", "--json"}, {"run", "--for", "10ms"}, {"run", "--for", "10ms", "--json"}} {
 		var stderr strings.Builder
 		status := Main(t.Context(), program(), args, Streams{In: strings.NewReader(""), Out: full{}, Err: &stderr})
-		expect.Equal(t, fmt.Sprint("exit status of ", args), namedStatus(status), StatusFailed)
+		expect.Equal(t, fmt.Sprint("with stdout on a full disk, the exit status of ", args), namedStatus(status), StatusFailed)
 		expect.Contains(t, fmt.Sprint("stderr of ", args), stderr.String(), "no room")
 	}
 }
@@ -236,8 +242,8 @@ func TestAnOpeningIsFormattedAsCommandLineArguments(t *testing.T) {
 		{Opening{Argument: "my run.raft", At: time.Second}, quoted, quoted + " --at 1s"},
 		{Opening{Argument: "-", At: time.Second}, "", " --at 1s"},
 	} {
-		expect.Equal(t, fmt.Sprintf("%+v.Shown()", c.o), c.o.Shown(), c.shown)
-		expect.Equal(t, fmt.Sprintf("%+v.Arguments()", c.o), c.o.Arguments(), c.arguments)
+		expect.Equal(t, fmt.Sprintf("Shown() for %q at %v", c.o.Argument, c.o.At), c.o.Shown(), c.shown)
+		expect.Equal(t, fmt.Sprintf("Arguments() for %q at %v", c.o.Argument, c.o.At), c.o.Arguments(), c.arguments)
 	}
 }
 
@@ -277,6 +283,6 @@ func TestHistoryWriteErrorIsReportedOnce(t *testing.T) {
 		t.Skip("only Linux has /dev/full")
 	}
 	if _, _, stderr := command(t.Context(), program(), "", false, "run", "--for", "10ms", "--history", "/dev/full"); strings.Count(stderr, "/dev/full") != 2 {
-		t.Errorf("got %q, want /dev/full twice: in the flag and in the system's error", stderr)
+		t.Errorf("run --history /dev/full: stderr is %q, want /dev/full twice: in the flag and in the system's error", stderr)
 	}
 }

@@ -16,7 +16,7 @@ func TestHelpCompletionAndErrorsListTheSameValues(t *testing.T) {
 		_, completed, _ := command(t.Context(), program(), "", false, "__complete", "run", flag, "")
 		offered, _, _ := strings.Cut(completed, ":") // a directive for the shell follows
 		if got := strings.Fields(offered); !slices.Equal(got, values) {
-			t.Errorf("%s: completion offers %v, want %v", flag, got, values)
+			t.Errorf("shell completion for run %s offers %q, want %q", flag, got, values)
 		}
 
 		_, _, refusal := command(t.Context(), program(), "", false, "run", flag, "zzz")

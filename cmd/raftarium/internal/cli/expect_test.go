@@ -19,40 +19,42 @@ func TestRunReportsExpectations(t *testing.T) {
 		broken = "at 0.1s without majority-to-commit\nat 0.1s put c1 x 1\n"
 		fork   = "future 1\n" + start + "at 50ms expect leaders 1\nfuture 2 from 1 at 0.1s\n"
 	)
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		lines, flags string
 		status       int
 		want         string // appears exactly once
 	}{
-		{start + "at 1s expect s1 leads", "", 0, "✓ at 1s expect s1 leads\n"},
-		{start + "at 1s expect s1 leads\nat 1s expect not s1 leads", "", 7, "✗ at 1s expect not s1 leads (line 7): S1 leads term 1"},
-		{start + "at 1s expect s2 log 2", "--json", 7, `"S2 has the log 1"`},
-		{start + "at 2s expect s1 leads", "", 7, "not checked: the run ends at 1s"},
-		{start + "at 0.1s expect s1 leads\nat 1s expect s2 leads", "--at 0.5s", 0, "expect"},
-		{start + "at 0.1s expect s2 leads", "--at 0.5s --json", 7, "S2 is a follower in term 1"},
-		{start + "at 0s when s2 leads heal", "", 0, "never triggered: at 0s when s2 leads heal"},
-		{start + "at 0s when s1 leads restart s1", "", 0, "not done: at 0s when s1 leads restart s1: "},
-		{start + broken + "at 1s expect violation acknowledged-means-durable", "", 0, "✓"},
-		{start + broken + "at 1s expect violation progress", "", 3, "✗"},
-		{fork + "at 1s expect s2 leads", "", 7, "✗ future 2: at 1s expect s2 leads"},
-		{fork + "at 1s expect s1 leads", "", 0, "expect leaders 1"},
-		{start + "at 1s when s2 leads note Good\n# hint: Crash\nat 1s note Elect", "", 0, "\n\nthe task at 1s waits for the student: Elect\n1 stop, 0 questions, 1 task, 1 hint\n"},
-		{start + "at 1s when s2 leads note Good\nat 1s note Elect", "--json", 0, `"triggered"`},
-		{start + "at 1s when s1 leads note Good\nat 1s note Elect", "", 0, "`when s1 leads` at 1s holds at once"},
-		{start + "at 0s when s1 leads note Good\nat 0s note Elect", "", 0, "before the student does anything"},
-		{"future 1\nat 0s note A\nfuture 2 from 1 at 0.1s\nat 1s ask \"B?\" right \"Yes\" \"Good\" | \"No\" \"Bad\"", "", 0, "2 stops, 1 question, 0 tasks, 0 hints"},
-		{"future 1\nat 0s note A\nat 0s crash s1\nat 0.1s crash s2\nat 0.1s note B\nfuture 2 from 1 at 50ms\nat 0.1s crash s3\nat 0.1s note B\nat 1s expect leaders 0", "", 0, "3 stops"},
-		{fork + broken, "", 3, "future 2: violation of"},
-		{"future 1\n" + start + "future 2 from 1 at 0.1s\n" + broken, "", 0, "digest"},
+		"holds":                    {start + "at 1s expect s1 leads", "", 0, "✓ at 1s expect s1 leads\n"},
+		"negation fails":           {start + "at 1s expect s1 leads\nat 1s expect not s1 leads", "", 7, "✗ at 1s expect not s1 leads (line 7): S1 leads term 1"},
+		"fails in JSON":            {start + "at 1s expect s2 log 2", "--json", 7, `"S2 has the log 1"`},
+		"after the end":            {start + "at 2s expect s1 leads", "", 7, "not checked: the run ends at 1s"},
+		"after --at":               {start + "at 0.1s expect s1 leads\nat 1s expect s2 leads", "--at 0.5s", 0, "expect"},
+		"fails before --at":        {start + "at 0.1s expect s2 leads", "--at 0.5s --json", 7, "S2 is a follower in term 1"},
+		"never triggered":          {start + "at 0s when s2 leads heal", "", 0, "never triggered: at 0s when s2 leads heal"},
+		"action refused":           {start + "at 0s when s1 leads restart s1", "", 0, "not done: at 0s when s1 leads restart s1: "},
+		"expected violation":       {start + broken + "at 1s expect violation acknowledged-means-durable", "", 0, "✓"},
+		"other violation":          {start + broken + "at 1s expect violation progress", "", 3, "✗"},
+		"fails in a future":        {fork + "at 1s expect s2 leads", "", 7, "✗ future 2: at 1s expect s2 leads"},
+		"shared by futures":        {fork + "at 1s expect s1 leads", "", 0, "expect leaders 1"},
+		"waiting task":             {start + "at 1s when s2 leads note Good\n# hint: Crash\nat 1s note Elect", "", 0, "\n\nthe task at 1s waits for the student: Elect\n1 stop, 0 questions, 1 task, 1 hint\n"},
+		"task in JSON":             {start + "at 1s when s2 leads note Good\nat 1s note Elect", "--json", 0, `"triggered"`},
+		"task already won":         {start + "at 1s when s1 leads note Good\nat 1s note Elect", "", 0, "`when s1 leads` at 1s holds at once"},
+		"task wins by itself":      {start + "at 0s when s1 leads note Good\nat 0s note Elect", "", 0, "before the student does anything"},
+		"stops of all futures":     {"future 1\nat 0s note A\nfuture 2 from 1 at 0.1s\nat 1s ask \"B?\" right \"Yes\" \"Good\" | \"No\" \"Bad\"", "", 0, "2 stops, 1 question, 0 tasks, 0 hints"},
+		"same note in two futures": {"future 1\nat 0s note A\nat 0s crash s1\nat 0.1s crash s2\nat 0.1s note B\nfuture 2 from 1 at 50ms\nat 0.1s crash s3\nat 0.1s note B\nat 1s expect leaders 0", "", 0, "3 stops"},
+		"violation in a future":    {fork + broken, "", 3, "future 2: violation of"},
+		"futures without expect":   {"future 1\n" + start + "future 2 from 1 at 0.1s\n" + broken, "", 0, "digest"},
 	} {
-		r := invoke(t, lectureHeader+c.lines, strings.Fields("run - "+c.flags)...)
-		r.wantStatus(c.status)
-		if n := strings.Count(r.stdout, c.want); n != 1 {
-			t.Errorf("stdout has %q %d times, want once\n%v", c.want, n, r)
-		}
-		if got, want := json.Valid([]byte(r.stdout)), strings.Contains(c.flags, "json"); got != want {
-			t.Errorf("stdout is JSON: got %t, want %t\n%v", got, want, r)
-		}
+		t.Run(name, func(t *testing.T) {
+			r := invoke(t, lectureHeader+c.lines, strings.Fields("run - "+c.flags)...)
+			r.wantStatus(c.status)
+			if n := strings.Count(r.stdout, c.want); n != 1 {
+				t.Errorf("stdout has %q %d times, want once\n%v", c.want, n, r)
+			}
+			if got, want := json.Valid([]byte(r.stdout)), strings.Contains(c.flags, "json"); got != want {
+				t.Errorf("stdout is JSON: got %t, want %t\n%v", got, want, r)
+			}
+		})
 	}
 }
 
@@ -83,8 +85,12 @@ func TestFailedExpectationNamesTheExtensionsThatAreOn(t *testing.T) {
 			}
 			_, rest, _ := strings.Cut(out, "extensions that are on: ")
 			named, _, _ := strings.Cut(rest, "\n")
-			expect.Equal(t, "the extensions named in\n"+out, named, c.extensions)
-			expect.Equal(t, "\"add --explain\" appears in\n"+out, strings.Contains(out, "add --explain"), c.suggestsExplain)
+			if named != c.extensions {
+				t.Errorf("the report names the extensions %q as on, want %q:\n%s", named, c.extensions, out)
+			}
+			if got := strings.Contains(out, "add --explain"); got != c.suggestsExplain {
+				t.Errorf("the report says \"add --explain\": got %t, want %t\n%s", got, c.suggestsExplain, out)
+			}
 		})
 	}
 }
@@ -104,16 +110,16 @@ func TestRunAcceptsAScenarioNameAndSuggestsOneForATypo(t *testing.T) {
 func TestTheWindowPrefersAFileToALessonOfTheSameName(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if err := os.WriteFile("lesson-2", []byte("# Mine\nseed 2"), 0o644); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the file that shadows a lesson: %v", err)
 	}
 	if o, err := resolveOpening(t.Context(), program(), openOptions{scenario: "Lesson-1"}, Streams{}); err != nil || o.Address != "open=lesson-1" {
-		t.Errorf("Lesson-1: got the address %q and the error %v, want open=lesson-1", o.Address, err)
+		t.Errorf("Lesson-1, which no file shadows: got the address %q and the error %v, want open=lesson-1", o.Address, err)
 	}
 	o, err := resolveOpening(t.Context(), program(), openOptions{scenario: "lesson-2"}, Streams{})
 	if err != nil {
 		t.Fatalf("opening the file lesson-2: %v", err)
 	}
-	if expect.Equal(t, "the address of the file lesson-2", o.Address, "") {
+	if expect.Equal(t, "the built-in address that opens despite the local file lesson-2", o.Address, "") {
 		expect.Equal(t, "the scenario of the file lesson-2", o.Scenario.Source.Text, "# Mine\nseed 2")
 	}
 }

@@ -38,48 +38,56 @@ func withFailure(t *testing.T, text string, f failedtest.Failure) string {
 const busyRun = "servers 3\nclients 5\nfor 2s\nat 0s timeout s1\nat 1s crash s3\n"
 
 func TestTheExplanationOfAFailedTestHasOnlyItsCauses(t *testing.T) {
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		file   string
 		status int
 		want   []string
 	}{
-		{withFailure(t, busyRun, failedtest.Failure{Server: 1, Index: 1, Advice: "Look."}), StatusOK,
+		"failed assertion": {withFailure(t, busyRun, failedtest.Failure{Server: 1, Index: 1, Advice: "Look."}), StatusOK,
 			[]string{"S3 crashes", "S1 wins term 1", "The chain of causes", "^^^", "hint     Look."}},
-		{withFailure(t, "without majority-to-win pre-vote\nfor 1s\nat 0s timeout s1 s2\n", failedtest.Failure{}), StatusUnsafe,
+		"violation": {withFailure(t, "without majority-to-win pre-vote\nfor 1s\nat 0s timeout s1 s2\n", failedtest.Failure{}), StatusUnsafe,
 			[]string{"The chain of causes", "election timer"}},
 	} {
-		r := invoke(t, c.file, "run", "-", "--explain")
-		r.wantStatus(c.status)
-		r.wantInStdout(c.want...)
-		r.wantNotInStdout("kept")
-		lines := strings.Split(strings.TrimSpace(r.stdout), "\n")
-		first, last := lines[0], lines[len(lines)-1]
-		if !strings.HasPrefix(first, "FAIL example, at ") || !strings.HasSuffix(first, ": the message") {
-			t.Errorf(`got the first line %q, want "FAIL example, at ...: the message"`, first)
-		}
-		expect.Equal(t, "the last line, which must repeat the first", last, first)
-		if len(lines) > 60 {
-			t.Errorf("got %d lines, want at most 60\n%v", len(lines), r)
-		}
+		t.Run(name, func(t *testing.T) {
+			r := invoke(t, c.file, "run", "-", "--explain")
+			r.wantStatus(c.status)
+			r.wantInStdout(c.want...)
+			r.wantNotInStdout("kept")
+			lines := strings.Split(strings.TrimSpace(r.stdout), "\n")
+			first, last := lines[0], lines[len(lines)-1]
+			if !strings.HasPrefix(first, "FAIL example, at ") || !strings.HasSuffix(first, ": the message") {
+				t.Errorf(`got the first line %q, want "FAIL example, at ...: the message"`, first)
+			}
+			expect.Equal(t, "the last line, which must repeat the first", last, first)
+			if len(lines) > 60 {
+				t.Errorf("the explanation has %d lines, want at most 60\n%v", len(lines), r)
+			}
+		})
 	}
 }
 
 func TestRunMentionsAFailedTestOnlyInItsOwnRun(t *testing.T) {
 	file := withFailure(t, busyRun, failedtest.Failure{})
 	const note = "note: this run differs from the one in which the test example failed"
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		file, flag        string
 		mentions, differs bool
 	}{
-		{file, "--explain=false", true, false},
-		{file, "--json", false, false},
-		{file, "--seed=7", false, false},
-		{strings.Replace(file, "crash s3", "crash s2", 1), "--explain", false, true},
+		"same run":     {file, "--explain=false", true, false},
+		"JSON output":  {file, "--json", false, false},
+		"another seed": {file, "--seed=7", false, false},
+		"edited file":  {strings.Replace(file, "crash s3", "crash s2", 1), "--explain", false, true},
 	} {
-		r := invoke(t, c.file, "run", "-", c.flag)
-		r.wantStatus(StatusOK)
-		expect.Equal(t, c.flag+": the test's message appears in\n"+r.stdout, strings.Contains(r.stdout, "the message"), c.mentions)
-		expect.Equal(t, c.flag+": the note that the run differs appears in\n"+r.stderr, strings.Contains(r.stderr, note), c.differs)
+		t.Run(name, func(t *testing.T) {
+			r := invoke(t, c.file, "run", "-", c.flag)
+			r.wantStatus(StatusOK)
+			if got := strings.Contains(r.stdout, "the message"); got != c.mentions {
+				t.Errorf("stdout has the failed test's text \"the message\": got %t, want %t\n%v", got, c.mentions, r)
+			}
+			if got := strings.Contains(r.stderr, note); got != c.differs {
+				t.Errorf("stderr has %q: got %t, want %t\n%v", note, got, c.differs, r)
+			}
+		})
 	}
 }
 

@@ -72,18 +72,20 @@ func TestReportsMatchTheirGoldenFiles(t *testing.T) {
 		"duplicate": {onScreen, duplicate, "-"},
 		"election":  {onScreen, twoLeaders, "-"},
 	} {
-		out, _ := runStyled(t, c.style, c.stdin, strings.Fields("run "+c.args)...)
-		got := regexp.MustCompile(`['"]?`+regexp.QuoteMeta(dir)+`.(\S+\.raft)['"]?`).ReplaceAllString(lastReport(out), "TMP/$1")
-		got = strings.ReplaceAll(got, "\x1b", `\e`)
-		file := filepath.Join("testdata", "report-"+name+".txt")
-		if *update {
-			if err := os.WriteFile(file, []byte(got), 0o666); err != nil {
-				t.Fatal(err)
+		t.Run(name, func(t *testing.T) {
+			out, _ := runStyled(t, c.style, c.stdin, strings.Fields("run "+c.args)...)
+			got := regexp.MustCompile(`['"]?`+regexp.QuoteMeta(dir)+`.(\S+\.raft)['"]?`).ReplaceAllString(lastReport(out), "TMP/$1")
+			got = strings.ReplaceAll(got, "\x1b", `\e`)
+			file := filepath.Join("testdata", "report-"+name+".txt")
+			if *update {
+				if err := os.WriteFile(file, []byte(got), 0o666); err != nil {
+					t.Fatalf("updating the golden file: %v", err)
+				}
 			}
-		}
-		if want, err := os.ReadFile(file); err != nil || got != strings.ReplaceAll(string(want), "\r\n", "\n") {
-			t.Errorf("run %s differs from %s (error: %v), which -update rewrites; got\n%s\nwant\n%s", c.args, file, err, got, want)
-		}
+			if want, err := os.ReadFile(file); err != nil || got != strings.ReplaceAll(string(want), "\r\n", "\n") {
+				t.Errorf("run %s differs from %s (error: %v), which -update rewrites; got\n%s\nwant\n%s", c.args, file, err, got, want)
+			}
+		})
 	}
 }
 
@@ -107,10 +109,10 @@ func checkFits(t *testing.T, name, report string) {
 		}
 	}
 	if len(rows) > 22 {
-		t.Errorf("%s: got %d rows, want at most 22:\n%s", name, len(rows), report)
+		t.Errorf("%s: the report has %d rows, want at most 22 to fit one screen:\n%s", name, len(rows), report)
 	}
-	if !regexp.MustCompile(`(?s)\n\n.* [SC]\d+ .*\n\n.* #\d+ .*\n\n  open `).MatchString(report) {
-		t.Errorf("%s: want a figure, an event and an open command, got:\n%s", name, report)
+	if layout := regexp.MustCompile(`(?s)\n\n.* [SC]\d+ .*\n\n.* #\d+ .*\n\n  open `); !layout.MatchString(report) {
+		t.Errorf("%s: want a figure, an event and an open command in this order (%#q), got:\n%s", name, layout, report)
 	}
 }
 
@@ -144,8 +146,11 @@ func TestReportOfASeededBugFitsAndNamesNoRule(t *testing.T) {
 		out, _ := runStyled(t, onScreen, "", "run", "bug:"+bug.Name)
 		report := lastReport(out)
 		checkFits(t, bug.Name, report)
-		if strings.Contains(out, bug.Rule) || strings.Contains(report, " is off") {
-			t.Errorf("bug %s: want neither its rule %s nor \"is off\" in:\n%s", bug.Name, bug.Rule, out)
+		if strings.Contains(out, bug.Rule) {
+			t.Errorf("bug %s: the output names the rule %s, which gives the answer away:\n%s", bug.Name, bug.Rule, out)
+		}
+		if strings.Contains(report, " is off") {
+			t.Errorf("bug %s: the report says that a rule \"is off\", want no such hint:\n%s", bug.Name, report)
 		}
 	}
 }
@@ -161,17 +166,20 @@ func TestOnlyCapturedOutputHasTheLinesForScripts(t *testing.T) {
 		for _, line := range []string{`link, which works while .*http`, `run it again: raftarium`, `violation of .* at .*: S\d applied .* a majority$`} {
 			pattern := regexp.MustCompile("(?m)^" + line)
 			if !pattern.MatchString(captured) {
-				t.Errorf("%s: want %q in captured output, got:\n%s", args, line, captured)
+				t.Errorf("%s: want a line matching %#q in captured output, got:\n%s", args, line, captured)
 			}
 			if pattern.MatchString(screen) {
-				t.Errorf("%s: want no %q on a terminal, got:\n%s", args, line, screen)
+				t.Errorf("%s: want no line matching %#q on a terminal, got:\n%s", args, line, screen)
 			}
 		}
 		checkFits(t, args, lastReport(screen))
-		file := regexp.MustCompile(`open     raftarium ['"]?(.*\.raft)`).FindStringSubmatch(screen)[1]
-		again, _ := runStyled(t, onScreen, "", "run", file)
+		file := regexp.MustCompile(`open     raftarium ['"]?(.*\.raft)`).FindStringSubmatch(screen)
+		if file == nil {
+			t.Fatalf("%s: want a command that opens a .raft file, got:\n%s", args, screen)
+		}
+		again, _ := runStyled(t, onScreen, "", "run", file[1])
 		if title, _, _ := strings.Cut(lastReport(screen), "\n"); !strings.Contains(again, title) {
-			t.Errorf("%s: the saved run lacks %q:\n%s", args, title, again)
+			t.Errorf("%s: replaying the saved run, want the same violation %q, got:\n%s", args, title, again)
 		}
 	}
 }
@@ -180,7 +188,7 @@ func TestReportShowsTheFirstUnexpectedViolation(t *testing.T) {
 	useTemporaryFolder(t)
 	stale, err := os.ReadFile("../../../../docs/scenarios/stale-read.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the scenario: %v", err)
 	}
 	text, _, _ := strings.Cut(string(stale), "\nfuture 2")
 	text += "\nat 1s heal\nat 2s without answer-after-commit\nat 2s put c2 x B\nat 3s expect leaders 4\n"
@@ -207,7 +215,7 @@ func TestEachControlCodeIsEscapedOnItsOwn(t *testing.T) {
 func checkNoControlCodes(t *testing.T, key, value string) {
 	stale, err := os.ReadFile("../../../../docs/scenarios/stale-read.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the scenario: %v", err)
 	}
 	operation := regexp.MustCompile(`(put c\d|get c\d) x( old)?`)
 	if !operation.Match(stale) {
@@ -229,8 +237,13 @@ func checkNoControlCodes(t *testing.T, key, value string) {
 				if out == "" {
 					t.Fatalf("run %s: got only the error %q, want a report", flags, diag)
 				}
-				if !utf8.ValidString(out+diag) || strings.ContainsFunc(out+diag, isCode) {
-					t.Fatalf("run %s: want valid UTF-8 without control codes, got %q", flags, out+diag)
+				for line := range strings.Lines(out + diag) {
+					if !utf8.ValidString(line) {
+						t.Fatalf("run %s (terminal: %t) prints invalid UTF-8 in %q, want it escaped", flags, style.Terminal, line)
+					}
+					if strings.ContainsFunc(line, isCode) {
+						t.Fatalf("run %s (terminal: %t) prints a raw control code in %q, want it escaped", flags, style.Terminal, line)
+					}
 				}
 			}
 		}

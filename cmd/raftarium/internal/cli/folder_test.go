@@ -19,7 +19,7 @@ func folderWith(t *testing.T, files map[string]string) string {
 	dir := t.TempDir()
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing a course file: %v", err)
 		}
 	}
 	return dir
@@ -31,7 +31,7 @@ func TestACourseListsItsFilesInNaturalOrder(t *testing.T) {
 	})
 	course, err := readCourse(t.Context(), dir, program(), Streams{})
 	expect.Equal(t, "readCourse's error", err, nil)
-	expect.Equal(t, "the course", fmt.Sprint(course), "[{a seed 1} {A-2 # Wahl\nseed 2} {a-10 seed 10}]")
+	expect.Equal(t, "the course's files as {name text}", fmt.Sprint(course), "[{a seed 1} {A-2 # Wahl\nseed 2} {a-10 seed 10}]")
 }
 
 func TestAFolderWithAMistakeIsRefusedWithTheReason(t *testing.T) {
@@ -58,8 +58,8 @@ func TestAFolderWarnsOfAFailedExpectation(t *testing.T) {
 	var diag strings.Builder
 	course, err := readCourse(t.Context(), dir, program(), Streams{Err: &diag})
 	expect.Equal(t, "readCourse's error", err, nil)
-	expect.Equal(t, "files in the course", len(course), 2)
-	expect.Equal(t, fmt.Sprintf("lines in the warnings %q", &diag), strings.Count(diag.String(), "\n"), 1)
+	expect.Len(t, "files in the course despite the warning", course, 2)
+	expect.Equal(t, fmt.Sprintf("only b.txt fails; lines in the warnings %q", &diag), strings.Count(diag.String(), "\n"), 1)
 	expect.Contains(t, "the warning", diag.String(), "b.txt: future 2: `at 1s expect s2 leads` fails")
 }
 
@@ -74,31 +74,33 @@ func TestAReplacedLineOfATaskIsOnlyAWarning(t *testing.T) {
 	r.wantInStderr(want)
 	var ofWeb strings.Builder
 	_, err := readCourse(t.Context(), dir, program(), Streams{Err: &ofWeb})
-	expect.Equal(t, "web's error", err, nil)
-	expect.Contains(t, "web's warnings", ofWeb.String(), want)
+	expect.Equal(t, "readCourse's error", err, nil)
+	expect.Contains(t, "readCourse's warnings", ofWeb.String(), want)
 }
 
 func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
 	const start = "servers 3\nworkload none\nelection 1h..2h\nfor 1s\n"
 	const lines = "at 1s move timeout\nat 1s goal s2 leads \"Won.\"\n"
 	const note = "at 1s note Elect S2.\n"
-	for text, want := range map[string]string{
-		start + lines + "at 1s solution Time out S2\n" + note: "",
-		start + lines + "at 1s solution Time out S1\n" + note: "a.txt:7: the task fails",
-		start + lines + "at 1s solution Crash S1\n" + note:    "a.txt:7: the task fails",
-		start + lines + note: "needs a solution",
-		start + note + lines + "at 1s solution Time out S2\n": "the task fails",
+	for name, c := range map[string]struct{ text, want string }{
+		"winning solution": {start + lines + "at 1s solution Time out S2\n" + note, ""},
+		"losing solution":  {start + lines + "at 1s solution Time out S1\n" + note, "a.txt:7: the task fails"},
+		"move not offered": {start + lines + "at 1s solution Crash S1\n" + note, "a.txt:7: the task fails"},
+		"no solution":      {start + lines + note, "needs a solution"},
+		"note too early":   {start + note + lines + "at 1s solution Time out S2\n", "the task fails"},
 	} {
-		dir := folderWith(t, map[string]string{"a.txt": text})
-		status, _, _ := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
-		_, err := readCourse(t.Context(), dir, program(), Streams{})
-		if failsInRun := status == StatusExpectation; failsInRun != (err != nil) {
-			t.Errorf("run has the status %v and web the error %v, want both or neither to fail for:\n%s", namedStatus(status), err, text)
-		}
-		if want == "" && err != nil {
-			t.Errorf("web's error is %v, want none for:\n%s", err, text)
-		}
-		expect.Contains(t, "web's error for\n"+text, fmt.Sprint(err), want)
+		t.Run(name, func(t *testing.T) {
+			dir := folderWith(t, map[string]string{"a.txt": c.text})
+			status, _, _ := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
+			_, err := readCourse(t.Context(), dir, program(), Streams{})
+			if failsInRun := status == StatusExpectation; failsInRun != (err != nil) {
+				t.Errorf("run has the status %v and readCourse the error %v, want both or neither to fail for:\n%s", namedStatus(status), err, c.text)
+			}
+			if c.want == "" && err != nil {
+				t.Errorf("readCourse's error is %v, want none for:\n%s", err, c.text)
+			}
+			expect.Contains(t, "readCourse's error", fmt.Sprint(err), c.want)
+		})
 	}
 }
 
@@ -109,7 +111,7 @@ func TestReadCourseSkipsCheckingAVeryLongTask(t *testing.T) {
 	var diag strings.Builder
 	course, err := readCourse(t.Context(), dir, program(), Streams{Err: &diag})
 	expect.Equal(t, "readCourse's error", err, nil)
-	expect.Equal(t, "files in the course", len(course), 1)
+	expect.Len(t, "files in the course despite the warning", course, 1)
 	expect.Contains(t, "the warnings", diag.String(), "a.txt: the run is too long to check its tasks here")
 }
 
@@ -128,26 +130,28 @@ at 100ms goal leaders 2 and s2 term 2 "Won."
 at 100ms solution Cut off S3, Time out S1, Cut off S1, Time out S3, Write at S3, Time out S2
 at 100ms note Play.
 `
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		text   string
 		status int
 		want   string
 	}{
-		{puzzle, StatusOK, `a.txt:12: The solution also wins with one-vote-per-term switched on, because the replay on real Raft skips the move "Write at S3"`},
-		{strings.Replace(puzzle, "Write at S3, ", "", 1), StatusExpectation, "so the goal does not depend on the flaw"},
+		"a move is skipped":  {puzzle, StatusOK, `a.txt:12: The solution also wins with one-vote-per-term switched on, because the replay on real Raft skips the move "Write at S3"`},
+		"no move is skipped": {strings.Replace(puzzle, "Write at S3, ", "", 1), StatusExpectation, "so the goal does not depend on the flaw"},
 	} {
-		dir := folderWith(t, map[string]string{"a.txt": c.text})
-		r := invoke(t, "", "run", filepath.Join(dir, "a.txt"))
-		r.wantStatus(c.status)
-		r.wantInOutput(c.want)
-		r.wantNotInStdout("the same moves do not win")
+		t.Run(name, func(t *testing.T) {
+			dir := folderWith(t, map[string]string{"a.txt": c.text})
+			r := invoke(t, "", "run", filepath.Join(dir, "a.txt"))
+			r.wantStatus(c.status)
+			r.wantInOutput(c.want)
+			r.wantNotInStdout("the same moves do not win")
 
-		var ofWeb strings.Builder
-		_, err := readCourse(t.Context(), dir, program(), Streams{Err: &ofWeb})
-		if err != nil {
-			ofWeb.WriteString(err.Error())
-		}
-		expect.Equal(t, fmt.Sprintf("web accepts the folder (error: %v)", err), err == nil, c.status == StatusOK)
-		expect.Contains(t, "web's messages", ofWeb.String(), c.want)
+			var ofWeb strings.Builder
+			_, err := readCourse(t.Context(), dir, program(), Streams{Err: &ofWeb})
+			if err != nil {
+				ofWeb.WriteString(err.Error())
+			}
+			expect.Equal(t, fmt.Sprintf("readCourse accepts the folder (error: %v)", err), err == nil, c.status == StatusOK)
+			expect.Contains(t, "readCourse's warnings and error", ofWeb.String(), c.want)
+		})
 	}
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"fmt"
 	"image"
 	"image/png"
 	"io"
@@ -18,13 +19,14 @@ import (
 
 func TestScenariosAreRecognizedAndOnlyUneditedSavesCountAsGenerated(t *testing.T) {
 	for _, file := range scenarios.All() {
-		kind := inputKind(file.Text)
-		expect.Equal(t, file.File()+" is recognized as a scenario or logs (its kind is '"+kind+"')", kind == scenarioInput || kind == logsInput, true)
-		expect.Equal(t, file.File()+" counts as generated as we ship it", isGeneratedScenario(file.Text), false)
+		if kind := inputKind(file.Text); kind != scenarioInput && kind != logsInput {
+			t.Errorf("inputKind of %s = %q, want %q or %q", file.File(), kind, scenarioInput, logsInput)
+		}
+		expect.Equal(t, file.File()+", as shipped, counts as generated", isGeneratedScenario(file.Text), false)
 
 		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %s: %v", file.File(), err)
 		}
 		var saved strings.Builder
 		if _, err := sc.WriteTo(&saved); err != nil {
@@ -38,7 +40,7 @@ func TestScenariosAreRecognizedAndOnlyUneditedSavesCountAsGenerated(t *testing.T
 func TestHistoryFilesAreRecognizedAsInput(t *testing.T) {
 	for seed := range uint64(50) {
 		text := history.Generate(seed).Text
-		expect.Equal(t, "the input kind of\n"+text, inputKind(text), historyInput)
+		expect.Equal(t, fmt.Sprintf("seed %d: inputKind(%q)", seed, text), inputKind(text), historyInput)
 	}
 }
 
@@ -50,14 +52,14 @@ func TestInputKindToleratesTyposButRejectsProse(t *testing.T) {
 		"Week 3\nPrepare the lecture.\n":           notAnInput,
 		"Try this:\nat 1.1s   append c1 x hello\n": notAnInput,
 	} {
-		expect.Equal(t, "the input kind of\n"+text, inputKind(text), want)
+		expect.Equal(t, fmt.Sprintf("inputKind(%q)", text), inputKind(text), want)
 	}
 }
 
 func TestALabelledPNGIsValid(t *testing.T) {
 	var plain bytes.Buffer
 	if err := png.Encode(&plain, image.NewGray(image.Rect(0, 0, 3, 2))); err != nil {
-		t.Fatal(err)
+		t.Fatalf("encoding a blank PNG: %v", err)
 	}
 	name := filepath.Join(t.TempDir(), "a.png")
 	if err := saveImage(name, plain.Bytes(), io.Discard); err != nil {

@@ -10,19 +10,21 @@ import (
 
 func TestHelpExplainsEachBuiltInScenario(t *testing.T) {
 	for _, sc := range scenarios.All() {
-		for _, args := range [][]string{{"help", sc.Name}, {sc.Name, "--help"}} {
-			status, out, stderr := command(t.Context(), program(), "", false, args...)
-			if status != StatusOK {
-				t.Fatalf("%v ends with status %d, want 0:\n%s", args, status, stderr)
-			}
+		t.Run(sc.Name, func(t *testing.T) {
+			for _, args := range [][]string{{"help", sc.Name}, {sc.Name, "--help"}} {
+				status, out, stderr := command(t.Context(), program(), "", false, args...)
+				if status != StatusOK {
+					t.Fatalf("%v ends with status %v, want 0:\n%s", args, namedStatus(status), stderr)
+				}
 
-			unwrapped := strings.Join(strings.Fields(out), " ")
-			for _, want := range []string{sc.Title, sc.Teaches(), "raftarium " + sc.Name + " open it in a window"} {
-				if !strings.Contains(unwrapped, want) {
-					t.Errorf("%v prints\n%s\nwant %q in it", args, out, want)
+				unwrapped := strings.Join(strings.Fields(out), " ")
+				for _, want := range []string{sc.Title, sc.Teaches(), "raftarium " + sc.Name + " open it in a window"} {
+					if !strings.Contains(unwrapped, want) {
+						t.Errorf("%q: want %q in the help, ignoring line breaks, got:\n%s", args, want, out)
+					}
 				}
 			}
-		}
+		})
 	}
 }
 

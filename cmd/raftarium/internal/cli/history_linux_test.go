@@ -20,7 +20,7 @@ func TestHistoryWrapsBetweenWordsOnlyOnATerminal(t *testing.T) {
 	fmt.Fprint(terminal, "|")
 	shown, err := bufio.NewReader(screen).ReadString('|')
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the terminal's screen: %v", err)
 	}
 	shown = strings.TrimSuffix(shown, "|")
 	_, captured, _ := command(t.Context(), program(), staleRead, false, "history", "-")
@@ -34,5 +34,5 @@ func TestHistoryWrapsBetweenWordsOnlyOnATerminal(t *testing.T) {
 	if !hasLongLine(captured) {
 		t.Errorf("want an unwrapped line of over 80 columns in captured output, got:\n%s", captured)
 	}
-	expect.DeepEqual(t, "the words on the terminal", strings.Fields(shown), strings.Fields(captured))
+	expect.DeepEqual(t, "the words on the terminal, which must equal those of captured output", strings.Fields(shown), strings.Fields(captured))
 }

@@ -15,19 +15,21 @@ func TestHistoryHasAStatusForEachAnswer(t *testing.T) {
 	for i := range 40 {
 		crowd += fmt.Sprintf("c%d 0 9 put x %d\n", i, i)
 	}
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		text, want string
 		status     int
 	}{
-		{"C1: |-Wx1-| |-Rx1-|", "Yes, this history", StatusOK},
-		{"C1: |-Wx1-| |-Rx0-|", "`initial x 0`", StatusNotLinear},
-		{crowd + "c 10 11 get x -> 1\nc 12 13 get x -> 2", "It is unknown", StatusLinearUnsure},
-		{"c1 1700000000001 1700000000003 put x 1", "At time 1700000000002,", StatusOK},
-		{"c1 0 4 put x", "standard input: line 1: an argument is missing", StatusMisuse},
+		"linearizable":         {"C1: |-Wx1-| |-Rx1-|", "Yes, this history", StatusOK},
+		"unwritten value read": {"C1: |-Wx1-| |-Rx0-|", "`initial x 0`", StatusNotLinear},
+		"40 concurrent puts":   {crowd + "c 10 11 get x -> 1\nc 12 13 get x -> 2", "It is unknown", StatusLinearUnsure},
+		"Unix times":           {"c1 1700000000001 1700000000003 put x 1", "At time 1700000000002,", StatusOK},
+		"syntax error":         {"c1 0 4 put x", "standard input: line 1: an argument is missing", StatusMisuse},
 	} {
-		r := invoke(t, c.text, "history", "-")
-		r.wantStatus(c.status)
-		r.wantInOutput(c.want)
+		t.Run(name, func(t *testing.T) {
+			r := invoke(t, c.text, "history", "-")
+			r.wantStatus(c.status)
+			r.wantInOutput(c.want)
+		})
 	}
 }
 
@@ -37,11 +39,16 @@ func TestHistoryAsJSONHasUnixTimesAsWritten(t *testing.T) {
 	if err := json.Unmarshal([]byte(out), &j); err != nil {
 		t.Fatalf("decoding the output: %v\n%s", err, errs)
 	}
-	put := j.Operations[0]
-	const want = "1700000000000000001 1700000000000000002 1700000000000000003"
-	if got := fmt.Sprintf("%s %s %s", put.Start, put.Point, *put.End); got != want {
-		t.Errorf("the put's start, linearization point and end are %s, want %s", got, want)
+	if !expect.Len(t, "operations in the JSON", j.Operations, 1) {
+		return
 	}
+	put := j.Operations[0]
+	expect.Equal(t, "the put's start", put.Start, "1700000000000000001")
+	expect.Equal(t, "the put's linearization point", put.Point, "1700000000000000002")
+	if put.End == nil {
+		t.Fatalf("the put has no end, want one:\n%s", out)
+	}
+	expect.Equal(t, "the put's end", *put.End, "1700000000000000003")
 }
 
 func TestHistoryAsJSONHasPointsResultsAndALink(t *testing.T) {
@@ -49,6 +56,9 @@ func TestHistoryAsJSONHasPointsResultsAndALink(t *testing.T) {
 	var j historyJSON
 	if err := json.Unmarshal([]byte(out), &j); err != nil {
 		t.Fatalf("decoding the output: %v\n%s", err, errs)
+	}
+	if !expect.Len(t, "operations in the JSON", j.Operations, 2) {
+		return
 	}
 	put, get := j.Operations[0], j.Operations[1]
 	expect.Equal(t, "the JSON field linearizable", j.Linearizable, "yes")
@@ -68,8 +78,11 @@ func TestHistoriesOnASheetKeepTheOtherQuestions(t *testing.T) {
 	logs, _, _ := strings.Cut(before, "Key for")
 	front, key, _ := strings.Cut(out, "Key for")
 	question, ok := strings.CutPrefix(front, logs)
-	if !ok || !strings.HasPrefix(question, "2. Is this history linearizable?") {
-		t.Fatalf("got\n%s%s\nwant a question 2 about a history after\n%s", out, errs, logs)
+	if !ok {
+		t.Fatalf("with --histories 1, the sheet is\n%s%s\nwant it to begin like the sheet without:\n%s", out, errs, logs)
+	}
+	if want := "2. Is this history linearizable?"; !strings.HasPrefix(question, want) {
+		t.Fatalf("the added question is %q, want it to begin with %q", question, want)
 	}
 	diagram := strings.ReplaceAll(question[strings.Index(question, "   C1:"):], "   C", "C")
 	if _, answer, errs := command(t.Context(), program(), diagram, false, "history", "-"); answer == "" || !strings.Contains(key, "2. "+answer) {

@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 )
 
@@ -24,8 +26,6 @@ func TestHuntReportNamesLaterViolationsAndRemainingSteps(t *testing.T) {
 		var got strings.Builder
 		f.print(&got, []string{"session-table"}, postmortem.Style{})
 		want := "\nlater on, the original run also violates linearizability\n\n" + heading + "\n"
-		if !strings.Contains(got.String(), want) {
-			t.Errorf("with %d steps left, got the report\n%s\nwant it to contain%s", stepsLeft, &got, want)
-		}
+		expect.Contains(t, fmt.Sprintf("the report with %d steps left", stepsLeft), got.String(), want)
 	}
 }

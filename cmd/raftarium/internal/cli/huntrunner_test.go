@@ -49,29 +49,31 @@ func TestHuntHelpMentionsCrashesOnlyIfTheHuntHasThem(t *testing.T) {
 	for _, judged := range [][]check.Property{nil, {check.ElectionSafety}} {
 		p.Code.Judged = judged
 		if has := strings.Contains(newHunt(p, Streams{}).Long, "partitions, crashes"); has != (judged == nil) {
-			t.Errorf("judged by %v: the help mentions crashes: got %t, want %t", judged, has, judged == nil)
+			t.Errorf("checking the properties %v (empty for all), hunt's help says \"partitions, crashes\": got %t, want %t", judged, has, judged == nil)
 		}
 	}
 }
 
 func TestHuntNamesAnUndecidedSeed(t *testing.T) {
 	for _, json := range []bool{false, true} {
-		var out strings.Builder
-		tr := huntRunner{flags: huntOptions{json: json, out: filepath.Join(t.TempDir(), "run.txt")}, command: "raftarium hunt", streams: Streams{Out: &out, Err: &out}}
-		var trial hunt.Trial
-		trial.Seed = 13
-		trial.Scenario = hunt.Scenario(hunt.Default(program().Code), trial.Seed)
-		trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown}
-		if err := tr.record(&trial); err != nil {
-			t.Fatalf("recording seed 13 with --json=%t: %v", json, err)
-		}
-		expect.Contains(t, fmt.Sprintf("the output with --json=%t", json), out.String(), "raftarium hunt --from 13 --seeds 1")
-		expect.Equal(t, fmt.Sprintf("undecided seeds with --json=%t", json), tr.summary.Undecided, 1)
-		if err := tr.saveUndecided(); err != nil {
-			t.Fatalf("saving the undecided run with --json=%t: %v", json, err)
-		}
-		if text, err := os.ReadFile(tr.flags.out); err != nil || !strings.Contains(string(text), "seed 13\n") {
-			t.Errorf("got the saved scenario %q and the error %v, want seed 13 in it", text, err)
-		}
+		t.Run(fmt.Sprint("--json=", json), func(t *testing.T) {
+			var out strings.Builder
+			tr := huntRunner{flags: huntOptions{json: json, out: filepath.Join(t.TempDir(), "run.txt")}, command: "raftarium hunt", streams: Streams{Out: &out, Err: &out}}
+			var trial hunt.Trial
+			trial.Seed = 13
+			trial.Scenario = hunt.Scenario(hunt.Default(program().Code), trial.Seed)
+			trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown}
+			if err := tr.record(&trial); err != nil {
+				t.Fatalf("recording seed 13: %v", err)
+			}
+			expect.Contains(t, "the output for the undecided seed 13", out.String(), "raftarium hunt --from 13 --seeds 1")
+			expect.Equal(t, "undecided seeds in the summary", tr.summary.Undecided, 1)
+			if err := tr.saveUndecided(); err != nil {
+				t.Fatalf("saving the undecided run: %v", err)
+			}
+			if text, err := os.ReadFile(tr.flags.out); err != nil || !strings.Contains(string(text), "seed 13\n") {
+				t.Errorf("got the saved scenario %q and the error %v, want seed 13 in it", text, err)
+			}
+		})
 	}
 }

@@ -30,6 +30,16 @@ func summaryOf(t *testing.T, judged []check.Property, from uint64, progress ...c
 	return &tr.summary
 }
 
+func checkSummary(t *testing.T, got, begin, end string) {
+	t.Helper()
+	if !strings.HasPrefix(got, begin) {
+		t.Errorf("the hunt's summary is %q, want it to begin with %q", got, begin)
+	}
+	if !strings.HasSuffix(got, end) {
+		t.Errorf("the hunt's summary is %q, want it to end with %q", got, end)
+	}
+}
+
 func TestHuntCountsRunsWhoseProgressIsNotJudged(t *testing.T) {
 	for name, c := range map[string]struct {
 		summary    *huntSummary
@@ -42,12 +52,12 @@ func TestHuntCountsRunsWhoseProgressIsNotJudged(t *testing.T) {
 			"seed 2, progress not judged: slow slow \n", "none failed; progress not judged in 2 long runs, first in seed 2\n",
 		},
 	} {
-		var b strings.Builder
-		c.summary.print(&b, time.Second)
-		expect.Equal(t, name+": exit status", namedStatus(c.summary.Status), StatusOK)
-		if got := b.String(); !strings.HasPrefix(got, c.begin) || !strings.HasSuffix(got, c.end) {
-			t.Errorf("%s: got the summary %q, want it to begin with %q and end with %q", name, got, c.begin, c.end)
-		}
+		t.Run(name, func(t *testing.T) {
+			var b strings.Builder
+			c.summary.print(&b, time.Second)
+			expect.Equal(t, "exit status", namedStatus(c.summary.Status), StatusOK)
+			checkSummary(t, b.String(), c.begin, c.end)
+		})
 	}
 }
 
@@ -72,7 +82,5 @@ func TestMergeKeepsTheLowestSeedThatIsNotJudged(t *testing.T) {
 	}
 
 	const begin, end = "seed 1, progress not judged: slow \n", "none failed; progress not judged in 3 long runs, first in seed 1\n"
-	if got := m.text(); !strings.HasPrefix(got, begin) || !strings.HasSuffix(got, end) {
-		t.Errorf("got the merged summary %q, want it to begin with %q and end with %q", got, begin, end)
-	}
+	checkSummary(t, m.text(), begin, end)
 }

@@ -25,7 +25,7 @@ func asUTF16(text string) string {
 	return b.String()
 }
 
-func TestMergeReadsShardsInUTF16(t *testing.T) {
+func TestMergeExpandsGlobsAndReadsShardsInUTF16(t *testing.T) {
 	dir := t.TempDir()
 	for i, status := range []int{3, 0} {
 		failed := "[]"
@@ -37,7 +37,7 @@ func TestMergeReadsShardsInUTF16(t *testing.T) {
 {"summary":true,"hunt":"h","from":1,"seeds":2,"shard":"%d/2","tried":1,"undecided":0,"failed":%s,"status":%d%s}
 `, i+1, status, i+1, failed, status, failure)
 		if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("shard-%d.jsonl", i)), []byte(asUTF16(text)), 0o600); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing a shard: %v", err)
 		}
 	}
 	r := invoke(t, "", "hunt", "--merge", filepath.Join(dir, "shard-*.jsonl"))
@@ -55,7 +55,16 @@ func TestBuiltInScenariosRunByNameUnlessAFileShadowsThem(t *testing.T) {
 		r.wantStatus(StatusOK)
 		r.wantInStdout("seed 8:")
 	}
-	// All scenarios in the examples of the help exist.
+	if err := os.WriteFile("figure8.txt", []byte("seed 77\n"), 0o600); err != nil {
+		t.Fatalf("writing the file that shadows figure8: %v", err)
+	}
+	invoke(t, "", "run", "figure8.txt", "--for", "1s").wantInStdout("seed 77:")
+	r := invoke(t, "", "run", "figur8.txt")
+	r.wantStatus(StatusMisuse)
+	r.wantInStderr(`did you mean "figure8.txt"`)
+}
+
+func TestHelpNamesOnlyBuiltInScenarioFiles(t *testing.T) {
 	for _, help := range [][]string{{"--help"}, {"run", "--help"}, {"web", "--help"}} {
 		_, text, _ := command(t.Context(), program(), "", false, help...)
 		for word := range strings.FieldsSeq(text) {
@@ -64,13 +73,6 @@ func TestBuiltInScenariosRunByNameUnlessAFileShadowsThem(t *testing.T) {
 			}
 		}
 	}
-	if err := os.WriteFile("figure8.txt", []byte("seed 77\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	invoke(t, "", "run", "figure8.txt", "--for", "1s").wantInStdout("seed 77:")
-	r := invoke(t, "", "run", "figur8.txt")
-	r.wantStatus(StatusMisuse)
-	r.wantInStderr(`did you mean "figure8.txt"`)
 }
 
 func TestARunSavedFromFreePlayRuns(t *testing.T) {
@@ -90,15 +92,17 @@ func TestStepsThatCouldNotBeDoneAreReported(t *testing.T) {
 	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
 		t.Fatalf("decoding the report %q: %v", stdout, err)
 	}
-	expect.Equal(t, "not_done_count", got.Count, 25)
+	expect.Equal(t, "not_done_count after 25 restarts of a running server", got.Count, 25)
 	if len(got.NotDone) != 10 {
-		t.Fatalf("not_done is %q, want 10 steps", got.NotDone)
+		t.Fatalf("not_done is %q, want only 10 of the 25 steps", got.NotDone)
 	}
 	if want := "at 1s restart s1: "; !strings.HasPrefix(got.NotDone[0], want) {
 		t.Errorf("not_done[0] is %q, want it to begin with %q", got.NotDone[0], want)
 	}
 	r := invoke(t, text, "run", "-")
-	expect.Equal(t, "steps listed as not done in\n"+r.stdout, strings.Count(r.stdout, "not done: at 1s restart s1: "), 10)
+	if n := strings.Count(r.stdout, "not done: at 1s restart s1: "); n != 10 {
+		t.Errorf("stdout lists %d steps as not done, want 10\n%v", n, r)
+	}
 	r.wantInStdout("\nnot done: 15 other steps\n")
 }
 
@@ -112,7 +116,7 @@ func TestDropTakesTheNumberInTheTrace(t *testing.T) {
 		}
 		data, err := os.ReadFile(name)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading the trace: %v", err)
 		}
 		for text := range strings.Lines(string(data)) {
 			var l traceLine
@@ -131,8 +135,9 @@ func TestDropTakesTheNumberInTheTrace(t *testing.T) {
 		middle := l.Sent + (l.At-l.Sent)/2
 		for _, again := range trace(fmt.Sprintf("%sat %dns drop %d\n", scenario, middle, l.Message)) {
 			if again.Message == l.Message {
-				if again.Kind != "lost" || again.Text == l.Text {
-					t.Errorf("the trace has %+v for the dropped message %d, want the kind lost and a text other than %q", again, l.Message, l.Text)
+				expect.Equal(t, fmt.Sprint("the trace's kind for the dropped message ", l.Message), again.Kind, "lost")
+				if again.Text == l.Text {
+					t.Errorf("the dropped message %d still has its delivery's text %q, want another", l.Message, l.Text)
 				}
 				return
 			}
@@ -154,8 +159,11 @@ func TestFlagsAreReadAsPeopleTypeThem(t *testing.T) {
 		_, rest, _ := strings.Cut(text, `"digest"`)
 		return rest
 	}
-	if digest(want) == "" || digest(same) != digest(want) {
-		t.Errorf("loosely typed flags give\n%s%s\nwant the digest of\n%s", same, stderr, want)
+	if digest(want) == "" {
+		t.Fatalf("setup: the run with well-formed flags prints no digest:\n%s", want)
+	}
+	if digest(same) != digest(want) {
+		t.Errorf("loosely typed flags give\n%s%s\nwant the same digest as with well-formed flags:\n%s", same, stderr, want)
 	}
 }
 
@@ -175,6 +183,9 @@ func TestAnUnknownFlagGetsOurEquivalentSuggested(t *testing.T) {
 		r.wantStatus(StatusMisuse)
 		r.wantInStderr(want)
 	}
+}
+
+func TestTheVersionCommandMatchesTheVersionFlag(t *testing.T) {
 	r := invoke(t, "", "version")
 	r.wantStatus(StatusOK)
 	expect.Equal(t, "version prints something", r.stdout != "", true)

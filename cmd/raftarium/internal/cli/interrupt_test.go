@@ -51,18 +51,24 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 	r := hunt(`"violations"`, "--json", "--without", "majority-to-commit")
 	r.wantStatus(StatusUnsafe)
 	lines := slices.Collect(strings.Lines(r.stdout))
+	if len(lines) == 0 {
+		t.Fatalf("stdout is empty, want a line for each seed and a summary\n%v", r)
+	}
 	var sum huntSummary
 	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &sum); err != nil {
 		t.Fatalf("decoding the last line of %q: %v", r.stdout, err)
 	}
 	expect.Equal(t, "the last line is a summary", sum.Summary, true)
 	expect.Equal(t, "the summary's status", namedStatus(sum.Status), StatusUnsafe)
-	expect.Equal(t, "seeds tried", sum.Tried, uint64(len(lines)-1))
-	if len(sum.Failed) == 0 || sum.Failure == nil {
-		t.Fatalf("want a failed seed and its details in the summary, got %s", lines[len(lines)-1])
+	expect.Equal(t, "the summary's tried seeds, one for each line before it", sum.Tried, uint64(len(lines)-1))
+	if len(sum.Failed) == 0 {
+		t.Fatalf("want a seed in the summary's field failed, got %s", lines[len(lines)-1])
 	}
-	expect.Equal(t, "the seed of the reported failure", sum.Failure.Seed, sum.Failed[0])
-	expect.Equal(t, "runs tried while minimising", sum.Failure.Tried, 1)
+	if sum.Failure == nil {
+		t.Fatalf("want details in the summary's field failure, got %s", lines[len(lines)-1])
+	}
+	expect.Equal(t, "the reported failure's seed, which must be the first failed one", sum.Failure.Seed, sum.Failed[0])
+	expect.Equal(t, "runs tried while minimising, which the interrupt must stop", sum.Failure.Tried, 1)
 
 	r = invoke(t, r.stdout, "hunt", "--merge", "-")
 	r.wantStatus(StatusUnsafe)
@@ -91,10 +97,10 @@ func TestAHuntThatCannotBeWrittenStopsEarly(t *testing.T) {
 	}
 	one := count(io.Discard, "1")
 	if one == 0 {
-		t.Fatal("setup: a hunt of one seed made no machines, want some to compare with")
+		t.Fatal("setup: a hunt of one seed created no Raft nodes, want some to compare with")
 	}
 	if got := count(full{}, "60"); got > 10*one {
-		t.Errorf("with a failing stdout, a hunt of 60 seeds made %d machines, want at most %d, which is ten seeds' worth", got, 10*one)
+		t.Errorf("with a failing stdout, a hunt of 60 seeds created %d Raft nodes, want at most %d, which is ten seeds' worth", got, 10*one)
 	}
 }
 
@@ -124,7 +130,7 @@ func TestAnInterruptEndsEveryPhase(t *testing.T) {
 						select {
 						case <-t.Context().Done():
 						case <-time.After(time.Minute):
-							t.Errorf("%s: phase %d ignores the interrupt, want the command to end without waiting for it", c.line, phase)
+							t.Errorf("%s: phase %d after the run (a replay or a picture) ignores the interrupt, want the command to end without waiting for it", c.line, phase)
 						}
 					}
 				}
@@ -136,7 +142,7 @@ func TestAnInterruptEndsEveryPhase(t *testing.T) {
 					return "", nil
 				}}
 				status, stdout, stderr := command(ctx, p, "", false, strings.Fields(c.line+broken)...)
-				what := fmt.Sprintf("%s, interrupted in phase %d: ", c.line, phase)
+				what := fmt.Sprintf("%s, interrupted in phase %d after the run: ", c.line, phase)
 				expect.Equal(t, what+"exit status", namedStatus(status), StatusUnsafe)
 				expect.Contains(t, what+"stdout", stdout, "violation of")
 				expect.Contains(t, what+"stderr", stderr, "interrupted")

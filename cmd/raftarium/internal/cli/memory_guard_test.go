@@ -32,7 +32,7 @@ func TestARunStopsBeforeTheMemoryRunsOut(t *testing.T) {
 	}
 	// There is a check after each memoryCheckEvents events, and the eighth one exceeds the limit.
 	if got.Events < 8*memoryCheckEvents || got.Events > 9*memoryCheckEvents+chunkEvents {
-		t.Errorf("the run stopped after %d events, want %d to %d", got.Events, 8*memoryCheckEvents, 9*memoryCheckEvents+chunkEvents)
+		t.Errorf("the run stopped after %d events, want %d to %d, because the eighth memory check finds 800 of 1000 MB in use", got.Events, 8*memoryCheckEvents, 9*memoryCheckEvents+chunkEvents)
 	}
 	expect.Equal(t, "exit status", namedStatus(status), StatusFailed)
 	expect.Equal(t, "the JSON field interrupted", got.Interrupted, true)
@@ -53,7 +53,7 @@ func TestAnExpectedViolationStaysExpectedIfTheReplayForUntilFails(t *testing.T) 
 		"at 7s expect violation acknowledged-means-durable\n"
 	args := []string{"run", "-", "--until", "violation:4"} // only the final check finds it
 	if status, _, stderr := command(t.Context(), program(), text, false, args...); status != StatusOK {
-		t.Fatalf("with enough memory: status %d, want %d: %s", status, StatusOK, stderr)
+		t.Fatalf("with enough memory: got status %v, want %v: %s", namedStatus(status), namedStatus(StatusOK), stderr)
 	}
 
 	var runs, used atomic.Uint64
@@ -79,9 +79,11 @@ func TestAHuntStopsBeforeTheMemoryRunsOut(t *testing.T) {
 	status, stdout, stderr := command(withGrowingMemory(t), program(), "", false, "hunt", "--seeds", "1000000", "--jobs", "2", "--for", "4s", "--json")
 	var sum huntSummary
 	lines := strings.Split(strings.TrimSpace(stdout), "\n")
-	expect.Equal(t, "error from decoding the last line", json.Unmarshal([]byte(lines[len(lines)-1]), &sum), nil)
+	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &sum); err != nil {
+		t.Fatalf("decoding the last line %q (stderr: %q): %v", lines[len(lines)-1], stderr, err)
+	}
 	expect.Equal(t, "the last line is a summary", sum.Summary, true)
-	expect.Equal(t, "seeds tried", sum.Tried, uint64(len(lines)-1))
+	expect.Equal(t, "the summary's tried seeds, one for each line before it", sum.Tried, uint64(len(lines)-1))
 	expect.Equal(t, "exit status", namedStatus(status), StatusFailed)
 	expect.Contains(t, "stderr", stderr, "of 1000000 seeds: the run needs 800 MB")
 }
@@ -105,7 +107,8 @@ func TestALargeAllocationIsRefusedWithoutFreeAddressSpace(t *testing.T) {
 			addressesLeft: func() uint64 { return c.left },
 		}
 		if err := guard.checkAlloc(c.bytes); outOfMemory(err) == c.fits {
-			t.Errorf("%s: got the error %v, want the blocks to fit: %v", c.name, err, c.fits)
+			t.Errorf("%s: %d MB fit, with 100 of 1000 MB used and %d MB of addresses left: got %t (error %v), want %t",
+				c.name, c.bytes/mb, c.left/mb, !c.fits, err, c.fits)
 		}
 	}
 }

@@ -31,7 +31,7 @@ func TestTheMemoryLimitIsTheLowestCgroupLimit(t *testing.T) {
 		"nonsense":                              0,
 	} {
 		if got, ok := cgroupLimit(read, groups); got != want || ok != (want > 0) {
-			t.Errorf("cgroupLimit(%q) = %d, %t; want %d, %t", groups, got, ok, want, want > 0)
+			t.Errorf("cgroupLimit(%q) = %d, %t; want %d, %t with the limit files %q", groups, got, ok, want, want > 0, files)
 		}
 	}
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // Shards that are concatenated in one file count separately.
-func TestSeveralShardsInOneFileAreMerged(t *testing.T) {
+func TestShardsInOneFileAreMergedOnlyIfIntact(t *testing.T) {
 	const (
 		one = `{"seed":1,"status":3}
 {"seed":3,"status":6}

@@ -26,12 +26,13 @@ func TestProgressFollowsTheWidthOfTheTerminal(t *testing.T) {
 		var got strings.Builder
 		for b := make([]byte, 1); b[0] != '|'; got.Write(b) {
 			if _, err := screen.Read(b); err != nil {
-				t.Fatal(err)
+				t.Fatalf("reading the terminal's screen: %v", err)
 			}
 		}
 		blanks := strings.Repeat(" ", cmp.Or(c.width, fallbackWidth)-1)
 		if want := "\r" + blanks + "\r" + c.want + "\r" + blanks + "\r|"; got.String() != want {
-			t.Errorf("the progress line, shown and cleared at %d columns:\n got %q\nwant %q", c.width, got.String(), want)
+			t.Errorf("the progress line, shown and cleared at %d columns (0 is unknown; | ends the output):\n got %q\nwant %q",
+				c.width, countSpaces(got.String()), countSpaces(want))
 		}
 	}
 }
@@ -39,7 +40,7 @@ func TestProgressFollowsTheWidthOfTheTerminal(t *testing.T) {
 func TestIsTerminalRejectsDevNullAndDumbTerminals(t *testing.T) {
 	null, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the null device: %v", err)
 	}
 	defer null.Close()
 	expect.Equal(t, "IsTerminal of "+os.DevNull, IsTerminal(null), false)

@@ -1,12 +1,19 @@
 package cli
 
 import (
+	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
 	"raftarium/internal/testutil/expect"
 )
+
+// countSpaces replaces each run of spaces with its length, so that nobody has to count them in a failure.
+func countSpaces(text string) string {
+	return regexp.MustCompile(`  +`).ReplaceAllStringFunc(text, func(run string) string { return fmt.Sprintf("<%d spaces>", len(run)) })
+}
 
 func TestProgressAppearsOnTerminalsOnlyAndIsRemoved(t *testing.T) {
 	start := time.Unix(1000, 0)
@@ -20,10 +27,10 @@ func TestProgressAppearsOnTerminalsOnlyAndIsRemoved(t *testing.T) {
 		return b.String()
 	}
 	expect.Equal(t, "progress without a terminal", run(false, time.Hour), "")
-	expect.Equal(t, "progress of a short run", run(true, meterDelay/2), "")
+	expect.Equal(t, "progress on a terminal before meterDelay has passed", run(true, meterDelay/2), "")
 	empty := "\r" + strings.Repeat(" ", 79) + "\r"
 	want := empty + "1m30s of 10m0s, 1234 events, 90 times real time" + empty
-	expect.Equal(t, "progress after a second on a terminal", run(true, time.Second), want)
+	expect.Equal(t, "progress after a second on a terminal, shown once and cleared once", countSpaces(run(true, time.Second)), countSpaces(want))
 }
 
 func TestALineOfProgressFitsItsRow(t *testing.T) {

@@ -26,7 +26,7 @@ func TestANoteSaysWhyFaultsAreMissing(t *testing.T) {
 		}
 		got := strings.Join(missingFaultNotes(sc.Config), "\n")
 		if !regexp.MustCompile(want).MatchString(got) {
-			t.Errorf("%q: got the notes %q, want a match for %q", settings, got, want)
+			t.Errorf("the settings %q give the notes %q, want a match for %#q (^$ is no note)", settings, got, want)
 		}
 	}
 }

@@ -37,9 +37,12 @@ func opened(t *testing.T, stdin string, args ...string) link.Start {
 	p, address := program(), ""
 	p.Window = func(_ context.Context, o Opening) error { address = o.Address; return nil }
 	status, _, stderr := command(t.Context(), p, stdin, false, args...)
+	if status != StatusOK {
+		t.Fatalf("%q: got exit status %v, want 0\n%s", args, namedStatus(status), stderr)
+	}
 	start, err := link.Parse(address)
-	if status != StatusOK || err != nil {
-		t.Fatalf("%q: got status %d and the error %v, want 0 and a valid address\n%s", args, status, err, stderr)
+	if err != nil {
+		t.Fatalf("%q: parsing the window's address %q: %v", args, address, err)
 	}
 	return start
 }
@@ -84,12 +87,12 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 			start := opened(t, "", strings.Fields(strings.ReplaceAll(rep.Open, `"`, ""))[1:]...)
 			byFlag := opened(t, text, "-", "--at", "violation")
 			byFlag.Name = start.Name
-			expect.Equal(t, "what --at violation opens, compared with the printed command", byFlag, start)
-			expect.Equal(t, "the next event after opening", start.Events+1, v.Event)
+			expect.DeepEqual(t, "what --at violation opens, compared with the printed command", byFlag, start)
+			expect.Equal(t, "the next event after opening, which must be the violation's", start.Events+1, v.Event)
 			expect.Equal(t, "the story's subject", start.About, "violation:1")
 			r := travelTo(t, start)
-			expect.Equal(t, "the digest on opening", failure.Digest(r.Session()), start.Digest)
-			expect.Equal(t, "violations on opening", len(r.Session().Judge().Violations()), 0)
+			expect.Equal(t, "the opened run's digest, which must match the link's", failure.Digest(r.Session()), start.Digest)
+			expect.Len(t, "violations on opening", r.Session().Judge().Violations(), 0)
 			about := story.Subject{Violation: 1}
 			teller := story.New(r.Copy(about.Before), about, r.End().Events)
 			for !teller.Work(chunkEvents) {
@@ -99,7 +102,7 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 				t.Fatalf("got the story %+v, want at least two lines", l)
 			}
 			expect.Equal(t, "the story's last detail", l[len(l)-1].Detail, v.Text)
-			expect.Equal(t, "the story's last event", uint64(l[len(l)-1].Event), v.Event)
+			expect.Equal(t, "the story's last event, which must be the violation's", uint64(l[len(l)-1].Event), v.Event)
 			st, stopped := decoded[state.State](t, text, "run", "-", "--until", "violation")
 			// The link extends to where the checkers report the violation, and --until stops there too. But if only the
 			// final search of the history finds it, --until goes back to the wrong result.
@@ -112,8 +115,11 @@ func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 			if stopped < status {
 				t.Fatalf("--until violation: got status %v, want at least the full run's %v", namedStatus(stopped), namedStatus(status))
 			}
+			if len(st.Verdict.Violations) == 0 {
+				t.Fatalf("--until violation reports no violation, want %q", v.Text)
+			}
 			expect.Equal(t, "the violation at which --until stops", st.Verdict.Violations[0].Text, v.Text)
-			expect.Equal(t, "the time at which --until stops", st.Time, wantTime)
+			expect.Equal(t, "the time at which --until stops, in seconds", st.Time, wantTime)
 		})
 	}
 }
@@ -132,7 +138,7 @@ func TestARunThatIsTooLongForALinkIsSavedWithItsFlags(t *testing.T) {
 		t.Fatalf("got the command %q, want it to open a .raft file", rep.Open)
 	}
 	expect.Equal(t, "the command", rep.Open, "raftarium "+Quote(file)+" --at violation")
-	expect.Equal(t, "the next event after opening", opened(t, "", file, "--at", "violation").Events+1, rep.Verdict.Violations[0].Event)
+	expect.Equal(t, "the next event after opening, which must be the violation's", opened(t, "", file, "--at", "violation").Events+1, rep.Verdict.Violations[0].Event)
 }
 
 func TestALinkOpensAndRunsLikeItsScenario(t *testing.T) {
@@ -140,8 +146,8 @@ func TestALinkOpensAndRunsLikeItsScenario(t *testing.T) {
 	direct, _ := decoded[report](t, want.Scenario, "run", "-")
 	for _, prefix := range []string{"", "#", link.DefaultPage + "#", " 127.0.0.1:8777/a/?b=c#"} {
 		arg := prefix + want.Encode()
-		expect.Equal(t, "opening "+arg, opened(t, "", arg), want)
-		expect.Equal(t, "opening "+arg+" --at 0s", opened(t, "", arg, "--at", "0s"), link.Start{Scenario: want.Scenario, View: "logs"})
+		expect.DeepEqual(t, "the window's start for "+arg, opened(t, "", arg), want)
+		expect.DeepEqual(t, "the window's start for "+arg+" --at 0s", opened(t, "", arg, "--at", "0s"), link.Start{Scenario: want.Scenario, View: "logs"})
 		if got, _ := decoded[report](t, "", "run", arg); got.Digest != direct.Digest {
 			t.Errorf("%s has digest %s, want %s as for the same scenario on stdin", arg, got.Digest, direct.Digest)
 		}
@@ -156,8 +162,8 @@ func TestRunAtShowsTheSameStateAsTheInterface(t *testing.T) {
 			s := travelTo(t, link.Start{Scenario: text, At: at}).Session()
 			what := fmt.Sprintf("%q at %v: ", length, at)
 			expect.Equal(t, what+"exit status", namedStatus(status), StatusOK)
-			expect.Equal(t, what+"time", got.Time, at.Seconds())
-			expect.Equal(t, what+"digest", got.Digest, fmt.Sprintf("%016x", s.Digest()))
+			expect.Equal(t, what+"time in seconds", got.Time, at.Seconds())
+			expect.Equal(t, what+"the digest of run --at, which must match the visualizer's", got.Digest, fmt.Sprintf("%016x", s.Digest()))
 		}
 	}
 }
@@ -176,7 +182,10 @@ func TestUntilGoesBackToAViolationThatOnlyTheFinalCheckFinds(t *testing.T) {
 		st, stopped := decoded[state.State](t, text, "run", "-", "--until", failure.At(i+1))
 		what := "--until " + failure.At(i+1)
 		expect.Equal(t, what+": exit status", namedStatus(stopped), namedStatus(status))
-		expect.Equal(t, what+": events", st.Events, v.Event)
+		expect.Equal(t, what+": the last event, which must be the violation's", st.Events, v.Event)
+		if len(st.Verdict.Violations) <= i {
+			t.Fatalf("%s reports the violations %+v, want at least %d", what, st.Verdict.Violations, i+1)
+		}
 		expect.Equal(t, what+": violation", st.Verdict.Violations[i].Text, v.Text)
 	}
 	if found == 0 {

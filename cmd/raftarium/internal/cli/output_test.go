@@ -20,7 +20,7 @@ func TestTraceAndHistoryRefuseToShareAFile(t *testing.T) {
 		r.wantStatus(StatusMisuse)
 		r.wantInStderr("--trace writes that file")
 		if _, err := os.Stat("tt"); err == nil {
-			t.Errorf("%q: the file tt was written, want no file after a refusal", names)
+			t.Errorf("--trace %s --history %s wrote the file tt, want no file after a refusal", names[0], names[1])
 		}
 	}
 	wantRefusal(t, "tt", filepath.Join(dir, "tt"))
@@ -38,7 +38,7 @@ func TestTraceAndHistoryRefuseToShareAFile(t *testing.T) {
 func TestTraceRefusesTheFileThatStdoutGoesTo(t *testing.T) {
 	out, err := os.Create(filepath.Join(t.TempDir(), "o"))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the file for stdout: %v", err)
 	}
 	defer out.Close()
 	var stderr strings.Builder
@@ -78,7 +78,7 @@ func TestControlCharactersInTheNameOfAFileAreEscaped(t *testing.T) {
 		r := invoke(t, "", "run", name)
 		r.wantInStderr(escaped + `.txt":1:`)
 		if strings.ContainsAny(r.stderr, "\x1b\u202e") {
-			t.Errorf("the name %q: got %q, want no control characters", raw, r.stderr)
+			t.Errorf("the error for the file name %q is %q, want no raw ESC or U+202E", raw, r.stderr)
 		}
 	}
 }

@@ -33,16 +33,18 @@ func TestSplitStatusSeparatesTheVerdictFromOtherErrors(t *testing.T) {
 		{"two errors wrapped", fmt.Errorf("%w, %w", a, b), 0, "a, b"},
 		{"two verdicts", errors.Join(unsafe, statusError(StatusNoProgress)), StatusUnsafe, ""},
 	} {
-		found, rest := splitStatus(c.err)
-		status, text := 0, ""
-		if found != nil {
-			status = int(*found)
-		}
-		if rest != nil {
-			text = rest.Error()
-		}
-		expect.Equal(t, c.name+": exit status", namedStatus(status), namedStatus(c.want))
-		expect.Equal(t, c.name+": other errors", text, c.rest)
+		t.Run(c.name, func(t *testing.T) {
+			found, rest := splitStatus(c.err)
+			status, text := 0, ""
+			if found != nil {
+				status = int(*found)
+			}
+			if rest != nil {
+				text = rest.Error()
+			}
+			expect.Equal(t, fmt.Sprintf("the exit status from splitStatus(%q)", c.err), namedStatus(status), namedStatus(c.want))
+			expect.Equal(t, fmt.Sprintf("the other errors from splitStatus(%q)", c.err), text, c.rest)
+		})
 	}
 }
 
@@ -51,5 +53,5 @@ func TestAWrappedStatusSetsTheExitStatusSilently(t *testing.T) {
 	p.More = []*cobra.Command{{Use: "end", RunE: func(*cobra.Command, []string) error { return fmt.Errorf("ended: %w", Status(7)) }}}
 	r := invokeWith(t.Context(), t, p, "", "end")
 	r.wantStatus(7)
-	expect.Equal(t, "stderr", strings.TrimSpace(r.stderr), "")
+	expect.Equal(t, "stderr of a command that returns a wrapped Status(7)", strings.TrimSpace(r.stderr), "")
 }

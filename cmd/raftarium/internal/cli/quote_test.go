@@ -2,8 +2,6 @@ package cli
 
 import (
 	"testing"
-
-	"raftarium/internal/testutil/expect"
 )
 
 func TestArgumentsAreQuotedForEachSystemsShell(t *testing.T) {
@@ -22,8 +20,11 @@ func TestArgumentsAreQuotedForEachSystemsShell(t *testing.T) {
 		{"it's $5", `'it'\''s $5'`, "'it''s $5'"},
 		{`C:\my labs\`, `'C:\my labs\'`, `"C:\my labs/"`},
 	} {
-		expect.Equal(t, "quoting "+c.arg+" for Linux", quoteFor("linux", c.arg), c.unix)
-		expect.Equal(t, "quoting "+c.arg+" for Windows", quoteFor("windows", c.arg), c.windows)
+		for system, want := range map[string]string{"linux": c.unix, "windows": c.windows} {
+			if got := quoteFor(system, c.arg); got != want {
+				t.Errorf("quoteFor(%s, %#q) = %#q, want %#q", system, c.arg, got, want)
+			}
+		}
 	}
 }
 

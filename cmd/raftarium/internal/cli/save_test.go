@@ -25,10 +25,10 @@ func TestAHuntSavesUnderANewNameIfTheUsualOneIsTaken(t *testing.T) {
 	}
 	// Nobody can overwrite a folder, not even root.
 	if err := os.Remove(usual); err != nil {
-		t.Fatal(err)
+		t.Fatalf("removing the first hunt's file: %v", err)
 	}
 	if err := os.Mkdir(usual, 0o700); err != nil {
-		t.Fatal(err)
+		t.Fatalf("putting a folder in the file's place: %v", err)
 	}
 	file, err := saveScenario("", 7, []byte("servers 3\n"), io.Discard)
 	if err != nil {
@@ -61,11 +61,19 @@ func TestMergeRefusesSeedsOutsideTheHuntsRange(t *testing.T) {
 		"a hunt beyond the last seed": `{"seed":2,"status":0}
 {"summary":true,"hunt":"h","from":2,"seeds":` + last + `,"shard":"1/1","tried":1,"failed":[],"status":0}`,
 	} {
-		if status, _, stderr := command(t.Context(), program(), text, false, "hunt", "--merge", "-"); status == StatusOK || !strings.Contains(stderr, "edited") {
-			t.Errorf("%s: got status %d and %q, want a failure that says \"edited\"", name, status, stderr)
-		}
+		t.Run(name, func(t *testing.T) {
+			r := invoke(t, text, "hunt", "--merge", "-")
+			if r.status == StatusOK {
+				t.Errorf("got exit status 0, want a refusal\n%v", r)
+			}
+			r.wantInStderr("edited")
+		})
 	}
-	// The number of untried seeds below a failure can be as large as the type allows.
+}
+
+// The number of untried seeds below a failure can be as large as the type allows.
+func TestMergeCountsUntriedSeedsUpToTheLargestSeed(t *testing.T) {
+	const last = "18446744073709551615"
 	r := invoke(t, `{"seed":`+last+`,"status":3}
 {"summary":true,"hunt":"h","from":1,"seeds":`+last+`,"shard":"1/1","tried":1,"failed":[`+last+`],"failure":{"seed":`+last+`},"status":3}`, "hunt", "--merge", "-")
 	r.wantStatus(StatusUnsafe)

@@ -5,12 +5,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"raftarium/cmd/raftarium/failure"
-	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
 )
@@ -19,7 +19,7 @@ func TestRunReportsALinkOfAnotherVersion(t *testing.T) {
 	const text = "for 1s\nlatency 5ms\n" // many events share an instant
 	sc, err := script.Parse(strings.NewReader(text), "")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	s, err := failure.After(t.Context(), program().Code, sc, 3)
 	if err != nil {
@@ -30,9 +30,12 @@ func TestRunReportsALinkOfAnotherVersion(t *testing.T) {
 		for _, flag := range []string{"--seed=1", "--seed=2", "--at=1s"} {
 			r := invoke(t, "", "run", address, "--json", flag)
 			r.wantStatus(StatusOK)
-			what := "digest " + digest + " with " + flag
-			expect.Equal(t, what+": \"different run\" appears in\n"+r.stderr, strings.Contains(r.stderr, "different run"), differs)
-			expect.Equal(t, what+": link_differs appears in\n"+r.stdout, strings.Contains(r.stdout, "link_differs"), differs)
+			if got := strings.Contains(r.stderr, "different run"); got != differs {
+				t.Errorf("link digest %s, real digest %s: stderr says \"different run\": got %t, want %t\n%v", digest, failure.Digest(s), got, differs, r)
+			}
+			if got := strings.Contains(r.stdout, "link_differs"); got != differs {
+				t.Errorf("link digest %s, real digest %s: the JSON has link_differs: got %t, want %t\n%v", digest, failure.Digest(s), got, differs, r)
+			}
 		}
 	}
 }
@@ -41,15 +44,18 @@ func TestTheHistoryPageEscapesHTMLInValues(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "h.html")
 	invoke(t, "workload none\nfor 2s\nat 1s put c1 x <i>", "run", "-", "--history", file).wantStatus(StatusOK)
 	page, err := os.ReadFile(file)
-	if want := `"StateDescription":"\u0026#34;\u0026lt;i\u0026gt;`; err != nil || !strings.Contains(string(page), want) {
-		t.Errorf("want the escaped value %s in the history page (error from reading it: %v)", want, err)
+	if err != nil {
+		t.Fatalf("reading the history page: %v", err)
+	}
+	if want := `"StateDescription":"\u0026#34;\u0026lt;i\u0026gt;`; !strings.Contains(string(page), want) {
+		t.Errorf("the history page has %s, want the value <i> escaped as %s", regexp.MustCompile(`"StateDescription":.{0,40}`).FindAll(page, 3), want)
 	}
 }
 
 func TestDecomposedFileNameIsFound(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "5-U\u0308bung.txt"), []byte("for 1s"), 0o600); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the scenario with a decomposed name: %v", err)
 	}
 	invoke(t, "", "run", filepath.Join(dir, "5-\u00dcbung.txt")).wantStatus(StatusOK)
 }
@@ -57,7 +63,7 @@ func TestDecomposedFileNameIsFound(t *testing.T) {
 func TestDecomposedNameOfARecordingIsFound(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "U\u0308bung.txt"), []byte("raftarium recording 9\n"), 0o600); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the recording with a decomposed name: %v", err)
 	}
 	invoke(t, "", filepath.Join(dir, "\u00dcbung.txt")).wantInStderr(`version "9"`) // so the file was read
 }

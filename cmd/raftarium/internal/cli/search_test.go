@@ -32,8 +32,8 @@ func TestWrappedAnswersFitATerminalAndKeepTheirWords(t *testing.T) {
 	text := strings.Join(results, "\n")
 	wrapped := wrapLines(text, helpColumns)
 	for line := range strings.Lines(wrapped) {
-		if len([]rune(strings.TrimRight(line, "\n"))) > helpColumns {
-			t.Errorf("got the line %q, want at most %d columns", line, helpColumns)
+		if n := len([]rune(strings.TrimRight(line, "\n"))); n > helpColumns {
+			t.Errorf("the wrapped line %q has %d columns, want at most %d", line, n, helpColumns)
 		}
 	}
 	expect.DeepEqual(t, "the words after wrapping", strings.Fields(wrapped), strings.Fields(text))
@@ -45,8 +45,11 @@ func TestTheBestAnswerStaysOnTheScreen(t *testing.T) {
 		for rows := 16; rows < 40; rows++ {
 			text := fitResults(heading, results, tty.Size{Columns: 60, Rows: rows})
 			best := wrapLines(heading+results[0], 60)
-			if !strings.HasPrefix(text, best) || strings.Count(text, "\n") >= rows {
-				t.Errorf("%q: want the best answer within %d rows, got\n%s", query, rows, text)
+			if !strings.HasPrefix(text, best) {
+				t.Errorf("search %q on %d rows prints\n%s\nwant it to begin with the best answer:\n%s", query, rows, text, best)
+			}
+			if n := strings.Count(text, "\n"); n >= rows {
+				t.Errorf("search %q prints %d lines, want fewer than the terminal's %d rows:\n%s", query, n, rows, text)
 			}
 		}
 	}

@@ -24,7 +24,7 @@ func TestShardsTryEachSeedExactlyOnce(t *testing.T) {
 			for i := range seeds {
 				want = append(want, 11+i)
 			}
-			expect.DeepEqual(t, fmt.Sprintf("the seeds tried when %d seeds are split into %d shards", seeds, of), all, want)
+			expect.DeepEqual(t, fmt.Sprintf("the seeds tried when %d seeds from 11 on are split into %d shards", seeds, of), all, want)
 		}
 	}
 }
@@ -48,9 +48,12 @@ func TestAShardComesFromTheFlagOrTheEnvironment(t *testing.T) {
 	} {
 		s, err := chooseShard(c.flag, func(name string) string { return c.env[name] })
 		what := fmt.Sprintf("--shard %q with the environment %v", c.flag, c.env)
-		if err == nil {
-			expect.Equal(t, what, s.String(), c.want)
+		if c.want == "" {
+			if err == nil {
+				t.Errorf("%s gives the shard %v, want an error", what, s.String())
+			}
+		} else if err != nil || s.String() != c.want {
+			t.Errorf("%s gives the shard %v and the error %v, want %s", what, s.String(), err, c.want)
 		}
-		expect.Equal(t, fmt.Sprintf("%s is refused (error: %v)", what, err), err != nil, c.want == "")
 	}
 }

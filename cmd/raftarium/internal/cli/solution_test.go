@@ -1,12 +1,12 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
 
 	"raftarium/internal/puzzle/solve"
-	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -14,7 +14,7 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 	// The file comes from the first release with format 8. Do not change it.
 	file, err := os.ReadFile("../../../../netsim/cluster/testdata/format8-turns.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample task: %v", err)
 	}
 	for _, c := range []struct {
 		name, old, new string
@@ -39,7 +39,9 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 		{"turn too long", "turn 300ms", "turn 1h", 2, "like `turn 500ms`"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			expect.Contains(t, "setup: the file to edit", string(file), c.old)
+			if !strings.Contains(string(file), c.old) {
+				t.Fatalf("setup: format8-turns.txt lacks %q, which this case replaces", c.old)
+			}
 			wantRun(t, strings.Replace(string(file), c.old, c.new, 1), "", c.status, c.want)
 		})
 	}
@@ -50,7 +52,7 @@ func oldLeader(t *testing.T, pairs ...string) string {
 	t.Helper()
 	file, err := os.ReadFile("../../../../netsim/cluster/testdata/format8-turns.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample task: %v", err)
 	}
 	for i := 0; i < len(pairs); i += 2 {
 		if !strings.Contains(string(file), pairs[i]) {
@@ -75,8 +77,10 @@ func TestASolutionMayHaveOtherSeparatorsAndQuotes(t *testing.T) {
 	ends := []string{"", ".", "。", " // the shortest"}
 	for i, separator := range []string{", ", ";", "，", "、", "\t", " -> ", " → ", " | ", " and ", ", then ", ". "} {
 		for j, quotes := range [][2]string{{"", ""}, {`"`, `"`}, {"“", "”"}, {"„", "“"}} {
-			list := quotes[0] + strings.Join(moves, quotes[1]+separator+quotes[0]) + quotes[1]
-			wantRun(t, oldLeader(t, storedMoves, list+ends[(i+j)%len(ends)]), "", 0, "wins in 4 moves")
+			t.Run(fmt.Sprintf("separator %q, quotes %s%s", separator, quotes[0], quotes[1]), func(t *testing.T) {
+				list := quotes[0] + strings.Join(moves, quotes[1]+separator+quotes[0]) + quotes[1]
+				wantRun(t, oldLeader(t, storedMoves, list+ends[(i+j)%len(ends)]), "", 0, "wins in 4 moves")
+			})
 		}
 	}
 	wantRun(t, oldLeader(t, storedMoves, `"`+storedMoves+`".`), "", 0, "wins in 4 moves")

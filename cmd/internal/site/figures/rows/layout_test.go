@@ -1,6 +1,7 @@
 package rows
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -26,7 +27,7 @@ func TestTheNumbersOfColumnsNeverRunTogether(t *testing.T) {
 				left, right := placesOf(&list, number(i))[0], placesOf(&list, number(i+1))[0]
 				gap := right.X - left.X - (regularWidth(number(i))+regularWidth(number(i+1)))/2
 				if space := regularWidth(" "); left.Y == right.Y && gap <= space {
-					t.Fatalf("%d entries, %v wide: the column number %d is %v pixels from the next number, want more than %v", length, width, i, gap, space)
+					t.Fatalf("%d entries, %v px wide: the column number %d is %v px from the next, want more than a space (%v px)", length, width, i, gap, space)
 				}
 			}
 		}
@@ -35,21 +36,27 @@ func TestTheNumbersOfColumnsNeverRunTogether(t *testing.T) {
 
 func TestASnapshotBeginsAtTheEdgeOfAColumn(t *testing.T) {
 	for seed := range uint64(300) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		last := 1 + raft.Index(random.IntN(12))
-		compacted := row{node: script.Endpoint{Server: 1}, snapshot: snapshot{index: last, term: 1}, cells: []cell{{index: last + 1}}}
-		behind := row{node: script.Endpoint{Server: 2}}
-		for i := range raft.Index(random.IntN(int(last) + 2)) {
-			behind.cells = append(behind.cells, cell{index: i + 1, label: label{title: "x=a"}})
-		}
-		table := &Table{rows: []row{compacted, behind}}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			last := 1 + raft.Index(random.IntN(12))
+			compacted := row{node: script.Endpoint{Server: 1}, snapshot: snapshot{index: last, term: 1}, cells: []cell{{index: last + 1}}}
+			behind := row{node: script.Endpoint{Server: 2}}
+			for i := range raft.Index(random.IntN(int(last) + 2)) {
+				behind.cells = append(behind.cells, cell{index: i + 1, label: label{title: "x=a"}})
+			}
+			table := &Table{rows: []row{compacted, behind}}
 
-		var list draw.List
-		l := Arrange(onlyLogs, []*Table{table}, 720, false)
-		l.Draw(&list, &ui.Light, table, draw.Point{})
-		box := list.Cmds[slices.IndexFunc(list.Cmds, func(c draw.Cmd) bool { return c.Op == draw.OpRect && c.Stroke == ui.Light.Text })].Rect
-		if !slices.ContainsFunc(l.slots, func(s slot) bool { return s.x <= box.X && box.X <= s.x+1 }) {
-			t.Errorf("seed %d: the snapshot begins at %v, want the beginning of one of the columns %v", seed, box.X, l.slots)
-		}
+			var list draw.List
+			l := Arrange(onlyLogs, []*Table{table}, 720, false)
+			l.Draw(&list, &ui.Light, table, draw.Point{})
+			outline := slices.IndexFunc(list.Cmds, func(c draw.Cmd) bool { return c.Op == draw.OpRect && c.Stroke == ui.Light.Text })
+			if outline < 0 {
+				t.Fatalf("the snapshot up to entry %d has no outline, want one", last)
+			}
+			box := list.Cmds[outline].Rect
+			if !slices.ContainsFunc(l.slots, func(s slot) bool { return s.x <= box.X && box.X <= s.x+1 }) {
+				t.Errorf("the snapshot up to entry %d begins at x=%v, want the x of one of the columns %+v", last, box.X, l.slots)
+			}
+		})
 	}
 }

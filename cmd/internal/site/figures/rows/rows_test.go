@@ -208,14 +208,16 @@ at 320ms timeout s2 s4
 			want: map[string]int{"S1 cannot reach S2": 1, "Minority: 1 of 3": 0},
 		},
 	} {
-		s := open(t, fmt.Sprintf(quietCluster, c.without)+c.actions)
-		h := Record(s.Clone(), after(c.at), c.options)
-		list := drawn(c.options, h.Describe(FrameInput{View: viewAt(s, ms(c.at))}))
-		for text, want := range c.want {
-			if got := len(placesOf(list, text)); got != want {
-				t.Errorf("%s: the picture has %q %d times, want %d", c.name, text, got, want)
+		t.Run(c.name, func(t *testing.T) {
+			s := open(t, fmt.Sprintf(quietCluster, c.without)+c.actions)
+			h := Record(s.Clone(), after(c.at), c.options)
+			list := drawn(c.options, h.Describe(FrameInput{View: viewAt(s, ms(c.at))}))
+			for text, want := range c.want {
+				if got := len(placesOf(list, text)); got != want {
+					t.Errorf("at %d ms, the picture has the text %q %d times, want %d", c.at, text, got, want)
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -224,7 +226,8 @@ func TestTheCellsOfADiskShowNeitherACommitNorACrash(t *testing.T) {
 	s := open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1\nat 200ms crash s1\nat 210ms isolate s1\nat 210ms restart s1")
 	h := Record(s.Clone(), after(220), o)
 	var first []draw.Cmd
-	for _, at := range []int{75, 150, 205, 220} { // saved, committed, crashed and restarted
+	for i, at := range []int{75, 150, 205, 220} {
+		event := []string{"save", "commit", "crash", "restart"}[i]
 		table := h.Describe(FrameInput{View: viewAt(s, ms(at))})
 		var list draw.List
 		p := cellPainter{pen: pen{list: &list, theme: &ui.Light}, style: &Arrange(o, []*Table{table}, 720, false).style}
@@ -233,7 +236,7 @@ func TestTheCellsOfADiskShowNeitherACommitNorACrash(t *testing.T) {
 			first = list.Cmds
 		}
 		if !slices.Equal(list.Cmds, first) {
-			t.Errorf("at %d ms, the cell is %+v, want it unchanged since it was saved: %+v", at, list.Cmds, first)
+			t.Errorf("after the %s, S1's entry 2 is drawn as\n%+v\nwant it unchanged since it was saved:\n%+v", event, list.Cmds, first)
 		}
 	}
 }
@@ -267,7 +270,7 @@ func TestCheckMajorityAcceptsOnlyAMajorityOfTheList(t *testing.T) {
 	} {
 		err := h.CheckMajority(article.Mark{Part: c.list, Nodes: []article.Node{{ID: c.a}, {ID: c.b}}})
 		if (err == nil) != c.want {
-			t.Errorf("S%d and S%d of the %s give the error %v, want a majority: %v", c.a, c.b, c.list, err, c.want)
+			t.Errorf("after S3 of 3 is demoted, S%d and S%d are a majority of the %s: got %t (error %v), want %t", c.a, c.b, c.list, err == nil, err, c.want)
 		}
 	}
 }
@@ -283,7 +286,7 @@ func TestTheArrowOfAReplyHasItsResult(t *testing.T) {
 		"session expired": {Seq: 2, Status: kv.Expired},
 	} {
 		if got, _ := replyLabel(&reply, reader); got.title != want {
-			t.Errorf("the arrow of %+v says %q, want %q", reply, got.title, want)
+			t.Errorf("while the client awaits request 2 (get x), the arrow of the reply %+v says %q, want %q", reply, got.title, want)
 		}
 	}
 }
@@ -301,14 +304,14 @@ func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
 	for _, at := range []int{72, 75, 78, 81} {
 		places := placesOf(drawn(o, h.Describe(FrameInput{View: viewAt(s, ms(at)), Messages: sent, Moving: true})), "x=a")
 		if len(places) != 2 {
-			t.Fatalf("at %d ms, the entry is at %v, want the original and one copy", at, places)
+			t.Fatalf("at %d ms, the entry x=a is drawn at %+v, want the original and one copy", at, places)
 		}
 		heights = append(heights, places[1].Y-places[0].Y)
 	}
 	previous := float32(0)
 	for _, height := range heights {
 		if height <= previous {
-			t.Fatalf("the copy is %v below the original, want it to move down in each step", heights)
+			t.Fatalf("at 72, 75, 78 and 81 ms, the copy is %v px below the original, want it to move down in each step", heights)
 		}
 		previous = height
 	}
@@ -336,45 +339,51 @@ func TestAnAbandonedElectionHasNoArrows(t *testing.T) {
 // Authors combine details and runs that the book does not have.
 func TestAnyRunCanBeDrawnWithAnyDetails(t *testing.T) {
 	for seed := range uint64(12) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		var o Options
-		for _, detail := range []*bool{
-			&o.Logs, &o.Commit, &o.Values, &o.Sessions, &o.Ticks, &o.Refusals, &o.Accepted,
-			&o.Plain, &o.Disk, &o.Vote, &o.Snapshots, &o.Next, &o.Match, &o.Voters,
-		} {
-			*detail = random.IntN(2) == 0
-		}
-		o.From = random.IntN(4)
-		o.Nodes = []script.Endpoint{{Client: 1}, {Server: 3}, {Server: 1}, {Server: 9}, {Server: 2}}
-
-		s := open(t, fmt.Sprintf("seed %d\nservers 3\nclients 1\nkeys 2\nsnapshot 200\nloss 5%%\nfaults crash,partition\n", seed))
-		h := Record(s.Clone(), after(800), o)
-		var tables []*Table
-		for at := 1; at < 800; at += 37 {
-			v := viewAt(s, ms(at))
-			inFlight := slices.DeleteFunc(h.Traffic.News(v.Now, ms(800)), func(m *Message) bool { return m.Sent > v.Now })
-			table := h.Describe(FrameInput{View: v, Messages: inFlight, Moving: true})
-			checkLogs(t, seed, &o, table, v)
-			tables = append(tables, table)
-		}
-
-		for _, narrow := range []bool{false, true} {
-			layout := Arrange(o, tables, 350, narrow)
-			for _, table := range tables {
-				layout.Draw(new(draw.List), &ui.Dark, table, draw.Point{})
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			var o Options
+			for _, detail := range []*bool{
+				&o.Logs, &o.Commit, &o.Values, &o.Sessions, &o.Ticks, &o.Refusals, &o.Accepted,
+				&o.Plain, &o.Disk, &o.Vote, &o.Snapshots, &o.Next, &o.Match, &o.Voters,
+			} {
+				*detail = random.IntN(2) == 0
 			}
-		}
+			o.From = random.IntN(4)
+			o.Nodes = []script.Endpoint{{Client: 1}, {Server: 3}, {Server: 1}, {Server: 9}, {Server: 2}}
+
+			s := open(t, fmt.Sprintf("seed %d\nservers 3\nclients 1\nkeys 2\nsnapshot 200\nloss 5%%\nfaults crash,partition\n", seed))
+			h := Record(s.Clone(), after(800), o)
+			var tables []*Table
+			for at := 1; at < 800; at += 37 {
+				v := viewAt(s, ms(at))
+				inFlight := slices.DeleteFunc(h.Traffic.News(v.Now, ms(800)), func(m *Message) bool { return m.Sent > v.Now })
+				table := h.Describe(FrameInput{View: v, Messages: inFlight, Moving: true})
+				checkLogs(t, &o, table, v)
+				tables = append(tables, table)
+			}
+
+			for _, narrow := range []bool{false, true} {
+				layout := Arrange(o, tables, 350, narrow)
+				for _, table := range tables {
+					layout.Draw(new(draw.List), &ui.Dark, table, draw.Point{})
+				}
+			}
+		})
 	}
 }
 
 // checkLogs checks that each cell is an entry of its server, and is solid only if the cluster has committed it.
-func checkLogs(t *testing.T, seed uint64, o *Options, table *Table, v *cluster.View) {
+func checkLogs(t *testing.T, o *Options, table *Table, v *cluster.View) {
 	t.Helper()
 	for _, r := range table.rows {
 		for _, c := range r.cells {
-			isStored := c.index >= raft.Index(o.From) && v.Server(r.node.Server).Raft.Entry(c.index).Term == c.term
-			if !isStored || (c.committed && v.Ledger.CommittedTerm(c.index) != c.term) {
-				t.Errorf("seed %v, at %v: %v has the cell %+v, want an entry of its log, solid only if committed", seed, v.Now, r.node, c)
+			if c.index < raft.Index(o.From) {
+				t.Errorf("at %v, %v's row shows entry %d, want none before Options.From = %d", v.Now, r.node, c.index, o.From)
+			} else if want := v.Server(r.node.Server).Raft.Entry(c.index).Term; c.term != want {
+				t.Errorf("at %v, %v's row shows entry %d with term %d, want its log's term %d", v.Now, r.node, c.index, c.term, want)
+			}
+			if c.committed && v.Ledger.CommittedTerm(c.index) != c.term {
+				t.Errorf("at %v, %v's row shows entry %d of term %d as committed, but the cluster hasn't committed it", v.Now, r.node, c.index, c.term)
 			}
 		}
 	}
