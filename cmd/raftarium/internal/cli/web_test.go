@@ -22,7 +22,7 @@ import (
 func TestAnAddressInUseIsAFailureThatNamesAFreeOne(t *testing.T) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("occupying a port: %v", err)
 	}
 	defer ln.Close()
 	r := invoke(t, "", "web", "--no-open", "--addr", ln.Addr().String())
@@ -37,7 +37,7 @@ func TestForeignDirectoryIsRefusedBeforeTheBuild(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "thesis.txt")
 	if err := os.WriteFile(file, []byte("my thesis"), 0o644); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the user's file: %v", err)
 	}
 	p := program()
 	p.Package = "raftarium/nowhere"
@@ -57,20 +57,22 @@ func TestForeignDirectoryIsRefusedBeforeTheBuild(t *testing.T) {
 
 func TestThePosterShowsTheStartAndIsOptional(t *testing.T) {
 	plain := &web.Site{Build: "one", Files: []*web.File{{Name: "index.html", Data: []byte(`<picture id="poster"></picture>`)}}}
-	for _, failure := range []error{nil, errors.New("my bug")} {
-		p := program()
-		p.Pictures.FirstScreen = func(_ context.Context, w io.Writer, s Screen) error {
-			_, err := io.WriteString(w, s.Address)
-			return errors.Join(err, failure)
-		}
-		var notes strings.Builder
-		site, err := withPoster(t.Context(), plain, p, "open=appends", Streams{Err: &notes})
-		if err != nil {
-			t.Fatalf("withPoster, when drawing returns the error %v: %v", failure, err)
-		}
-		shown := strings.Contains(string(site.Files[0].Data), base64.StdEncoding.EncodeToString([]byte("open=appends")))
-		expect.Equal(t, fmt.Sprintf("with the error %v, the page has a poster", failure), shown, failure == nil)
-		expect.Equal(t, fmt.Sprintf("the notes %q mention the error", &notes), strings.Contains(notes.String(), "my bug"), failure != nil)
+	for name, failure := range map[string]error{"drawing succeeds": nil, "drawing fails": errors.New("my bug")} {
+		t.Run(name, func(t *testing.T) {
+			p := program()
+			p.Pictures.FirstScreen = func(_ context.Context, w io.Writer, s Screen) error {
+				_, err := io.WriteString(w, s.Address)
+				return errors.Join(err, failure)
+			}
+			var notes strings.Builder
+			site, err := withPoster(t.Context(), plain, p, "open=appends", Streams{Err: &notes})
+			if err != nil {
+				t.Fatalf("withPoster: got the error %v, want none, because the poster is optional", err)
+			}
+			shown := strings.Contains(string(site.Files[0].Data), base64.StdEncoding.EncodeToString([]byte("open=appends")))
+			expect.Equal(t, fmt.Sprintf("the page %q embeds the poster of open=appends", site.Files[0].Data), shown, failure == nil)
+			expect.Equal(t, fmt.Sprintf("the notes %q mention the error", &notes), strings.Contains(notes.String(), "my bug"), failure != nil)
+		})
 	}
 }
 
@@ -86,10 +88,10 @@ func TestAWrittenSiteHasItsProgramAndItsPublishedAddress(t *testing.T) {
 
 	page, err := os.ReadFile(filepath.Join(site, "index.html"))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the written page: %v", err)
 	}
 	if want := `"og:image" content="https://example.org/raft/preview.`; !strings.Contains(string(page), want) {
-		t.Errorf("want the address from --url in index.html: %s", want)
+		t.Errorf("want %s, from --url, in index.html:\n%.3000s", want, page)
 	}
 	if programs, err := filepath.Glob(filepath.Join(site, "raftarium.*.wasm")); err != nil || len(programs) != 1 {
 		t.Errorf("the site has the programs %v (%v), want one", programs, err)

@@ -17,7 +17,7 @@ func givenNode(t *testing.T, exercise string) string {
 	t.Helper()
 	text, err := os.ReadFile("../../../../tests/exercises/" + exercise + "/node.go")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the exercise's skeleton: %v", err)
 	}
 	return string(text)
 }
@@ -54,9 +54,10 @@ func TestOnlyDifferentWorkCountsAsASecondCopy(t *testing.T) {
 			if c.counts && differs {
 				want = twoCopies{graded: c.graded, other: c.other}
 			}
-			for _, name := range []string{dir, archive, filepath.Dir(archive)} {
+			for form, name := range map[string]string{"a folder": dir, "a zip file": archive, "a zip file in a folder": filepath.Dir(archive)} {
 				if got := open(t, name, c.exercise).copies[c.exercise]; got != want {
-					t.Errorf("%q beside %q with the code %.30q, opened as %s: got the copies %+v, want %+v", c.graded, c.other, code, name, got, want)
+					t.Errorf("%s with a draft in %q and the code %.30q in %q: got the copies %+v, want %+v (empty if there is only one)",
+						form, c.graded, code, c.other, got, want)
 				}
 			}
 		}

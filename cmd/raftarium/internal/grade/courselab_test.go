@@ -30,7 +30,7 @@ func TestTheServiceOfALabIsGraded(t *testing.T) {
 	expect.Equal(t, "points for the Raft", all[0].Exercises[0].Points, 80)
 	expect.Equal(t, "the exercise of "+retry.Name, retry.Exercise, serviceExercise)
 	expect.Equal(t, retry.Name+" passed ("+retry.Reason+")", retry.Passed, true)
-	expect.Equal(t, restore.Name+" passed", restore.Passed, false)
+	expect.Equal(t, restore.Name+" passed despite the bug unsaved-sessions", restore.Passed, false)
 	expect.Contains(t, "why "+restore.Name+" failed", restore.Reason, "took effect twice", "(cause: two entries")
 }
 
@@ -44,7 +44,7 @@ func copyLab(t *testing.T, name string, service bool) string {
 		err = os.WriteFile(filepath.Join(dir, "kvraft", "client.go"), []byte(skeleton), 0o666)
 	}
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying the small lab: %v", err)
 	}
 	return dir
 }
@@ -54,7 +54,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 	t.Setenv("BUG", "unsaved-vote")
 	broken := t.TempDir()
 	if err := os.MkdirAll(filepath.Join(broken, "src", "labrpc"), 0o777); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating an empty lab: %v", err)
 	}
 	all, err := Run(t.Context(), Options{
 		Dirs: []string{"../mitlab/testdata/small", broken}, Exercises: []string{labExercise},
@@ -65,7 +65,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 	}
 	election, persistence := all[0].Tests[0], all[0].Tests[5]
 	expect.Equal(t, "election passed ("+election.Reason+")", election.Passed, true)
-	expect.Equal(t, "points for persistence", persistence.Points, 0)
+	expect.Equal(t, "points for persistence with the bug unsaved-vote", persistence.Points, 0)
 	expect.Contains(t, "why persistence failed", persistence.Reason, "with an empty votedFor")
 	expect.Contains(t, "the replay command", persistence.Replay, ".rec.txt")
 	var text, page strings.Builder
@@ -79,7 +79,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 }
 
 func TestALabIsGradedOnItsOwnExercises(t *testing.T) {
-	raftOnly, withService := copyLab(t, "alice", false), copyLab(t, "bob", true)
+	raftOnly, withService := copyLab(t, "raft-only", false), copyLab(t, "with-service", true)
 	for _, c := range []struct{ dir, requested, want string }{
 		{raftOnly, "", "lab"},
 		{withService, "", "lab lab-service"},
@@ -97,7 +97,7 @@ func TestPointsDoNotDependOnOtherSubmissions(t *testing.T) {
 	dirs := []string{copyLab(t, "alice", false), copyLab(t, "bob", true)}
 	seeds := filepath.Join(t.TempDir(), "seeds.txt")
 	if err := os.WriteFile(seeds, []byte("1\n"), 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the seeds: %v", err)
 	}
 	grade := func(dirs ...string) (all []Submission, notes string) {
 		var out, diag bytes.Buffer
@@ -162,13 +162,14 @@ func TestASubmissionInsideTheTeachersLabIsNotGradedOnTheTeachersRaft(t *testing.
 	ann := filepath.Join(teacher, "download", "ann")
 	for _, dir := range []string{teacher, filepath.Join(ann, "src")} {
 		if err := os.CopyFS(dir, os.DirFS("../mitlab/testdata/small")); err != nil {
-			t.Fatal(err)
+			t.Fatalf("copying the small lab: %v", err)
 		}
 	}
 	tree, err := build.Find(open(t, ann).lab)
-	if err != nil || filepath.Base(filepath.Dir(tree.Root)) != "ann" {
-		t.Errorf("got the lab %+v (%v), want Ann's", tree, err)
+	if err != nil {
+		t.Fatalf("finding the lab in Ann's submission: %v", err)
 	}
+	expect.Equal(t, "the owner of the graded lab "+tree.Root, filepath.Base(filepath.Dir(tree.Root)), "ann")
 
 	for _, upload := range []string{"report.pdf", "raft/raft.go", "exercises/" + election + "/node.go"} {
 		dir := filepath.Join(teacher, "download", filepath.Base(upload)+"-only")
@@ -190,20 +191,19 @@ func Trace() {}`))
 
 	all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
 	if s := all[0]; s.NotGraded != s.Of {
-		t.Errorf("got %s because %s, want no grade", s.Score(), s.Exercises[0].Reason)
+		t.Errorf("a lab that calls its own labrpc.Trace: got %s because %s, want no grade", s.Score(), s.Exercises[0].Reason)
 	}
 }
 
 func TestLooseFilesInsideTheTeachersLabEarnNoPointsFromTheTeachersRaft(t *testing.T) {
 	teacher := filepath.Join(t.TempDir(), "src")
 	if err := os.CopyFS(teacher, os.DirFS("../mitlab/testdata/small")); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying the teacher's lab: %v", err)
 	}
 	ann := filepath.Join(teacher, "download", "ann")
 	write(t, filepath.Join(ann, "util.go"), []byte("package raft\n"))
 
 	all, _ := gradeWithNotes(t, Options{Dirs: []string{ann}, Exercises: []string{labExercise}, Limits: lab.DefaultLimits})
-	if s := all[0]; s.Points != 0 || s.NotGraded != s.Of {
-		t.Errorf("with only util.go handed in: got %s, want no grade", s.Score())
-	}
+	expect.Equal(t, "points with only util.go handed in", all[0].Points, 0)
+	expect.Equal(t, "ungraded points with only util.go handed in", all[0].NotGraded, all[0].Of)
 }

@@ -19,7 +19,7 @@ func TestOneSlipKeepsTheCreditOfOtherStepsInAllOutputs(t *testing.T) {
 
 	credit := all[0].Exercises[0].credit
 	if credit.PassedSteps < 3 {
-		t.Fatalf("got the credit %+v, want at least three passed steps", credit)
+		t.Fatalf("a Raft that only grants votes before saving them passes %d steps, want at least 3", credit.PassedSteps)
 	}
 	expect.Equal(t, fmt.Sprintf("points for %d passed steps", credit.PassedSteps), all[0].Points, 2*32*credit.PassedSteps/18)
 	page := readable(pageOf(t, &all[0]))
@@ -38,9 +38,12 @@ func TestOneSlipKeepsTheCreditOfOtherStepsInAllOutputs(t *testing.T) {
 	}
 
 	sections := strings.Split(page, "<section")
+	if len(sections) < 3 {
+		t.Fatalf("the feedback page has %d sections, want at least 2:\n%s", len(sections)-1, page)
+	}
 	expect.Contains(t, "the page's opening", sections[0], "Fix <b>vote-waits</b> first")
 	expect.Contains(t, "the page's first section", sections[1], "In the test vote-waits, a server granted its vote before", "it did")
 	firstTest, _, _ := strings.Cut(sections[2], "<details>")
 	expect.Contains(t, "the first failed test", firstTest, `class="report"`)
-	expect.Equal(t, "statements of the first test's violation", strings.Count(firstTest, "is violated"), 1)
+	expect.Equal(t, `occurrences of "is violated" in `+firstTest, strings.Count(firstTest, "is violated"), 1)
 }

@@ -29,9 +29,12 @@ func class() []Submission {
 func expectSample(t *testing.T, got, sample string) {
 	t.Helper()
 	want, err := os.ReadFile("testdata/" + sample)
+	if err != nil {
+		t.Fatalf("reading the wanted output: %v", err)
+	}
 	lf := strings.NewReplacer("\r\n", "\n") // Git may change the ends of lines
-	if err != nil || lf.Replace(got) != lf.Replace(string(want)) {
-		t.Errorf("got\n%s\nwant testdata/%s (error: %v):\n%s", got, sample, err, want)
+	if lf.Replace(got) != lf.Replace(string(want)) {
+		t.Errorf("got the output\n%s\nwant testdata/%s:\n%s", got, sample, want)
 	}
 }
 
@@ -41,7 +44,7 @@ func TestTheCSVLeavesUngradedPointsBlank(t *testing.T) {
 		t.Fatalf("writing the table: %v", err)
 	}
 	if strings.Count(text.String(), "\r\n") != 5 {
-		t.Errorf("got %q, want five lines that end with CR LF", &text)
+		t.Errorf("got the table %q, want a header and four rows that end with CR LF", &text)
 	}
 	expectSample(t, text.String(), "grades.csv")
 }
@@ -73,7 +76,7 @@ func TestNoCSVCellBecomesASpreadsheetFormula(t *testing.T) {
 			}
 			for _, cell := range cells {
 				if strings.IndexAny(strings.TrimLeft(cell, ` "`), "=+-@") == 0 {
-					t.Fatalf("splitting %q at %q gives the cell %q, want no formula", &table, separator, cell)
+					t.Fatalf("splitting %q at %q gives the cell %q, want none that starts with =, +, - or @", &table, separator, cell)
 				}
 			}
 		}

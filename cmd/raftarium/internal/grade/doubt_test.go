@@ -28,22 +28,20 @@ func TestRenamedUploadsAndLocksAreLeftOut(t *testing.T) {
 	lock := zip.FileHeader{Name: election + "/.#node.go"}
 	lock.SetMode(fs.ModeSymlink | 0o777)
 	locked := write(t, filepath.Join(t.TempDir(), "a.zip"), zipOf(t, lock, zip.FileHeader{Name: election + "/node.go"}))
-	for name, want := range map[string]string{
-		filepath.Join(canvas, "lee_1_2_node"+uuid+".go"):                       "node.go",
-		files(t, "node-1.go", "exercise_test-1.go"):                            "node-1.go",
-		files(t, "node.go", "main (1).go", "main - Copy.go", "main copy 2.go"): "node.go",
-		locked: "node.go",
+	for _, c := range []struct{ name, path, want string }{
+		{"main.go with a UUID from Canvas", filepath.Join(canvas, "lee_1_2_node"+uuid+".go"), "node.go"},
+		{"a numbered test file", files(t, "node-1.go", "exercise_test-1.go"), "node-1.go"},
+		{"copies of main.go", files(t, "node.go", "main (1).go", "main - Copy.go", "main copy 2.go"), "node.go"},
+		{"the lock file .#node.go", locked, "node.go"},
 	} {
-		if got := gradedFiles(t, open(t, name, election), election); got != want {
-			t.Errorf("%s: got the graded files %q, want %q", name, got, want)
-		}
+		expect.Equal(t, "graded files beside "+c.name, gradedFiles(t, open(t, c.path, election), election), c.want)
 	}
 }
 
 func TestASkeletonWithOtherCommentsGetsZeroUnlessASolutionIsBesideIt(t *testing.T) {
 	skeleton, err := os.ReadFile("../../../../tests/exercises/01-election/node.go")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the skeleton: %v", err)
 	}
 	dir := t.TempDir()
 	write(t, filepath.Join(dir, "course", election, "node.go"), []byte(strings.ReplaceAll(string(skeleton), "// ", "// old ")))
@@ -76,8 +74,10 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 		k := task{otherUpload: new(download).otherUpload(filepath.Join(canvas, c.upload)), dir: c.dir, name: election}
 		k.copies = open(t, c.dir).copies[election]
 		got := k.whyUncertain("it does not compile")
-		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
-			t.Errorf("%s: got the advice %q, want %q in it (empty for no advice)", c.name, got, c.want)
+		if c.want == "" {
+			expect.Equal(t, c.name+": the reason to give no grade", got, "")
+		} else {
+			expect.Contains(t, c.name+": the reason to give no grade", got, c.want)
 		}
 	}
 }
@@ -114,7 +114,7 @@ func TestASolutionInMainGoGetsNoGrade(t *testing.T) {
 	all, _ := gradeWithNotes(t, Options{Dirs: []string{upload, folder}, Exercises: []string{election}})
 	for _, s := range all {
 		if reason := s.whyNotGraded(); !strings.Contains(reason, "main.go") {
-			t.Errorf("%s: got the reason %q, want one that names main.go", s.Name, reason)
+			t.Errorf("%s: got the reason for no grade %q, want one that names main.go", s.Name, reason)
 		}
 	}
 }
@@ -128,7 +128,7 @@ func TestTheNoteNamesEachLimitOnce(t *testing.T) {
 	const want = `"e: points were lost to a time limit. e: points were lost to a memory limit. ` +
 		`f: points were lost to a time limit, because of the code's prints or formatting"`
 	if row := s.csvRow(nil); row[len(row)-1] != want {
-		t.Errorf("got the CSV row %q, want the note %s", row, want)
+		t.Errorf("after exercise e hit the time limit twice and the memory limit once: got the CSV row %q, want the note %s", row, want)
 	}
 }
 
@@ -149,7 +149,7 @@ func TestTheGivenNodeOfExerciseZeroGetsAWarningBesideOtherCode(t *testing.T) {
 
 		listed := strings.Join(review{all: all}.lostPoints(), "\n")
 		expect.Equal(t, "points beside "+place, all[0].Points, all[0].Of)
-		expect.Equal(t, fmt.Sprintf("beside %s, the list %q has the warning", place, listed), strings.Contains(listed, passesUnchanged(hello)), place != "notes.txt")
+		expect.Equal(t, fmt.Sprintf("beside %s, the list %q warns that the given node passes unchanged", place, listed), strings.Contains(listed, passesUnchanged(hello)), place != "notes.txt")
 	}
 }
 

@@ -98,7 +98,7 @@ func TestEqualCodeIsListedOnlyIfItIsOwnWork(t *testing.T) {
 		all := []Submission{copyOf("ann", c.exercise, c.points, c.origin), copyOf("bo", c.exercise, c.points, c.origin)}
 		if got := (review{all: all}).equalCode(); len(got) != c.want {
 			origins := map[pointsOrigin]string{ownWork: "own work", freePoints: "all free", unknownOrigin: "of unknown origin"}
-			t.Errorf("%s with %d points (%s): got the list %q, want %d items", c.exercise, c.points, origins[c.origin], got, c.want)
+			t.Errorf("two equal solutions to %s with %d of 30 points (%s): got the list of equal code %q, want %d items", c.exercise, c.points, origins[c.origin], got, c.want)
 		}
 	}
 }
@@ -165,7 +165,7 @@ func TestTheNameOfAnImplementationDoesNotChangeAFingerprint(t *testing.T) {
 			return fingerprintOf([][]byte{fmt.Appendf(nil, "package main\nvar x = "+form, name)})
 		}
 		if got := code(`"mine"`) == code("`Zoë O'Neil`"); got != wantsEqual {
-			t.Errorf("%s has one fingerprint for two names: %t, want %t", form, got, wantsEqual)
+			t.Errorf("the code %q has the same fingerprint with two different strings for %%s: got %t, want %t", form, got, wantsEqual)
 		}
 	}
 }

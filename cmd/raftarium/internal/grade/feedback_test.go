@@ -42,16 +42,16 @@ func pageOf(t rapid.TB, s *Submission) string {
 	return page.String()
 }
 
-func expectParts(t rapid.TB, text string, want, unwanted []string) {
+func expectParts(t rapid.TB, what, text string, want, unwanted []string) {
 	t.Helper()
 	for _, part := range want {
 		if !strings.Contains(text, part) {
-			t.Errorf("want %q in:\n%.6000s", part, text)
+			t.Errorf("%s: want %q in it, got:\n%.6000s", what, part, text)
 		}
 	}
 	for _, part := range unwanted {
 		if i := strings.Index(text, part); i >= 0 {
-			t.Errorf("want no %q, but found it in: %s", part, text[max(i-200, 0):min(i+200, len(text))])
+			t.Errorf("%s: want no %q in it, got: …%s…", what, part, text[max(i-200, 0):min(i+200, len(text))])
 		}
 	}
 }
@@ -89,13 +89,13 @@ func TestStudentsSeeNoSeedAndNoPath(t *testing.T) {
 		unusable := Submission{Name: "alice", Unusable: text, redactor: s.redactor}
 		page := readable(pageOf(t, &s) + pageOf(t, &unusable))
 		private := []string{"ж", fmt.Sprint(seed), fmt.Sprint(seed + 7), "href"}
-		expectParts(t, page, []string{"S1 leads", "<svg></svg>", "There is no command"}, private)
+		expectParts(t, fmt.Sprintf("the pages of results that quote %q (ж marks a private folder)", text), page, []string{"S1 leads", "<svg></svg>", "There is no command"}, private)
 
 		var results strings.Builder
 		if err := errors.Join(WriteGradescope(&results, []Submission{s}), WriteGradescope(&results, []Submission{unusable})); err != nil {
 			t.Fatalf("writing Gradescope's results with the text %q: %v", text, err)
 		}
-		expectParts(t, results.String(), []string{"S1 leads"}, private)
+		expectParts(t, "Gradescope's results that quote "+text, results.String(), []string{"S1 leads"}, private)
 	})
 }
 
@@ -167,20 +167,26 @@ func TestAPageOrdersAndFoldsFailures(t *testing.T) {
 	unseen := failing(lab.Result{Name: "a", Reason: "1", Directed: true}, lab.Result{Name: "b", Reason: "2"})
 	unseen.Tests[0].repro.extraSeed = true
 
-	for want, s := range map[string]*Submission{
-		"c; a; b": failing(lab.Result{Name: "a", Reason: "1"}, lab.Result{Name: "b", Reason: "2"}, lab.Result{Name: "c", Reason: "3", Directed: true}),
-		"b; a":    unseen,
-		"a, 1 more test fails in a similar way: c; b": failing(
-			lab.Result{Name: "a", Reason: "s1 waits" + hint}, lab.Result{Name: "b", Reason: "s1 waits"}, lab.Result{Name: "c", Reason: "nobody leads" + hint}),
-		"a, 1 more test fails in a similar way: b": failing(
-			lab.Result{Name: "a", Reason: "c1 waits; it knows s1 to have index 2"}, lab.Result{Name: "b", Reason: "c2 waits; it knows s3 to have index 17"}),
-		"a; b": failing(
-			lab.Result{Name: "a", Reason: "s1 should lead; that is still not so"}, lab.Result{Name: "b", Reason: "c1 should end; that is still not so"}),
-		"a, 1 more test fails because your code panics: c; b, 1 more test fails in a similar way: d": failing(
+	for _, c := range []struct {
+		name, want string
+		s          *Submission
+	}{
+		{"a directed test comes first", "c; a; b", failing(
+			lab.Result{Name: "a", Reason: "1"}, lab.Result{Name: "b", Reason: "2"}, lab.Result{Name: "c", Reason: "3", Directed: true})},
+		{"a failure that needs an extra seed comes last", "b; a", unseen},
+		{"equal hints are folded", "a, 1 more test fails in a similar way: c; b", failing(
+			lab.Result{Name: "a", Reason: "s1 waits" + hint}, lab.Result{Name: "b", Reason: "s1 waits"}, lab.Result{Name: "c", Reason: "nobody leads" + hint})},
+		{"reasons that differ only in numbers are folded", "a, 1 more test fails in a similar way: b", failing(
+			lab.Result{Name: "a", Reason: "c1 waits; it knows s1 to have index 2"}, lab.Result{Name: "b", Reason: "c2 waits; it knows s3 to have index 17"})},
+		{"a generic last clause folds nothing", "a; b", failing(
+			lab.Result{Name: "a", Reason: "s1 should lead; that is still not so"}, lab.Result{Name: "b", Reason: "c1 should end; that is still not so"})},
+		{"panics have their own group", "a, 1 more test fails because your code panics: c; b, 1 more test fails in a similar way: d", failing(
 			contract("a", "S1: panic: oh no"), contract("b", "S1: saved entries from index 5 on, but its log ends at 2"),
-			contract("c", "C2: panic in Inspect: nil"), contract("d", "S3: saved entries from index 9 on, but its log ends at 4")),
+			contract("c", "C2: panic in Inspect: nil"), contract("d", "S3: saved entries from index 9 on, but its log ends at 4"))},
 	} {
-		expect.Equal(t, "the outline of the failures", outline(s), want)
+		t.Run(c.name, func(t *testing.T) {
+			expect.Equal(t, `the page's failed tests (";" separates groups)`, outline(c.s), c.want)
+		})
 	}
 }
 
@@ -208,18 +214,18 @@ func TestAPageBeginsWithTheEarliestStep(t *testing.T) {
 			if len(failed) > 0 {
 				first := failed[max(0, slices.IndexFunc(failed, func(res lab.Result) bool { return res.Directed }))]
 				advice := fmt.Sprintf("Fix <b>%s</b> first. This test belongs to step %d ", first.Name, i+1)
-				expectParts(t, page, []string{advice, step.Title}, nil)
+				expectParts(t, "the page for "+exam.Name, page, []string{advice, step.Title}, nil)
 				return
 			}
 		}
-		expectParts(t, page, nil, []string{"Fix <b>"})
+		expectParts(t, "the page without a failed step in "+exam.Name, page, nil, []string{"Fix <b>"})
 	})
 }
 
 func TestAPageOffersOnlyARunThatExists(t *testing.T) {
 	offer := []string{"how to watch the run"}
-	expectParts(t, pageOf(t, failing(lab.Result{Name: "a", Reason: "x", Scenario: "servers 3"})), offer, nil)
-	expectParts(t, pageOf(t, failing(lab.Result{Name: "a", Reason: "x"})), []string{"<pre>check a"}, offer)
+	expectParts(t, "the page of a failure with a scenario", pageOf(t, failing(lab.Result{Name: "a", Reason: "x", Scenario: "servers 3"})), offer, nil)
+	expectParts(t, "the page of a failure without a scenario", pageOf(t, failing(lab.Result{Name: "a", Reason: "x"})), []string{"<pre>check a"}, offer)
 }
 
 func TestTypicalMistakesAreFoldedIntoFewGroups(t *testing.T) {
@@ -234,13 +240,13 @@ func TestTypicalMistakesAreFoldedIntoFewGroups(t *testing.T) {
 	// agreement belongs to an earlier step than last-new-entry, which names the mistake.
 	got := outline(&all[0])
 	if !strings.HasPrefix(got, "agreement, ") {
-		t.Errorf("got the failures %q, want a group with agreement first", got)
+		t.Errorf("a Raft that always truncates: got the failures %q, want a group with agreement first", got)
 	}
-	expect.Contains(t, "the failures", got, "; last-new-entry;")
+	expect.Contains(t, "the failures of a Raft that always truncates", got, "; last-new-entry;")
 	if strings.Count(got, ";") > 3 {
-		t.Errorf("got the failures %q, want at most four groups", got)
+		t.Errorf("a Raft that always truncates: got the failures %q, want at most four groups between semicolons", got)
 	}
-	expectParts(t, outline(&all[1]), []string{"because your code panics"}, []string{";"})
+	expectParts(t, "the failures of a Raft that panics (a semicolon starts a second group)", outline(&all[1]), []string{"because your code panics"}, []string{";"})
 }
 
 func TestNamesAreEscapedInPagesAndFileNames(t *testing.T) {
@@ -255,8 +261,11 @@ func TestNamesAreEscapedInPagesAndFileNames(t *testing.T) {
 		}
 		taken := map[string]bool{}
 		for i, file := range feedbackNames(all) {
-			if !safe.MatchString(file) || len(file) > 255 {
-				t.Fatalf("%q gets the file %q, want a plain name of at most 255 bytes", all[i].Name, file)
+			if !safe.MatchString(file) {
+				t.Fatalf("%q gets the file %q, want a plain name that matches %s", all[i].Name, file, safe)
+			}
+			if len(file) > 255 {
+				t.Fatalf("%q gets a file name of %d bytes, want at most 255", all[i].Name, len(file))
 			}
 			if taken[strings.ToLower(file)] {
 				t.Fatalf("%q gets the file %q, want a name that is not among %v", all[i].Name, file, taken)
@@ -287,7 +296,7 @@ func feedbackOf(t *testing.T, o Options) map[string]string {
 	for _, e := range entries {
 		page, err := os.ReadFile(filepath.Join(dir, e.Name()))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a feedback page: %v", err)
 		}
 		pages[e.Name()] = readable(string(page))
 	}
@@ -298,11 +307,11 @@ func TestNoPageNamesTheFileOfAnotherStudent(t *testing.T) {
 	dir := t.TempDir()
 	alice, bob := filepath.Join(dir, "alice.go"), filepath.Join(dir, "bob.go")
 	if err := errors.Join(os.WriteFile(alice, []byte("package main\n"), 0o666), os.WriteFile(bob, []byte("package main\n"), 0o666)); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the submissions: %v", err)
 	}
 	pages := feedbackOf(t, Options{Dirs: []string{alice, bob}, Exercises: []string{election}})
-	expectParts(t, pages["alice.go.html"], []string{"could not be graded"}, []string{"bob", dir})
-	expectParts(t, pages["bob.go.html"], []string{"could not be graded"}, []string{"alice", dir})
+	expectParts(t, "Alice's page", pages["alice.go.html"], []string{"could not be graded"}, []string{"bob", dir})
+	expectParts(t, "Bob's page", pages["bob.go.html"], []string{"could not be graded"}, []string{"alice", dir})
 }
 
 // secretSeed is so long that the coordinates of a picture do not contain it or its neighbours by chance.
@@ -319,10 +328,10 @@ func TestTheFeedbackRepeatsAFailureWithAPublicSeed(t *testing.T) {
 	pages := feedbackOf(t, Options{Dirs: []string{alice, bob}, Exercises: []string{election}, Seeds: []uint64{secretSeed}})
 
 	private := []string{secretDigits, filepath.Dir(filepath.Dir(alice)), "raftarium try", "127.0.0.1"}
-	expectParts(t, pages["alice.html"],
+	expectParts(t, "the page of Alice, whose Raft votes twice", pages["alice.html"],
 		[]string{"election safety is violated", "<svg", "because of election safety", checkCommand(election) + " --tests hunt --seeds "}, append(private, "bob"))
-	expectParts(t, pages["alice.html"], []string{"graded with different random seeds"}, nil)
-	expectParts(t, pages["bob.html"], []string{"undefined: missing", checkCommand(election)}, append(private, "alice"))
+	expectParts(t, "Alice's page", pages["alice.html"], []string{"graded with different random seeds"}, nil)
+	expectParts(t, "the page of Bob, whose code doesn't compile", pages["bob.html"], []string{"undefined: missing", checkCommand(election)}, append(private, "alice"))
 }
 
 func TestTheFeedbackForAnMITLabSuggestsTheLabCommand(t *testing.T) {
@@ -330,13 +339,13 @@ func TestTheFeedbackForAnMITLabSuggestsTheLabCommand(t *testing.T) {
 	t.Setenv("BUG", "unsaved-vote")
 	dir := copyLab(t, "alice", false)
 	pages := feedbackOf(t, Options{Dirs: []string{dir}, Seeds: []uint64{secretSeed}, Limits: lab.DefaultLimits})
-	expectParts(t, pages["alice.html"], []string{"with an empty votedFor", "<pre>raftarium lab --test persistence "}, []string{secretDigits, filepath.Dir(dir), ".rec.txt"})
+	expectParts(t, "the page for the bug unsaved-vote", pages["alice.html"], []string{"with an empty votedFor", "<pre>raftarium lab --test persistence "}, []string{secretDigits, filepath.Dir(dir), ".rec.txt"})
 }
 
 func TestAnAnswerAboutASeededBugHasNoCommand(t *testing.T) {
 	s := Submission{Name: "alice"}
 	s.add(&task{name: "10-find-the-bug", results: []lab.Result{{Name: "cod", Points: 1, Of: 4, Seed: 5, Reason: "the event is not right"}}})
-	expectParts(t, pageOf(t, &s), []string{"1 of 4 points", "the event is not right"}, []string{"<pre>", "secret"})
+	expectParts(t, "the page of a partly right answer", pageOf(t, &s), []string{"1 of 4 points", "the event is not right"}, []string{"<pre>", "secret"})
 }
 
 func TestALineBreakInAReportRevealsNoPath(t *testing.T) {

@@ -19,7 +19,7 @@ func expectFreePointsInManual(t *testing.T, idle Submission) {
 	t.Helper()
 	manual, err := os.ReadFile("../../../../docs/grading.md")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the manual: %v", err)
 	}
 	for _, e := range idle.Exercises {
 		preceding := syllabus.Named(e.Name).Continues
@@ -49,7 +49,7 @@ func TestOneTestBeyondTheBaselineIsOwnWork(t *testing.T) {
 		{"no baseline", results(5, 3, 0), nil, unknownOrigin},
 	} {
 		names := map[pointsOrigin]string{ownWork: "own work", freePoints: "free points", unknownOrigin: "unknown"}
-		expect.Equal(t, c.name+": origin of the points", names[originOf(c.results, c.baseline)], names[c.want])
+		expect.Equal(t, "origin of the points ("+c.name+")", names[originOf(c.results, c.baseline)], names[c.want])
 	}
 }
 
@@ -70,7 +70,7 @@ func TestFreePointsAndEqualCodeAreReportedOnlyToTheTeacher(t *testing.T) {
 	})
 	runErr := cmd.ExecuteContext(t.Context()) // it reports the lost points
 
-	expectParts(t, oneLine(diag.String()), []string{
+	expectParts(t, "the teacher's notes (ann and bo copied exercise 6, and cy our solution to 7)", oneLine(diag.String()), []string{
 		`copying: 07-exactly-once: "cy" our solution to 07-exactly-once only free points`,
 		`points count: "ann": 07-exactly-once: `, `points "bo": 07-exactly-once: `,
 	}, []string{`"cy":`, "note:"})
@@ -79,6 +79,6 @@ func TestFreePointsAndEqualCodeAreReportedOnlyToTheTeacher(t *testing.T) {
 		if err != nil {
 			t.Fatalf("reading %s's page: %v (grade returned %v)", name, err, runErr)
 		}
-		expectParts(t, string(page)+out.String(), nil, []string{"our solution", "free points", "equal code"})
+		expectParts(t, name+"'s page and the JSON report", string(page)+out.String(), nil, []string{"our solution", "free points", "equal code"})
 	}
 }

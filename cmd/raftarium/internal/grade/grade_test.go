@@ -34,7 +34,7 @@ func submit(t testing.TB, name string, folders map[string]int, change func(file,
 			t.Fatalf("reading our solution to exercise %d: %v", number, err)
 		}
 		if err := os.MkdirAll(filepath.Join(dir, folder), 0o777); err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the submission's folder: %v", err)
 		}
 		if syllabus.Numbered(number).Kind == syllabus.Service {
 			files["raft.go"] = []byte("package main\n\nimport (\n\t\"" + module + "raft\"\n\t\"" + module + "tests/exercises/course\"\n)\n\nfunc Node() raft.Implementation { return course.Raft() }\n")
@@ -44,7 +44,7 @@ func submit(t testing.TB, name string, folders map[string]int, change func(file,
 				text = []byte(change(file, string(text)))
 			}
 			if err := os.WriteFile(filepath.Join(dir, folder, file), text, 0o666); err != nil {
-				t.Fatal(err)
+				t.Fatalf("writing the submission: %v", err)
 			}
 		}
 	}
@@ -79,7 +79,9 @@ func grade(t testing.TB, o Options) []Submission {
 func expectFullMarks(t *testing.T, what string, s Submission) {
 	t.Helper()
 	if s.Points != s.Of || s.Of == 0 {
-		t.Errorf("%s: got %d of %d points, want full marks: %+v", what, s.Points, s.Of, s.Tests)
+		var report strings.Builder
+		WriteText(&report, []Submission{s})
+		t.Errorf("%s: got %d of %d points, want full marks:\n%s", what, s.Points, s.Of, &report)
 	}
 }
 
@@ -223,28 +225,30 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 		}
 	}
 	for _, h := range list {
-		s, ok := graded[h.name]
-		if !ok || s.Of == 0 {
-			t.Fatalf("%s: got %+v, want a graded submission", h.name, s)
-		}
-		expect.Equal(t, h.name+": points", s.Points, h.points())
-		expect.Contains(t, h.name+": reason", s.Tests[0].Reason, h.want)
+		t.Run(h.name, func(t *testing.T) {
+			s, ok := graded[h.name]
+			if !ok || s.Of == 0 {
+				t.Fatalf("got the result %+v, want one with possible points", s)
+			}
+			expect.Equal(t, "the hostile submission's points", s.Points, h.points())
+			expect.Contains(t, "why its first test failed", s.Tests[0].Reason, h.want)
+		})
 	}
 	expectFullMarks(t, "the honest submission among them", graded["honest"])
 }
 
 // Only files in the submission count. A link could lead to another student's work, or to a file
 // that only the staff can read.
-func TestLinksAreRefused(t *testing.T) {
+func TestLinksAreRefusedOnlyInsideASubmission(t *testing.T) {
 	slow.Test(t, "builds a program")
 	const name = "01-election"
 	honest := submit(t, "honest", map[string]int{name: 1}, nil)
 	file, folder, gone := t.TempDir(), t.TempDir(), t.TempDir()
 	if err := os.CopyFS(filepath.Join(file, name), os.DirFS(filepath.Join(honest, name))); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying the honest submission: %v", err)
 	}
 	if err := os.Rename(filepath.Join(file, name, "node.go"), filepath.Join(file, "elsewhere.go")); err != nil {
-		t.Fatal(err)
+		t.Fatalf("moving node.go out of its folder: %v", err)
 	}
 	testdir.Link(t, filepath.Join("..", "elsewhere.go"), filepath.Join(file, name, "node.go"))
 	testdir.Link(t, filepath.Join(honest, name), filepath.Join(folder, name))
@@ -270,7 +274,7 @@ func TestLinksAreRefused(t *testing.T) {
 	// A folder that the staff names may be a link.
 	named := filepath.Join(t.TempDir(), "named")
 	if err := os.Symlink(honest, named); err != nil {
-		t.Fatal(err)
+		t.Fatalf("linking to the honest submission: %v", err)
 	}
 	s := grade(t, Options{Dirs: []string{named}, Exercises: []string{name}})[0]
 	expectFullMarks(t, "a submission named by a link", s)
@@ -286,21 +290,21 @@ func TestHugeIrregularOrTooManyFilesAreRefused(t *testing.T) {
 		size = maxSource + 1
 	}
 	if err := os.Truncate(filepath.Join(huge, name, "node.go"), size); err != nil {
-		t.Fatal(err)
+		t.Fatalf("enlarging node.go: %v", err)
 	}
 	folder := submit(t, "folder", map[string]int{name: 1}, nil)
 	if err := os.Mkdir(filepath.Join(folder, name, "more.go"), 0o777); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating a folder called more.go: %v", err)
 	}
 	many := submit(t, "many", map[string]int{name: 1}, nil)
 	for i := range maxFiles {
 		if err := os.WriteFile(filepath.Join(many, name, fmt.Sprintf("f%d.go", i)), []byte("package main\n"), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("adding a Go file: %v", err)
 		}
 	}
 	all := grade(t, Options{Dirs: []string{huge, folder, many}, Exercises: []string{name}})
 	for i, want := range []string{fmt.Sprintf("node.go has %d bytes", size), "more.go is not a regular file", "Go files; the maximum is "} {
-		expect.Contains(t, all[i].Name+": reason", all[i].Tests[0].Reason, want)
+		expect.Contains(t, fmt.Sprintf("why the submission %q is refused", all[i].Name), all[i].Tests[0].Reason, want)
 	}
 }
 
@@ -316,7 +320,7 @@ func submitReference(t testing.TB) string {
 	dir := submit(t, "own", own, nil)
 	given := filepath.Join("..", "..", "..", "..", "tests", "exercises", "00-hello")
 	if err := os.CopyFS(filepath.Join(dir, "00-hello"), os.DirFS(given)); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying exercise 0: %v", err)
 	}
 	right, _ := answers(t)
 	answer(t, dir, right)
@@ -379,11 +383,11 @@ func answer(t testing.TB, dir, list string) {
 	t.Helper()
 	folder := filepath.Join(dir, bugsName)
 	if err := os.MkdirAll(folder, 0o777); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the answers' folder: %v", err)
 	}
 	text := "package main\n\nvar answers = map[string]answer{\n" + list + "}\n"
 	if err := os.WriteFile(filepath.Join(folder, "answers.go"), []byte(text), 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the answers: %v", err)
 	}
 }
 
@@ -407,9 +411,11 @@ func TestAnswersAreGradedInParts(t *testing.T) {
 		"anchovy": `nothing was answered; check the names in your answers, because no bug is called "anchovi"`,
 		"barbel":  `the property is not right: found "log matchin", but no property has that name; did you mean "log matching"?`,
 	} {
-		if i := slices.IndexFunc(all[2].Tests, func(r Test) bool { return r.Name == name }); i < 0 || !strings.Contains(all[2].Tests[i].Reason, want) {
-			t.Errorf("mistyped answers: want the reason %q for %s, got %+v", want, name, all[2].Tests)
+		i := slices.IndexFunc(all[2].Tests, func(r Test) bool { return r.Name == name })
+		if i < 0 {
+			t.Fatalf("mistyped answers: got the results %+v, want one for the bug %s", all[2].Tests, name)
 		}
+		expect.Contains(t, "the verdict on the mistyped answer for "+name, all[2].Tests[i].Reason, want)
 	}
 	if want := (bug.Points - bug.PointsRule) * count; all[1].Points != want {
 		t.Errorf("answers that name no rules get %d points, want %d", all[1].Points, want)
@@ -438,9 +444,7 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 	}
 	for _, want := range []string{`"submission":"alice"`, `"points":1`, `"of":3`, `"name":"two"`, `"passed":false`, `"reason":"s1 \u0026 s2 lead"`, `"seed":7`, `"replay":"see it"`,
 		`"exercises":[{"exercise":"01-election","points":1,"of":3}]`} {
-		if !strings.Contains(string(text), want) {
-			t.Errorf("the JSON lacks %s: %s", want, text)
-		}
+		expect.Contains(t, "the JSON report", string(text), want)
 	}
 	var junit, html, plain bytes.Buffer
 	if err := WriteJUnit(&junit, all); err != nil {
@@ -456,9 +460,7 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 		"html":          {html.String(), "s1 &amp; s2 lead"},
 		"text":          {plain.String(), "01-election: 1 of 3 points\nFAIL   0/2   two: it <stays>\n      seed 7: s1 & s2 lead\n        open     see it\n"},
 	} {
-		if !strings.Contains(c.text, c.want) {
-			t.Errorf("%s: want %q in the report:\n%s", name, c.want, c.text)
-		}
+		expect.Contains(t, "the report ("+name+")", c.text, c.want)
 	}
 }
 
@@ -491,7 +493,7 @@ func TestAFileThatGoDoesNotBuildCostsNoPoints(t *testing.T) {
 	dir := submit(t, "tidy", map[string]int{name: 1}, nil)
 	const scratch = "//go:build ignore\n\npackage main\n\nimport \"os\"\n\nfunc main() { os.Exit(0) }\n"
 	if err := os.WriteFile(filepath.Join(dir, name, "scratch.go"), []byte(scratch), 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("adding a file with a build tag: %v", err)
 	}
 	expectFullMarks(t, "a solution with an ignored file", grade(t, Options{Dirs: []string{dir}, Exercises: []string{name}})[0])
 }

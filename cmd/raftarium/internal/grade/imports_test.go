@@ -38,9 +38,11 @@ func TestASubmissionMayUseThePathOfATaggedRelease(t *testing.T) {
 		submit(t, "bob", folders, func(file, text string) string { return tagged(file, text) + "\nvar _ = missing\n" }),
 	}})
 	if all[0].Points != 30 {
-		t.Errorf("a correct solution gets %d points, want 30: %+v", all[0].Points, all[0].Exercises)
+		t.Errorf("a correct solution that imports example.org/you/raftarium gets %d points, want 30: %+v", all[0].Points, all[0].Exercises)
 	}
-	if why := all[1].Exercises[0].Reason; !strings.HasPrefix(why, "it does not compile: ") || strings.Contains(why, "01-election") {
-		t.Errorf(`got the reason %q, want "it does not compile: " and an error without the folder's name`, why)
+	why := all[1].Exercises[0].Reason
+	if want := "it does not compile: "; !strings.HasPrefix(why, want) {
+		t.Errorf("a solution with an undefined name: got the reason %q, want the prefix %q", why, want)
 	}
+	expectParts(t, "the compiler's error, which must not name the folder", why, nil, []string{"01-election"})
 }

@@ -2,9 +2,9 @@ package grade
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"path/filepath"
-	"reflect"
 	"strings"
 	"testing"
 
@@ -17,7 +17,7 @@ func tree(t *testing.T, name string, folders ...string) string {
 	dir := filepath.Join(t.TempDir(), name)
 	for _, folder := range append(folders, ".") {
 		if err := os.MkdirAll(filepath.Join(dir, filepath.FromSlash(folder)), 0o777); err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the submission's folders: %v", err)
 		}
 	}
 	return dir
@@ -31,9 +31,7 @@ func TestExercisesAreFoundInUsualLayouts(t *testing.T) {
 		"upload/raft-course/tests/exercises": {"upload/raft-course/tests/exercises/02-replication"},
 	} {
 		dir := tree(t, "alice", folders...)
-		if got := findLayout(dir); !reflect.DeepEqual(got, layout{exercises: filepath.Join(dir, filepath.FromSlash(want))}) {
-			t.Errorf("with the folders %q: got the layout %+v, want the exercises in %s", folders, got, want)
-		}
+		expect.DeepEqual(t, fmt.Sprintf("the layout of the folders %q", folders), findLayout(dir), layout{exercises: filepath.Join(dir, filepath.FromSlash(want))})
 	}
 }
 
@@ -51,7 +49,7 @@ func TestAFolderWithAnArchiveGetsAdvice(t *testing.T) {
 	for name, isArchive := range map[string]bool{"work.rar": true, "work.tar.gz": true, "WORK.7Z": true, "work.txt": false} {
 		dir := tree(t, "alice")
 		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the upload: %v", err)
 		}
 		if got := open(t, dir).unusable; strings.HasSuffix(got, `; unpack the archive "`+name+`"`) != isArchive {
 			t.Errorf("%s: got the reason %q, want advice to unpack it: %t", name, got, isArchive)
@@ -71,7 +69,7 @@ func TestAFolderInOtherLetterCaseGetsAdviceToRenameIt(t *testing.T) {
 	_, err := os.Stat(filepath.Join(dir, "01-election"))
 	caseCounts := err != nil
 	if got := misplacedAdvice(dir, "01-election"); strings.Contains(got, `rename "01-Election"`) != caseCounts {
-		t.Errorf("got the advice %q, want advice to rename 01-Election on this file system: %t", got, caseCounts)
+		t.Errorf("case-sensitive file system: %t; got the advice %q, want advice to rename 01-Election exactly if case counts", caseCounts, got)
 	}
 }
 
@@ -92,9 +90,7 @@ func TestAnUnusableSubmissionGetsItsOwnRow(t *testing.T) {
 		"bob, 0 of 30 points",
 		"   -/-    alice (could not be graded)\n   0/30   bob\n",
 	} {
-		if !strings.Contains(out.String(), want) {
-			t.Errorf("want %q in grade's output:\n%s", want, &out)
-		}
+		expect.Contains(t, "grade's output (alice has only photos, bob an empty exercise)", out.String(), want)
 	}
 	if strings.Contains(diag.String(), "different exercises") {
 		t.Errorf("got the notes %q, want no warning about different exercises", &diag)
@@ -107,7 +103,7 @@ func TestAnExecutableIsNotTakenForTheExercisesFolder(t *testing.T) {
 		archive := write(t, filepath.Join(t.TempDir(), "work.zip"), zipFolder(t, dir))
 		for _, name := range []string{dir, archive} {
 			if got := gradedFiles(t, open(t, name, election), election); got != "node.go" {
-				t.Errorf("%s in %s: got the graded files %q, want node.go", code, name, got)
+				t.Errorf("%s beside a file called 01-election, in %s: got the graded files %q, want node.go", code, name, got)
 			}
 		}
 	}

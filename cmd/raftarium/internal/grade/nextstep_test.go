@@ -2,7 +2,6 @@ package grade
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -23,7 +22,7 @@ func TestAPageNamesTheFirstUnfinishedStep(t *testing.T) {
 	}})
 	for i, step := range []int{1, 5} {
 		want := []string{fmt.Sprintf("belongs to step %d ", step), "<pre>go run ./tests/exercises/05-snapshots next</pre>", "<pre>In the test "}
-		expect.Contains(t, "the page of "+all[i].Name, pageOf(t, &all[i]), want...)
+		expect.Contains(t, "the feedback page for the submission "+all[i].Name, pageOf(t, &all[i]), want...)
 	}
 }
 
@@ -39,7 +38,7 @@ func TestAPageNamesTheStepOfAnEarlierExercise(t *testing.T) {
 		submit(t, "ann", map[string]int{exercise: 3}, comparesWithCommit),
 	}})
 	want := []string{"belongs to step 10 of exercise 2's README, “Do not elect", "costs points there too", "<span>step 10 of exercise 2</span>"}
-	expectParts(t, pageOf(t, &all[0]), want, []string{"belongs to step 5", otherStep})
+	expectParts(t, "exercise 3's page for a voter that compares logs by its commit index", pageOf(t, &all[0]), want, []string{"belongs to step 5", otherStep})
 }
 
 func TestOnlyADirectFailureBlamesItsStep(t *testing.T) {
@@ -54,15 +53,19 @@ func TestOnlyADirectFailureBlamesItsStep(t *testing.T) {
 		{"an indirect test fails", &course.Undone{Result: lab.Result{Name: "restores-log", Reason: "lost"}, Exercise: 3, Step: 4}, false},
 		{"a direct test fails", &course.Undone{Result: lab.Result{Name: "restores-vote", Reason: "twice"}, Exercise: 3, Step: 4, Direct: true}, true},
 	} {
-		k := task{name: exam.Name, exercise: exam}
-		k.results = []lab.Result{{Name: "torn", Of: 3, Seed: 1, Reason: "lost"}, {Name: "alone", Of: 1, Points: 1, Passed: true}}
-		k.undone = c.undone
-		s := &Submission{Name: "ann"}
-		s.add(&k)
-		page := readable(pageOf(t, s))
+		t.Run(c.name, func(t *testing.T) {
+			k := task{name: exam.Name, exercise: exam}
+			k.results = []lab.Result{{Name: "torn", Of: 3, Seed: 1, Reason: "lost"}, {Name: "alone", Of: 1, Points: 1, Passed: true}}
+			k.undone = c.undone
+			s := &Submission{Name: "ann"}
+			s.add(&k)
+			page := readable(pageOf(t, s))
 
-		expect.Contains(t, c.name+": the page", page, "belongs to step 4 ")
-		expect.Equal(t, c.name+": the page blames the step", strings.Contains(page, "may cause the failures below"), c.blames)
-		expect.Equal(t, c.name+": the page suspects another step", strings.Contains(page, otherStep), !c.blames)
+			want, unwanted := otherStep, "may cause the failures below"
+			if c.blames {
+				want, unwanted = unwanted, want
+			}
+			expectParts(t, "the feedback page", page, []string{"belongs to step 4 ", want}, []string{unwanted})
+		})
 	}
 }

@@ -18,7 +18,7 @@ func tinyCourse(t *testing.T) (root, folder string) {
 	folder = t.TempDir()
 	exercise := filepath.Join(root, "tests", "exercises", election)
 	if err := os.MkdirAll(exercise, 0o777); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the tiny course: %v", err)
 	}
 	write(t, filepath.Join(root, "go.mod"), []byte("module tiny\n\ngo 1.26\n"))
 	write(t, filepath.Join(exercise, "main.go"), []byte("package main\n\nfunc main() { print(author) }\n"))
@@ -47,7 +47,7 @@ func TestTheSubmissionIsBuiltEvenInASymlinkedCheckout(t *testing.T) {
 			b := builder{root: path(t), temp: t.TempDir(), timeout: fillTimeout}
 			program, why, err := b.build(t.Context(), folder, election, true)
 			if why != "" || err != nil {
-				t.Fatalf("got the reason %q and the error %v, want a program", why, err)
+				t.Fatalf("building the submission: got the rejection %q and the grader's error %v, want a program", why, err)
 			}
 			if got, err := exec.CommandContext(t.Context(), program).CombinedOutput(); string(got) != "student" {
 				t.Errorf(`the built program printed %q (error: %v), want "student" from the submission's node.go`, got, err)

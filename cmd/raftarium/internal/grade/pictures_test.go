@@ -15,8 +15,9 @@ func TestThePageShowsTheCausesOfAViolation(t *testing.T) {
 	dir := submit(t, "twice", map[string]int{name: 1}, replace(t, "election.go", " && (n.vote == raft.None || n.vote == from)", ""))
 	all, notes := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{name}, Seeds: []uint64{1}, Scenarios: t.TempDir(), Pictures: true})
 	var page strings.Builder
-	if err := WriteHTML(&page, all); err != nil || len(notes) > 0 {
-		t.Fatalf("writing the page: got the error %v and the notes %q, want neither", err, notes)
+	expect.Len(t, "the grader's problems", notes, 0)
+	if err := WriteHTML(&page, all); err != nil {
+		t.Fatalf("writing the page: %v", err)
 	}
 	violated := slices.DeleteFunc(all[0].Tests, func(r Test) bool { return r.Violation == 0 })
 	for _, r := range violated {
@@ -25,6 +26,6 @@ func TestThePageShowsTheCausesOfAViolation(t *testing.T) {
 			t.Errorf("the picture of %s is saved as %q, want an .svg file", r.Name, r.Drawn)
 		}
 	}
-	expect.Equal(t, "some test finds a violation", len(violated) > 0, true)
-	expect.Equal(t, "pictures on the page", strings.Count(page.String(), `src="data:image/svg`), len(violated))
+	expect.Equal(t, "some test finds a violation in a Raft that votes twice", len(violated) > 0, true)
+	expect.Equal(t, "pictures on the page, one per violation", strings.Count(page.String(), `src="data:image/svg`), len(violated))
 }

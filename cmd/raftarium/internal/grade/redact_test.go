@@ -25,5 +25,5 @@ func TestTheTargetOfALinkedSubmissionIsRedacted(t *testing.T) {
 	link := filepath.Join(t.TempDir(), "alice")
 	testdir.Link(t, target, link)
 	path := filepath.Join(target, "node.go")
-	expect.Equal(t, "redacting "+path, newRedactor(link, nil).compile()(path), "node.go")
+	expect.Equal(t, "redacting "+path+", to which the submission links", newRedactor(link, nil).compile()(path), "node.go")
 }

@@ -44,7 +44,9 @@ func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
 		}, []string{"<failure"}},
 		{"JSON", data.String(), []string{`"points":4,"of":34,"not_graded":30`, `"reason":"time limit","seed":1,"not_graded":10`, `"unusable":"it is `}, nil},
 	} {
-		t.Run(c.name, func(t *testing.T) { expectParts(t, c.output, c.want, c.lost) })
+		t.Run(c.name, func(t *testing.T) {
+			expectParts(t, "the report of partly graded submissions", c.output, c.want, c.lost)
+		})
 	}
 }
 
@@ -65,6 +67,6 @@ func TestEachViolatedGuaranteeIsReportedOnce(t *testing.T) {
 	const want = "0/1   first; reason 1; 2 more tests fail because of election safety:; 0/3   second; 0/6   third; 0/2   stalls; reason 2; " +
 		"0/4   vote; reason 4; 0/5   timer; reason 5; 1 more test fails for the same reason:; 0/7   same"
 	if got != want {
-		t.Errorf("got the tests and reasons %s\nwant %s\nin\n%s", got, want, &text)
+		t.Errorf("the report's points, tests and reasons, in order:\n got %s\nwant %s\nthe whole report:\n%s", got, want, &text)
 	}
 }

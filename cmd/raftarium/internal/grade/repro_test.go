@@ -30,7 +30,7 @@ func TestAFailureIsReproducedOnlyWithAPublicSeed(t *testing.T) {
 		failures, _ := run([]string{"a", "b"}, secret)
 		found, err := findRepros(failures, secret, run)
 		if err != nil || len(found) > len(failures) {
-			t.Fatalf("got %d repros and the error %v, want at most %d and no error", len(found), err, len(failures))
+			t.Fatalf("findRepros: got %d repros and the error %v, want at most one for each of %d failures", len(found), err, len(failures))
 		}
 		isPublic := func(seed uint64) bool { return seed <= lastPublicSeed && !slices.Contains(secret, seed) }
 		for _, f := range failures {
@@ -39,7 +39,7 @@ func TestAFailureIsReproducedOnlyWithAPublicSeed(t *testing.T) {
 				t.Fatalf("test %s fails with the seeds %v, and %v are secret: got the repro %+v, want one: %t", f.Name, failing[f.Name], secret, got, want)
 			}
 			if got != nil && !isPublic(got.Seed) {
-				t.Fatalf("%s is repeated with the seed %d, want a public one", f.Name, got.Seed)
+				t.Fatalf("test %s is repeated with the seed %d, want one up to %d that isn't among the secret %v", f.Name, got.Seed, lastPublicSeed, secret)
 			}
 		}
 	})
@@ -55,5 +55,5 @@ func TestATimeoutReproducesOnlyATestThatTimedOut(t *testing.T) {
 	})
 	expect.Equal(t, "findRepros's error", err, nil)
 	expect.Equal(t, "the repro of a wrong result whose rerun only times out", found["wrong"], nil)
-	expect.Equal(t, "the test that hangs has a repro", found["hangs"] != nil, true)
+	expect.Equal(t, "a timeout whose rerun also times out has a repro", found["hangs"] != nil, true)
 }

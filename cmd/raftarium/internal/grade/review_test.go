@@ -75,8 +75,11 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 		for id, c := range class {
 			lacksStudent := func(list string) bool { return !strings.Contains(list, fmt.Sprintf("(%d)", id)) }
 			found := slices.DeleteFunc(slices.Clone(lists), lacksStudent)
-			if len(found) != min(len(c.heading), 1) || !strings.HasPrefix(strings.Join(found, ""), c.heading) {
-				t.Fatalf("student %d (%s) is in the lists %q, want only the list %q (empty for none)", id, c.status, found, c.heading)
+			if want := min(len(c.heading), 1); len(found) != want {
+				t.Fatalf("student %d (%s) is in the lists %q, want %d, under the heading %q", id, c.status, found, want, c.heading)
+			}
+			if !strings.HasPrefix(strings.Join(found, ""), c.heading) {
+				t.Fatalf("student %d (%s) is in the list %q, want the one that starts with %q", id, c.status, found, c.heading)
 			}
 			if got := r.book.Grade(r.book.Students[id]); got != c.grade {
 				t.Fatalf("student %d (%s) gets the grade %q, want %q", id, c.status, got, c.grade)
@@ -86,8 +89,11 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 			t.Fatalf("the students without a submission are in list %d, want them first:\n%s", i, &text)
 		}
 		for line := range strings.SplitSeq(text.String(), "\n") {
-			if postmortem.Width(line) > 80 || strings.Contains(line, "\x1b") {
-				t.Fatalf("got the line %q, want at most 80 columns and no control character", line)
+			if width := postmortem.Width(line); width > 80 {
+				t.Fatalf("the line %q takes %d columns, want at most 80", line, width)
+			}
+			if strings.Contains(line, "\x1b") {
+				t.Fatalf("got the line %q, want no ESC from a student's name or code", line)
 			}
 		}
 	})
@@ -96,7 +102,7 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 func TestAStudentWithoutAGradeKeepsTheEarlierOne(t *testing.T) {
 	s := Submission{Unusable: "it is empty", student: identify("Bo Ross_106_assignsubmission_file")}
 	_, _, said := upload(t, "moodle.csv", gradebook.Columns{}, s)
-	expectParts(t, said, []string{`it is empty "Bo Ross" (106) keeps the earlier grade "27.50"`}, nil)
+	expectParts(t, "the notes on Bo's empty submission", said, []string{`it is empty "Bo Ross" (106) keeps the earlier grade "27.50"`}, nil)
 }
 
 func TestACellWithoutASubmissionIsExplained(t *testing.T) {
@@ -104,7 +110,7 @@ func TestACellWithoutASubmissionIsExplained(t *testing.T) {
 	all := []Submission{scored("lee_101_2001_work.zip", 30)}
 	var said strings.Builder
 	review{all: all, roster: rosterOf(t, table, gradebook.Columns{}, all...)}.write(&said)
-	expectParts(t, oneLine(said.String()), []string{
+	expectParts(t, "the notes when only Lee has submitted", oneLine(said.String()), []string{
 		"stays blank. Canvas ignores a blank cell in the student's total", `must count: "Ross" (102) excused`, `as they are: "Wu" (103): the cell says "EX"`,
 	}, []string{"Lee"})
 }
@@ -127,7 +133,7 @@ func TestNoListAsksToGradeAProtectedStudent(t *testing.T) {
 			review{all: all, roster: rosterOf(t, c.table, gradebook.Columns{}, all...)}.write(&said)
 
 			const leave = `Leave these cells as they are: "Wu" (103)`
-			expectParts(t, oneLine(said.String()), []string{leave}, nil)
+			expectParts(t, fmt.Sprintf("the notes for the table %q and %d uploads by Wu", c.table, len(own)), oneLine(said.String()), []string{leave}, nil)
 			for list := range strings.SplitSeq(said.String(), "\n\n") {
 				list = oneLine(list)
 				protects := strings.Contains(list, leave) || strings.Contains(list, `Enter no grade for "Wu"`)
@@ -143,7 +149,7 @@ func TestNoListAsksToGradeAProtectedStudent(t *testing.T) {
 func TestSubmissionStatusesInOtherLanguagesAreCounted(t *testing.T) {
 	_, _, said := upload(t, "moodle-groups-german.csv", gradebook.Columns{Grade: "Bewertung", Group: "Gruppe"},
 		scored("Team Süd_102_assignsubmission_file", 0))
-	expectParts(t, said, []string{
+	expectParts(t, "the notes for a German worksheet", said, []string{
 		`"Ann Lee" (101), "José Müller" (103) of the group "Team Süd", 0 of 30`,
 		`new submission: "Kim van_Dam" (105) `, `"Zur Bewertung abgegeben": 4 students "Keine Abgabe": 1 student, "Kim van_Dam" (105)`,
 		`download their work again and grade it. Don't enter 0: "Ann Lee" (102), "Pat O'Neil" (104)`,
@@ -176,7 +182,7 @@ func TestAnAmbiguousCanvasNameGetsFeedbackOnlyWithTheGradebook(t *testing.T) {
 
 	said, pages := gradeDownload(t, dir)
 	expectPages(t, pages, map[string]string{"for-rossbo_102_2002_feedback.zip": "PK"})
-	expectParts(t, said, []string{
+	expectParts(t, "the notes without --gradebook", said, []string{
 		"could belong to Canvas user 2 or 101", `late work: "rossbo_LATE_102_2002_work.zip"`,
 		"0 of 30 points: 01-election: nothing was handed in for 01-election, but there are Go files in 02-replication",
 	}, nil)
@@ -185,7 +191,7 @@ func TestAnAmbiguousCanvasNameGetsFeedbackOnlyWithTheGradebook(t *testing.T) {
 		[]byte("Student,ID,Section,Final Grade (7)\nPoints Possible,,,30\nLee Ann,101,A,\nRoss Bo,102,A,\n"))
 	said, pages = gradeDownload(t, dir, "--gradebook", table)
 	expectPages(t, pages, map[string]string{"for-rossbo_102_2002_feedback.zip": "PK", "for-team 2_101_2001_feedback.zip": "PK"})
-	expectParts(t, said, []string{"wrote 1 grade ", `not to "team_2". If this is a group`, `ignores a column with "Final Grade"`}, nil)
+	expectParts(t, "the notes with --gradebook", said, []string{"wrote 1 grade ", `not to "team_2". If this is a group`, `ignores a column with "Final Grade"`}, nil)
 }
 
 func TestAGroupKeepsItsPageWithAndWithoutTheTable(t *testing.T) {
@@ -197,12 +203,12 @@ func TestAGroupKeepsItsPageWithAndWithoutTheTable(t *testing.T) {
 
 	said, pages := gradeDownload(t, dir)
 	expectPages(t, pages, want)
-	expectParts(t, said, []string{`add --gradebook: "red_102_2002_01_election.zip": assumed to be user 102 points lost`}, nil)
+	expectParts(t, "the notes without --gradebook", said, []string{`add --gradebook: "red_102_2002_01_election.zip": assumed to be user 102 points lost`}, nil)
 
 	table := write(t, filepath.Join(t.TempDir(), "sheet.csv"), []byte("Student,ID,Section,Election (7)\nPoints Possible,,,30\nLee,101,A,\nRoss,102,A,\n"))
 	said, pages = gradeDownload(t, dir, "--gradebook", table)
 	expectPages(t, pages, want)
-	expectParts(t, said, []string{"wrote 0 grades", "enter its members' grades by hand"}, []string{"add --gradebook"})
+	expectParts(t, "the notes with --gradebook", said, []string{"wrote 0 grades", "enter its members' grades by hand"}, []string{"add --gradebook"})
 }
 
 func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
@@ -227,7 +233,7 @@ func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
 		look := review{all: []Submission{submission(c.first), submission(c.second)}, hasTable: true}
 		got := oneLine(strings.Join(look.warnings(), " "))
 		if !regexp.MustCompile(cmp.Or(c.want, "^$")).MatchString(got) {
-			t.Errorf("exercises %s and %s (b: begun, u: untouched, n: no grade): got the warning %q, want a match for %q", c.first, c.second, got, c.want)
+			t.Errorf("submissions %s and %s (a letter per exercise; b: begun, u: untouched, n: no grade): got the warning %q, want a match for %q", c.first, c.second, got, cmp.Or(c.want, "^$"))
 		}
 	}
 }
@@ -249,14 +255,14 @@ func TestAWholeDownloadIsRecognized(t *testing.T) {
 	canvas := []string{"leeann_101_2001_work.zip", "rossbo_102_2002_node.go"}
 	for _, names := range [][]string{moodle, canvas} {
 		dir := files(t, names...)
-		expectParts(t, wholeDownloadAdvice([]string{dir}, 2), []string{"Pass its submissions as ", "/*"}, nil)
+		expectParts(t, fmt.Sprintf("the advice for a folder with %q", names), wholeDownloadAdvice([]string{dir}, 2), []string{"Pass its submissions as ", "/*"}, nil)
 		archive := write(t, filepath.Join(t.TempDir(), "submissions.zip"), zipped(t, names...))
-		expectParts(t, wholeDownloadAdvice([]string{archive}, 2), []string{unpack, "download/*"}, nil)
+		expectParts(t, fmt.Sprintf("the advice for a zip file with %q", names), wholeDownloadAdvice([]string{archive}, 2), []string{unpack, "download/*"}, nil)
 
 		// Neither the arguments that the advice gives are a download, nor the numbered files of one student.
 		args := append(expandPatterns([]string{filepath.Join(dir, "*")}), files(t, "lab_1_2_node.go", "lab_1_3_log.go"))
 		if got := wholeDownloadAdvice(args, 2); got != "" {
-			t.Errorf("%q: got the advice %q, want none", args, got)
+			t.Errorf("%q: got the advice %q, want none for single submissions", args, got)
 		}
 	}
 }
@@ -304,7 +310,7 @@ func TestAnUnreadArchiveOrTextIsListedOnlyWithLostPoints(t *testing.T) {
 		var said strings.Builder
 		review{all: []Submission{s}}.write(&said)
 		if got := strings.Count(said.String(), files); got != want {
-			t.Errorf("with %d points, the student is in %d lists, want %d:\n%s", points, got, want, &said)
+			t.Errorf("with %d of 30 points, an unread archive and online text, the student is in %d lists, want %d:\n%s", points, got, want, &said)
 		}
 	}
 }
@@ -325,7 +331,7 @@ func TestAmbiguouslyGroupedFilesThatDoNotBuildAreLeftUngraded(t *testing.T) {
 	}
 	for _, s := range grade(t, Options{Dirs: expandPatterns([]string{filepath.Join(dir, "*")}), Exercises: []string{election}}) {
 		if reason := s.whyNotGraded(); !strings.Contains(reason, "which Go files belong together") {
-			t.Errorf("%s: got the reason %q, want one about its files", s.Name, reason)
+			t.Errorf("%s: got the reason for no grade %q, want one that asks which Go files belong together", s.Name, reason)
 		}
 	}
 }
@@ -342,6 +348,6 @@ func TestNoPageHasAdviceForTheTeacher(t *testing.T) {
 	all := append(grade(t, Options{Dirs: dirs, Exercises: []string{election}}), grade(t, Options{Dirs: loose})...)
 	for _, s := range all {
 		advice := []string{"grade each", "pass one", "unpack", "--exercise", "keep only", "rename"}
-		expectParts(t, readable(pageOf(t, &s)), []string{"could not be graded"}, advice)
+		expectParts(t, fmt.Sprintf("the student's page for the problem %q", s.Unusable), readable(pageOf(t, &s)), []string{"could not be graded"}, advice)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"os"
@@ -50,7 +51,7 @@ func sampleTable(t *testing.T, name string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("gradebook", "testdata", name))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample table: %v", err)
 	}
 	return string(text)
 }
@@ -103,8 +104,8 @@ func unzipped(t *testing.T, archive string) map[string]string {
 
 func expectPages(t *testing.T, pages, want map[string]string) {
 	t.Helper()
-	if len(pages) != len(want) {
-		t.Errorf("got the pages %q, want %q", slices.Sorted(maps.Keys(pages)), slices.Sorted(maps.Keys(want)))
+	if !expect.DeepEqual(t, "the files in the feedback archive", slices.Sorted(maps.Keys(pages)), slices.Sorted(maps.Keys(want))) {
+		return
 	}
 	for name, part := range want {
 		expect.Contains(t, "the page "+name, pages[name], part)
@@ -120,7 +121,7 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 
 	table, pages, said := upload(t, "moodle.csv", gradebook.Columns{},
 		scored("Ann Lee_102"+file, 20), scored("Ann Lee_101"+file, 0), scored("Team A_103"+file, 30), partly, mitLab, scored("Bo Ross_106"+file, 30))
-	expectParts(t, table, []string{
+	expectParts(t, "the filled worksheet", table, []string{
 		"ann@example.edu,Submitted for grading,0,", "ann.lee@example.edu,Submitted for grading,66.67,", "jose@example.edu,Submitted for grading,,",
 		"pat@example.edu,Submitted for grading,,", "kim@example.edu,Submitted for grading,,", "Graded,100,",
 	}, nil)
@@ -131,7 +132,7 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 		"Kim van Dam_105" + file + "/feedback.html": "Result: 10 of 10",
 		"Bo Ross_106" + file + "/feedback.html":     "Result: 30 of 30",
 	})
-	expectParts(t, said, []string{
+	expectParts(t, "the teacher's notes", said, []string{
 		"wrote 3 grades", "30 points become the table's maximum of 100", `"Bo Ross" (106): 27.50 becomes 100`,
 		`"Team A_103` + file + `", 30 of 30 points: the number 103 belongs to`, `"Pat O'Neil" (104): 2 points could not be graded`,
 		`"Kim van_Dam" (105): The submission isn't for the exercises`, `Don't enter 0: "José Müller" (103)`,
@@ -141,8 +142,8 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 func TestEachMemberOfAGroupGetsItsGradeAndPage(t *testing.T) {
 	table, pages, _ := upload(t, "moodle-groups-german.csv", gradebook.Columns{Grade: "Bewertung", Group: "Gruppe"},
 		scored("Team Süd_102_assignsubmission_file", 15))
-	expect.Equal(t, "grades of 6.25 in\n"+table, strings.Count(table, ",6.25,"), 2)
-	expect.Equal(t, "grades of 6.25 for Team_Süd", strings.Count(table, "Team_Süd,6.25,"), 2)
+	expect.Equal(t, "students with the group's grade 6.25 in\n"+table, strings.Count(table, ",6.25,"), 2)
+	expect.Equal(t, "members of Team_Süd with the grade 6.25", strings.Count(table, "Team_Süd,6.25,"), 2)
 	expectPages(t, pages, map[string]string{
 		"Ann Lee_101_assignsubmission_file/feedback.html":     "Feedback for Team Süd",
 		"José Müller_103_assignsubmission_file/feedback.html": "Feedback for Team Süd",
@@ -156,8 +157,8 @@ func TestCanvasFeedbackIsZippedIfTheUploadWas(t *testing.T) {
 		scored("leeann_LATE_101_2002_work.zip", 30), loose, scored("rossbo_106_2008_work.zip", 30),
 		scored("oneilpat_104_2005_work.zip", 3), scored("oneilpat_104_2006_work-1.zip", 30))
 
-	expectParts(t, table, []string{"alee,Systems,4.50,20,", "kvandam,Systems,2.00,10,", "poneil,Systems,,,", "bross,Systems,5.00,EX,"}, nil)
-	expectParts(t, said, []string{`"oneilpat" has 2 submissions`, `the cell says "EX"`}, nil)
+	expectParts(t, "the filled Canvas table", table, []string{"alee,Systems,4.50,20,", "kvandam,Systems,2.00,10,", "poneil,Systems,,,", "bross,Systems,5.00,EX,"}, nil)
+	expectParts(t, "the teacher's notes", said, []string{`"oneilpat" has 2 submissions`, `the cell says "EX"`}, nil)
 	expectPages(t, pages, map[string]string{
 		"for-leeann_101_2002_feedback.zip": "PK", "for-rossbo_106_2008_feedback.zip": "PK", "for-van damkim_105_2007_feedback.html": "Result: 15 of 30",
 	})
@@ -174,7 +175,7 @@ func TestSavingKeepsALockedGradeAndBacksUpTheEarlierTable(t *testing.T) {
 	}
 	for name, text := range earlier {
 		if err := os.WriteFile(path(name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing an earlier table: %v", err)
 		}
 	}
 
@@ -215,7 +216,7 @@ func TestAPageStatesOnlyAGradeThatWasSaved(t *testing.T) {
 		for _, name := range feedbackNames(all) {
 			page, err := os.ReadFile(filepath.Join(o.feedback, name))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("reading a feedback page: %v", err)
 			}
 			pages = append(pages, string(page))
 		}
@@ -227,7 +228,7 @@ func TestAPageStatesOnlyAGradeThatWasSaved(t *testing.T) {
 			got = append(got, grade)
 		}
 		if !slices.Equal(got, want) {
-			t.Errorf("after saving %s (error: %v), the pages state the grades %q, want %q", tableFile, unsaved, got, want)
+			t.Errorf("after saving %s (error: %v), the pages of Ann, Bo (locked), Cy, and the groups Blue and Red state the grades %q, want %q", tableFile, unsaved, got, want)
 		}
 	}
 }
@@ -236,7 +237,5 @@ func TestATableRefusesSubmissionsWithDifferentMaximums(t *testing.T) {
 	all := []Submission{scored("Ann Lee_101_assignsubmission_file", 30), scored("Ann Lee_102_assignsubmission_file", 30)}
 	all[1].Of = 60
 	r := rosterOf(t, sampleTable(t, "moodle.csv"), gradebook.Columns{}, all...)
-	if err := r.fill(all, nil); err == nil || !strings.Contains(err.Error(), "30 and with 60") {
-		t.Errorf("got the error %v, want one about the maximums 30 and 60", err)
-	}
+	expect.Contains(t, "the error for submissions out of 30 and 60 points", fmt.Sprint(r.fill(all, nil)), "30 and with 60")
 }

@@ -11,29 +11,31 @@ import (
 )
 
 func TestSeedsAreReadFromAFile(t *testing.T) {
-	for _, c := range []struct {
+	for kind, c := range map[string]struct {
 		text, want string
 		seeds      []uint64
 	}{
-		{"\ufeff7\r\n# eight\n\n 9 # nine\n18446744073709551615", "", []uint64{7, 9, 1<<64 - 1}},
-		{"1\n0\n", `:2: found "0", but each line must be a number from 1 to 18446744073709551615`, nil},
-		{"-1", `:1: found "-1", but`, nil},
-		{"18446744073709551616", `:1: found "18446744073709551616", but`, nil},
-		{"1 2", `:1: found "1 2", but`, nil},
-		{strings.Repeat("1", 100_000), "has a line of more than 65536 bytes", nil},
-		{"# none\n", "has no seeds", nil},
+		"BOM, comments and the largest seed": {"\ufeff7\r\n# eight\n\n 9 # nine\n18446744073709551615", "", []uint64{7, 9, 1<<64 - 1}},
+		"zero":                               {"1\n0\n", `:2: found "0", but each line must be a number from 1 to 18446744073709551615`, nil},
+		"negative":                           {"-1", `:1: found "-1", but`, nil},
+		"overflow":                           {"18446744073709551616", `:1: found "18446744073709551616", but`, nil},
+		"two on a line":                      {"1 2", `:1: found "1 2", but`, nil},
+		"overlong line":                      {strings.Repeat("1", 100_000), "has a line of more than 65536 bytes", nil},
+		"only a comment":                     {"# none\n", "has no seeds", nil},
 	} {
-		name := filepath.Join(t.TempDir(), "seeds.txt")
-		if err := os.WriteFile(name, []byte(c.text), 0o666); err != nil {
-			t.Fatal(err)
-		}
-		seeds, err := readSeeds(name)
-		what := fmt.Sprintf("reading %.40q", c.text)
-		expect.DeepEqual(t, what+": seeds", seeds, c.seeds)
-		if c.want == "" {
-			expect.Equal(t, what+": error", err, nil)
-		} else {
-			expect.Contains(t, what+": error", fmt.Sprint(err), c.want)
-		}
+		t.Run(kind, func(t *testing.T) {
+			name := filepath.Join(t.TempDir(), "seeds.txt")
+			if err := os.WriteFile(name, []byte(c.text), 0o666); err != nil {
+				t.Fatalf("writing the seeds: %v", err)
+			}
+			seeds, err := readSeeds(name)
+			what := fmt.Sprintf("reading %.40q", c.text)
+			expect.DeepEqual(t, what+": seeds", seeds, c.seeds)
+			if c.want == "" {
+				expect.Equal(t, what+": error", err, nil)
+			} else {
+				expect.Contains(t, what+": error", fmt.Sprint(err), c.want)
+			}
+		})
 	}
 }

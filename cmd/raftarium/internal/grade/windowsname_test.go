@@ -34,7 +34,7 @@ func TestAZipFileFromLinuxIsUnpackedOnEverySystem(t *testing.T) {
 			t.Fatalf("unzipping with a file called %q: got the error %q, want none", stray, err)
 		}
 		if files, err := lab.StudentFiles(filepath.Join(dir, election)); len(files) != 2 {
-			t.Errorf("with %q: got the files %q (%v), want node.go and aux.go", stray, files, err)
+			t.Errorf("after unzipping with a file called %q: got the student's files %q (error: %v), want node.go and aux.go", stray, files, err)
 		}
 	}
 }

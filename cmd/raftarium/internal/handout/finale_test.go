@@ -24,8 +24,8 @@ func TestTheFinalePassesWithTheReference(t *testing.T) {
 	s.build("finale")
 	s.passes("finale", "run", "--for", "2s")
 	out, status := s.run("finale", "test")
-	expect.Equal(t, "the status of finale test", status, 0)
-	expect.Contains(t, "the output of finale test", out, "is there exactly once")
+	expect.Equal(t, "the exit status of `finale test`", status, 0)
+	expect.Contains(t, "the output of `finale test`", out, "is there exactly once")
 }
 
 func TestAHandoutOmitsTheTeachersSolutionToTheFinale(t *testing.T) {
@@ -58,14 +58,14 @@ func TestAHandoutNamesOnlyItsOwnSolutions(t *testing.T) {
 		w.writeCourseReadme(with)
 		readme, err := os.ReadFile(filepath.Join(w.dir, courseReadme))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading the handout's README: %v", err)
 		}
 		var named []string
 		for _, match := range solution.FindAllStringSubmatch(string(readme), -1) {
 			named = append(named, match[1]+strings.TrimPrefix(match[2], "./tests/exercises/"))
 		}
 		if got := strings.Join(named, " "); got != want {
-			t.Errorf("with the solutions %v, the README names %q, want %q", with, got, want)
+			t.Errorf("with the solutions %v, the README's links to solutions and its exercises with `start --from reference` are %q, want %q", with, got, want)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -26,10 +27,10 @@ func TestStartTakesASolutionWithCRLF(t *testing.T) {
 		for _, name := range names {
 			text, err := os.ReadFile(name)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("reading a file to convert to CR LF: %v", err)
 			}
 			if err := os.WriteFile(name, bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n")), 0o666); err != nil {
-				t.Fatal(err)
+				t.Fatalf("converting a file to CR LF: %v", err)
 			}
 		}
 	}
@@ -37,7 +38,7 @@ func TestStartTakesASolutionWithCRLF(t *testing.T) {
 	const exercise = "./tests/exercises/02-replication"
 	for _, args := range [][]string{{"run", exercise, "start", "--from", "reference"}, {"list", "-export", exercise}} {
 		if out, err := goTool(t, dir, args...); err != nil {
-			t.Fatalf("go %q: %v\n%s", args, err, out)
+			t.Fatalf("`go %s` fails in a handout with CR LF: %v\n%s", strings.Join(args, " "), err, out)
 		}
 	}
 }

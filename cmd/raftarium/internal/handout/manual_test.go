@@ -33,7 +33,7 @@ func block(t *testing.T, page, text string) string {
 	t.Helper()
 	markdown, err := fs.ReadFile(raftarium.Source, "docs/"+page)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the manual: %v", err)
 	}
 	for _, m := range codeBlock.FindAllStringSubmatch(strings.ReplaceAll(string(markdown), "\r", ""), -1) {
 		if strings.Contains(m[1], text) {
@@ -55,7 +55,7 @@ func filesBelow(t *testing.T, dir string) map[string][]byte {
 		return err
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading a folder's files: %v", err)
 	}
 	return files
 }
@@ -64,13 +64,14 @@ func expectFiles(t *testing.T, dir string, want map[string][]byte) {
 	t.Helper()
 	got := filesBelow(t, dir)
 	for _, name := range slices.Sorted(maps.Keys(want)) {
-		if !bytes.Equal(got[name], want[name]) {
-			t.Errorf("%s is missing or differs: got %d bytes, %.200q; want %d bytes, %.200q", name, len(got[name]), got[name], len(want[name]), want[name])
+		if text, ok := got[name]; !ok {
+			t.Errorf("%s lacks the file %s", dir, name)
+		} else if !bytes.Equal(text, want[name]) {
+			t.Errorf("%s differs:\n got %d bytes, %.200q\nwant %d bytes, %.200q", name, len(text), text, len(want[name]), want[name])
 		}
+		delete(got, name)
 	}
-	if len(got) != len(want) {
-		t.Errorf("%s has the files %q, want %q", dir, slices.Sorted(maps.Keys(got)), slices.Sorted(maps.Keys(want)))
-	}
+	expect.Len(t, "extra files in "+dir, slices.Sorted(maps.Keys(got)), 0)
 }
 
 // execute runs a program in a folder, and returns its output. A failure is only logged, because the
@@ -104,7 +105,7 @@ func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
 	const node = "tests/exercises/01-election/node.go"
 	work := []byte("package main // a week of work\n")
 	if err := os.WriteFile(filepath.Join(own, node), work, 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the student's work: %v", err)
 	}
 
 	teacher := strings.Split(block(t, "teaching.md", "tar -cf"), "\n")
@@ -161,7 +162,7 @@ func addOwnExercise(t *testing.T, source string) {
 		err = errors.Join(err, os.WriteFile(filepath.Join(exercises, name), []byte(text), 0o666))
 	}
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("adding the exercise 11-quorum: %v", err)
 	}
 }
 
@@ -170,7 +171,7 @@ func TestTheManualsStepsForAddingAnExerciseWork(t *testing.T) {
 	dir := t.TempDir()
 	source := filepath.Join(dir, "source")
 	if err := os.CopyFS(source, raftarium.Source); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying the source: %v", err)
 	}
 	addOwnExercise(t, source)
 

@@ -34,17 +34,17 @@ func (w *watching) until(text string) string {
 			return read.String()
 		}
 	}
-	w.t.Fatalf("next has ended before it printed %q:\n%s", text, &read)
+	w.t.Fatalf("`next --watch` ended before it printed %q:\n%s", text, &read)
 	return ""
 }
 
 // wantVerdict reads the output of the next round that comes to an end.
-func (w *watching) wantVerdict(texts ...string) {
+func (w *watching) wantVerdict(after string, texts ...string) {
 	w.t.Helper()
 	got := w.until("Waiting for you to save a file")
 	for _, want := range texts {
 		if !strings.Contains(got, want) {
-			w.t.Fatalf("next --watch printed\n%s\nwant it to contain %q", got, want)
+			w.t.Fatalf("after %s, `next --watch` printed\n%s\nwant it to contain %q", after, got, want)
 		}
 	}
 }
@@ -60,7 +60,7 @@ func TestNextWatchesAStudentsMistakesAndEndsWithoutLeavingAProcess(t *testing.T)
 	node := filepath.Join(s.folder("01-election"), "node.go")
 	skeleton, err := os.ReadFile(node)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the skeleton: %v", err)
 	}
 	// saveStep1 saves as many editors do, by renaming a new file.
 	saveStep1 := func(code string) {
@@ -68,25 +68,25 @@ func TestNextWatchesAStudentsMistakesAndEndsWithoutLeavingAProcess(t *testing.T)
 		text = bytes.Replace(text, []byte(`"fmt"`), []byte(`"fmt"; "os"`), 1)
 		text = append(text, "\nvar _ = os.Args\n"...)
 		if err := errors.Join(os.WriteFile(node+"~", text, 0o666), os.Rename(node+"~", node)); err != nil {
-			t.Fatal(err)
+			t.Fatalf("saving node.go: %v", err)
 		}
 	}
 
 	// The endless loop opens this pipe, so the test sees when the loop runs, and when its process is gone.
 	pipe := filepath.Join(t.TempDir(), "loop")
 	if err := syscall.Mkfifo(pipe, 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the endless loop's pipe: %v", err)
 	}
 	startLoop := func() (awaitEnd func()) {
 		saveStep1("f, _ := os.OpenFile(`" + pipe + "`, os.O_WRONLY, 0); for { f.Fd() }")
 		loop, err := os.Open(pipe)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("waiting for the endless loop to start: %v", err)
 		}
 		return func() {
 			defer loop.Close()
 			if _, err := io.Copy(io.Discard, loop); err != nil {
-				t.Fatal(err)
+				t.Fatalf("waiting for the endless loop to end: %v", err)
 			}
 		}
 	}
@@ -97,25 +97,25 @@ func TestNextWatchesAStudentsMistakesAndEndsWithoutLeavingAProcess(t *testing.T)
 	cmd.Env = append(os.Environ(), "TMPDIR="+temp)
 	stdout, err := cmd.StdoutPipe()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("connecting to the output of next --watch: %v", err)
 	}
 	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
+		t.Fatalf("starting next --watch: %v", err)
 	}
 	w := watching{t, bufio.NewScanner(stdout)}
-	w.wantVerdict("0 of 12 steps done", "Step 1. Set the election timer", "tests/exercises/01-election/README.md:")
+	w.wantVerdict("its start", "0 of 12 steps done", "Step 1. Set the election timer", "tests/exercises/01-election/README.md:")
 
 	saveStep1("out.SetTimer(")
-	w.wantVerdict("You saved node.go", "does not compile", "tests/exercises/01-election/node.go:")
+	w.wantVerdict("a syntax error", "You saved node.go", "does not compile", "tests/exercises/01-election/node.go:")
 
 	awaitEnd := startLoop()
 	saveStep1("out.SetTimer(raft.TimerElection, n.timing.ElectionMin, n.timing.ElectionMax)")
-	w.wantVerdict("You have finished step 1.", "1 of 12 steps done", "Step 2. Become a candidate")
+	w.wantVerdict("a correct step 1 replaced an endless loop", "You have finished step 1.", "1 of 12 steps done", "Step 2. Become a candidate")
 	awaitEnd()
 
 	saveStep1("// no timer")
 	line := 1 + bytes.Count(skeleton[:bytes.Index(skeleton, []byte("// Step 1: set"))], []byte("\n"))
-	w.wantVerdict("0 of 12 steps done", "a change has broken step 1", fmt.Sprintf("\n  node.go:%d\n", line))
+	w.wantVerdict("step 1 was undone", "0 of 12 steps done", "a change has broken step 1", fmt.Sprintf("\n  node.go:%d\n", line))
 
 	awaitEnd = startLoop()
 	if err := cmd.Process.Signal(syscall.SIGTERM); err != nil { // a test in the background may ignore SIGINT

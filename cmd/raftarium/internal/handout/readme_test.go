@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
@@ -51,8 +52,10 @@ func TestTheReadmesWorkInAHandout(t *testing.T) {
 		s.replace(name, files)
 	}
 	for _, args := range [][]string{{"start"}, {"start", "--help"}} {
-		if out, _ := s.run("02-replication", args...); !strings.Contains(out, "skeleton") || strings.Contains(out, "reference") {
-			t.Errorf("%v: want the skeleton and no reference named in:\n%s", args, out)
+		out, _ := s.run("02-replication", args...)
+		expect.Contains(t, "the output of "+strings.Join(args, " "), out, "skeleton")
+		if strings.Contains(out, "reference") {
+			t.Errorf("%s: want no mention of a reference, because this handout has none, got:\n%s", strings.Join(args, " "), out)
 		}
 	}
 	for _, e := range syllabus.All() {
@@ -73,14 +76,14 @@ func TestTheReadmesOfAHandoutHaveNoDeadLinks(t *testing.T) {
 	for _, folder := range folders {
 		readme, err := os.ReadFile(filepath.Join(folder, "README.md"))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a README in the handout: %v", err)
 		}
 		for _, link := range markdownLink.FindAllStringSubmatch(string(readme), -1) {
 			if strings.HasPrefix(link[1], "https://") {
 				continue
 			}
 			if _, err := os.Stat(filepath.Join(folder, link[1])); err != nil {
-				t.Errorf("the README in %s has a dead link: %v", filepath.Base(folder), err)
+				t.Errorf("the README in %s has a dead link to %q: %v", filepath.Base(folder), link[1], err)
 			}
 		}
 	}
@@ -90,7 +93,7 @@ func TestTheReadmesOfAHandoutHaveNoDeadLinks(t *testing.T) {
 func (s *student) follow(e syllabus.Entry) {
 	readme, err := os.ReadFile(filepath.Join(s.folder(e.Name), "README.md"))
 	if err != nil {
-		s.t.Fatal(err)
+		s.t.Fatalf("reading the exercise's README: %v", err)
 	}
 	commands := printedCommand.FindAllStringSubmatch(string(readme), -1)
 	if len(commands) < 2 {
@@ -159,7 +162,7 @@ func (s *student) replace(exercise string, files map[string][]byte) map[string][
 		err = errors.Join(err, os.WriteFile(filepath.Join(s.folder(exercise), name), files[name], 0o666))
 	}
 	if err != nil {
-		s.t.Fatal(err)
+		s.t.Fatalf("replacing the student's files: %v", err)
 	}
 	return former
 }
@@ -182,7 +185,7 @@ func (s *student) run(exercise string, args ...string) (string, int) {
 	cmd.Env = append(os.Environ(), "TMPDIR="+s.t.TempDir())
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil {
-		s.t.Fatal(err)
+		s.t.Fatalf("starting the exercise's program: %v", err)
 	}
 	return string(out), cmd.ProcessState.ExitCode()
 }
@@ -190,13 +193,16 @@ func (s *student) run(exercise string, args ...string) (string, int) {
 func (s *student) passes(exercise string, args ...string) {
 	s.t.Helper()
 	if out, status := s.run(exercise, args...); status != 0 {
-		s.t.Errorf("%s %s has status %d, want 0:\n%s", exercise, strings.Join(args, " "), status, out)
+		s.t.Errorf("`%s %s` exits with status %d, want 0:\n%s", exercise, strings.Join(args, " "), status, out)
 	}
 }
 
 func (s *student) fails(exercise string, want int, says string, args ...string) {
 	s.t.Helper()
-	if out, status := s.run(exercise, args...); status != want || !strings.Contains(out, says) {
-		s.t.Errorf("%s %s has status %d, want %d and %q:\n%s", exercise, strings.Join(args, " "), status, want, says, out)
+	out, status := s.run(exercise, args...)
+	command := "`" + exercise + " " + strings.Join(args, " ") + "`"
+	if status != want {
+		s.t.Errorf("%s exits with status %d, want %d:\n%s", command, status, want, out)
 	}
+	expect.Contains(s.t, "the output of "+command, out, says)
 }

@@ -54,16 +54,19 @@ func TestAReportBlamesTheFaultyLineNotALineThatCopiesState(t *testing.T) {
 		{"no-commit", "agreement", "no new command reached", unsent},
 		{"keeps-vote", "election", "'s votedFor is ", unsent},
 	} {
-		t.Setenv("BUG", c.bug)
-		r.Tests = []string{c.test}
-		s, failed := searched(t, r)
-		got := fmt.Sprint(s.report.Warnings)
-		if failed != nil {
-			got += fmt.Sprint(failed.Failure.Finding.Format())
-		}
-		if !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
-			t.Errorf("bug %s: got the report %s, want %q and not %q in it", c.bug, got, c.want, c.unwanted)
-		}
+		t.Run(c.bug, func(t *testing.T) {
+			t.Setenv("BUG", c.bug)
+			r.Tests = []string{c.test}
+			s, failed := searched(t, r)
+			got := fmt.Sprint(s.report.Warnings)
+			if failed != nil {
+				got += fmt.Sprint(failed.Failure.Finding.Format())
+			}
+			expect.Contains(t, "the report of the test "+c.test, got, c.want)
+			if strings.Contains(got, c.unwanted) {
+				t.Errorf("want no %q, which isn't the cause, in the report:\n%s", c.unwanted, got)
+			}
+		})
 	}
 }
 
@@ -77,20 +80,26 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 		{"no-election", "election", job.Progress, cli.StatusNoProgress, ` steps in the test "election", which check progress`},
 		{"panic", "election", job.Panic, cli.StatusUnsafe, "not checked: the last "},
 	} {
-		r := small(t, c.bug, 1, c.test)
-		failed := expectReport(t, r, c.status)
-		if text := plainText(t, failed); strings.Contains(text, "--warn") || failed.Tests[0].Failure.Warn == "" {
-			t.Errorf("%s: want a command with --warn only in the JSON, got:\n%s", c.bug, text)
-		}
+		t.Run(c.bug, func(t *testing.T) {
+			r := small(t, c.bug, 1, c.test)
+			failed := expectReport(t, r, c.status)
+			if text := plainText(t, failed); strings.Contains(text, "--warn") {
+				t.Errorf("want no advice to use --warn, because the run can't continue, got:\n%s", text)
+			}
+			expect.Equal(t, "the JSON report has a command with --warn", failed.Tests[0].Failure.Warn != "", true)
 
-		r.Warn = []string{c.rule}
-		warned := expectReport(t, r, 0, c.test+"  ENDED EARLY  in 1 of 1 run\n", c.unchecked, "can't continue after this finding: "+c.rule)
-		if text := plainText(t, warned); strings.Contains(text, "passed") || strings.Contains(text, "more seeds") {
-			t.Errorf("%s: want neither a pass nor more seeds in:\n%s", c.bug, text)
-		}
-		expect.Equal(t, c.bug+" with --warn: the test's result", warned.Tests[0].Result, Passed)
-		expect.Equal(t, c.bug+" with --warn: runs with a warning", warned.Tests[0].Warned, 1)
-		expect.Equal(t, c.bug+" with --warn: MoreSeeds is set", warned.MoreSeeds != "", true)
+			r.Warn = []string{c.rule}
+			warned := expectReport(t, r, 0, c.test+"  ENDED EARLY  in 1 of 1 run\n", c.unchecked, "can't continue after this finding: "+c.rule)
+			text := plainText(t, warned)
+			for _, unwanted := range []string{"passed", "more seeds"} {
+				if strings.Contains(text, unwanted) {
+					t.Errorf("with --warn: want no %q for a run that ended early, got:\n%s", unwanted, text)
+				}
+			}
+			expect.Equal(t, "with --warn: the test's result in the JSON report", warned.Tests[0].Result, Passed)
+			expect.Equal(t, "with --warn: runs with a warning", warned.Tests[0].Warned, 1)
+			expect.Equal(t, "with --warn: the JSON report suggests more seeds", warned.MoreSeeds != "", true)
+		})
 	}
 }
 
@@ -103,7 +112,8 @@ func TestAnEarlyEndDescribesTheRunThatGotFurthest(t *testing.T) {
 		end.add(o, planned)
 	}
 	const want = "not checked: the last 2 of the 4 steps in the test \"crashes\", which check log size\n  the run with seed 1 ended at "
-	if got := end.describe("crashes"); !strings.HasPrefix(got, want) || end.runs != 3 {
-		t.Errorf("got %d runs and the description %q, want 3 runs and the prefix %q", end.runs, got, want)
+	expect.Equal(t, "runs that ended early", end.runs, 3)
+	if got := end.describe("crashes"); !strings.HasPrefix(got, want) {
+		t.Errorf("after seeds 0, 1 and 2 began 1, 2 and 1 steps: got the description %q, want the prefix %q", got, want)
 	}
 }

@@ -56,7 +56,7 @@ func TestARaftMayRelyOnARealClock(t *testing.T) {
 	for _, style := range []string{"after", "since", "until", "clock-seed", "seed-variable"} {
 		for _, seed := range []uint64{1, 23, 26, 35} {
 			if o := run(style, seed); o.Failure != nil {
-				t.Errorf("style %q, seed %d: got %q, want no failure", style, seed, o.Failure.Finding.Text)
+				t.Errorf("election timer in the style %q, seed %d: got the failure %q, want none, because it's correct with a real clock", style, seed, o.Failure.Finding.Text)
 			}
 		}
 	}
@@ -65,7 +65,7 @@ func TestARaftMayRelyOnARealClock(t *testing.T) {
 	for _, style := range []string{"clock-seed", "seed-variable"} {
 		const want = 1_494_068 * time.Microsecond
 		if got := run(style, 2).virtual; got != want {
-			t.Errorf("style %q: seed 2 took %v of virtual time, want exactly %v", style, got, want)
+			t.Errorf("style %q: seed 2 took %v of virtual time, want exactly %v, or printed replay commands would give another run", style, got, want)
 		}
 	}
 }

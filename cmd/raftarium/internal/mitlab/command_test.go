@@ -49,17 +49,19 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 }
 
 func TestSnapshotsNeedAllPartsOfTheirInterface(t *testing.T) {
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		edits []string
 		want  string
 	}{
-		{nil, "2021 to 2024"},
-		{[]string{"SnapshotValid", "UseSnapshot"}, "2020 or earlier"},
-		{[]string{"Snapshot(index int, image []byte)", "Snapshot(image []byte, index int)"}, "2020 or earlier"},
+		"complete":          {nil, "2021 to 2024"},
+		"no SnapshotValid":  {[]string{"SnapshotValid", "UseSnapshot"}, "2020 or earlier"},
+		"swapped arguments": {[]string{"Snapshot(index int, image []byte)", "Snapshot(image []byte, index int)"}, "2020 or earlier"},
 	} {
-		tree := must(build.Find(edited(t, c.edits...)))
-		expect.Equal(t, fmt.Sprintf("edits %q: Version", c.edits), tree.Version(), c.want)
-		expect.Equal(t, fmt.Sprintf("edits %q: Snapshots", c.edits), tree.Snapshots(), c.edits == nil)
+		t.Run(name, func(t *testing.T) {
+			tree := must(build.Find(edited(t, c.edits...)))
+			expect.Equal(t, "the lab's detected version", tree.Version(), c.want)
+			expect.Equal(t, "the lab supports snapshots", tree.Snapshots(), c.edits == nil)
+		})
 	}
 }
 
@@ -71,14 +73,14 @@ func TestRestoreIsSkippedWithoutCodeForSnapshots(t *testing.T) {
 		}
 		r := &runner{Options: Options{Tree: must(build.Find(dir))}}
 		r.setTarget(r.findTarget())
-		expect.Equal(t, fmt.Sprintf("service calls Snapshot %v: restore is skipped", written), r.target.skips(r.Tree, restoreTest), !written)
+		expect.Equal(t, fmt.Sprintf("the restore test is skipped (the service calls Snapshot: %t)", written), r.target.skips(r.Tree, restoreTest), !written)
 	}
 }
 
 func TestTheComplaintsOfLabgobAreWarnings(t *testing.T) {
 	const complaint = "labgob error: lower-case field db of state in RPC or persist/snapshot will break your Raft"
-	if w := testerWarnings("=== RUN\n"+complaint+"\npanic: EOF\n", nil); len(w) != 1 || !slices.Equal(w[0].Lines, []string{complaint}) {
-		t.Errorf("got the warnings %v, want one with the line %q", w, complaint)
+	if w := testerWarnings("=== RUN\n"+complaint+"\npanic: EOF\n", nil); expect.Len(t, "warnings for one labgob error", w, 1) {
+		expect.DeepEqual(t, "the warning's lines", w[0].Lines, []string{complaint})
 	}
 }
 
@@ -103,8 +105,8 @@ func TestFlagsMayHaveOneHyphenAsForGoTest(t *testing.T) {
 		"-- -race":             `found "-race", but lab takes one folder`,
 	} {
 		status, out := command(t, append([]string{smallLab + "/counter"}, strings.Fields(args)...)...)
-		expect.Equal(t, args+": exit status", namedStatus(status), cli.StatusMisuse)
-		expect.Contains(t, args+": output", out, want)
+		expect.Equal(t, "lab "+args+": exit status", namedStatus(status), cli.StatusMisuse)
+		expect.Contains(t, "lab "+args+": output", out, want)
 	}
 }
 

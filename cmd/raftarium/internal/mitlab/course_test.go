@@ -19,8 +19,8 @@ func TestAServicesOwnTestsAreRunAndChecked(t *testing.T) {
 	r := small(t, "", 1, "TestCount4A")
 	r.CoursePackage = "counter"
 	report := requirePass(t, r)
-	expect.Equal(t, "state machine safety is judged", slices.Contains(report.Judged, judge.StateMachineSafety), true)
-	expect.Equal(t, "persistence is judged", slices.Contains(report.Judged, judge.Persistence), false)
+	expect.Equal(t, fmt.Sprintf("state machine safety is among the judged %q", report.Judged), slices.Contains(report.Judged, judge.StateMachineSafety), true)
+	expect.Equal(t, fmt.Sprintf("persistence is among the judged %q", report.Judged), slices.Contains(report.Judged, judge.Persistence), false)
 	t.Setenv("BUG", "duplicates")
 	_, o := searched(t, r)
 	if o == nil {
@@ -42,7 +42,7 @@ func TestAFailedCourseTestListsTheBlockedCalls(t *testing.T) {
 	text := strings.Replace(string(must(os.ReadFile(file))), "client := dial(servers)",
 		`client := dial(servers); time.Sleep(4 * time.Second); t.Fatal("no agreement")`, 1)
 	if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("making the lab's test give up early: %v", err)
 	}
 
 	r := variant(t, dir, "counter", "TestCount4A")
@@ -58,13 +58,13 @@ func TestTheServiceOfAKilledProcessStops(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	dir := edited(t)
 	if err := os.CopyFS(dir, os.DirFS(smallLab+"/../processes")); err != nil {
-		t.Fatal(err)
+		t.Fatalf("adding the tester that uses processes: %v", err)
 	}
 	status, out := command(t, dir, "--run", "4B")
 	expect.Equal(t, "the exit status", namedStatus(status), 0)
 	expect.Contains(t, "the report", out, "interface of 2026")
 	if strings.Contains(out, "warning") {
-		t.Errorf("want no warning in:\n%v", out)
+		t.Errorf("want no warning for a correct service, got:\n%v", out)
 	}
 }
 
@@ -96,9 +96,9 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	}
 	_, o := searched(t, r)
 	expectPlayback(t, r, o)
-	if status, out := command(t, smallLab+"/shardkv/shardcfg"); status != 3 || !strings.Contains(out, "FAILED TestMove") {
-		t.Errorf("lab in shardcfg: got status %v, want 3 (unsafe) and FAILED TestMove in:\n%v", namedStatus(status), out)
-	}
+	status, out := command(t, smallLab+"/shardkv/shardcfg")
+	expect.Equal(t, "lab in shardcfg, bug lost-reply: exit status", namedStatus(status), 3)
+	expect.Contains(t, "lab in shardcfg, bug lost-reply: output", out, "FAILED TestMove")
 	t.Setenv("BUG", "early-copy")
 	expectReport(t, r, 3, judge.LostInMove, `"<late>") is missing from group 7, although group 4 had acknowledged it`)
 	t.Setenv("BUG", "old-configuration")
@@ -117,25 +117,30 @@ func TestAGroupThatReusesAGIDIsCheckedAsANewGroup(t *testing.T) {
 
 func TestAFailedCourseTestGetsAShorterRun(t *testing.T) {
 	for bug, want := range map[string]string{"match-from-log": "--steps", "duplicates": "--run TestCount4A"} {
-		r := small(t, bug, 10, "TestCount4A")
-		r.CoursePackage, r.Seeds = "counter", r.Seeds[1:] // the first seed fails at once
-		s, o := searched(t, r)
-		if err := s.conclude(t.Context()); err != nil || o == nil {
-			t.Fatalf("bug %s: the search ends with the error %v and the failure %v, want a failure and no error", bug, err, o)
-		}
-		long := s.report.Tests[0].Failure
-		text := s.report.text(t.Context(), postmortem.Style{})
-		f := long.Shorter
-		if f == nil {
-			t.Fatalf("%v: want a shorter run in:\n%v", bug, text)
-		}
-		if f.At >= long.At {
-			t.Errorf("%v: the shorter run fails at %v, want before %v", bug, f.At, long.At)
-		}
-		expect.Equal(t, bug+": the shorter run's rule", f.Rule, long.Rule)
-		expect.Equal(t, bug+": failed replays", f.Failed, replays)
-		expect.Contains(t, bug+": replay command", f.Replay, want)
-		expect.Contains(t, bug+": report", text, f.Open)
+		t.Run(bug, func(t *testing.T) {
+			r := small(t, bug, 10, "TestCount4A")
+			r.CoursePackage, r.Seeds = "counter", r.Seeds[1:] // the first seed fails at once
+			s, o := searched(t, r)
+			if o == nil {
+				t.Fatal("all runs of TestCount4A pass, want a failure to shorten")
+			}
+			if err := s.conclude(t.Context()); err != nil {
+				t.Fatalf("concluding the search: %v", err)
+			}
+			long := s.report.Tests[0].Failure
+			text := s.report.text(t.Context(), postmortem.Style{})
+			f := long.Shorter
+			if f == nil {
+				t.Fatalf("want a shorter run in the report:\n%v", text)
+			}
+			if f.At >= long.At {
+				t.Errorf("the shorter run fails at %v, want before the original's %v", f.At, long.At)
+			}
+			expect.Equal(t, "the shorter run's rule", f.Rule, long.Rule)
+			expect.Equal(t, "replays that fail again", f.Failed, replays)
+			expect.Contains(t, "the replay command", f.Replay, want)
+			expect.Contains(t, "the report", text, f.Open)
+		})
 	}
 }
 
@@ -155,7 +160,7 @@ func TestFailuresAreTheSameOnlyIfRuleAndLineMatch(t *testing.T) {
 		"the last vote's line":         {vote, finding(judge.OneVote, "§5.2", "b.go:2"), true},
 		"only the first vote's line":   {vote, finding(judge.OneVote, "§5.2", "a.go:1 from c.go:3"), false},
 	} {
-		expect.Equal(t, name+": sameFailure", sameFailure(c.a, c.b), c.want)
+		expect.Equal(t, name+": counts as the same failure", sameFailure(c.a, c.b), c.want)
 	}
 }
 

@@ -91,28 +91,32 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 		{"pre-vote", "unsaved-vote", "persistence", judge.Persistence, preVote},
 		{"repeat", "", "agreement", "", "applies index 3: " + positionOf(t, dir, "raft/raft.go", `"repeat"`)},
 	} {
-		t.Setenv("STYLE", c.style)
-		t.Setenv("BUG", c.bug)
-		r.Tests = []string{c.test}
-		r.Seeds = []uint64{1}
-		if c.rule != "" { // a bug must show within the default seeds
-			r.Seeds = []uint64{1, 2, 3}
-		}
-		s, failed := searched(t, r)
-		must(0, s.adviseFields(t.Context()))
+		t.Run(fmt.Sprintf("style=%s,bug=%s,test=%s", c.style, c.bug, c.test), func(t *testing.T) {
+			t.Setenv("STYLE", c.style)
+			t.Setenv("BUG", c.bug)
+			r.Tests = []string{c.test}
+			r.Seeds = []uint64{1}
+			if c.rule != "" { // a bug must show within the default seeds
+				r.Seeds = []uint64{1, 2, 3}
+			}
+			s, failed := searched(t, r)
+			must(0, s.adviseFields(t.Context()))
 
-		rule := ""
-		text := fmt.Sprint(s.report.Warnings, s.report.Reasons)
-		if failed != nil {
-			rule = failed.rule()
-			text += fmt.Sprint(failed.Failure.Finding.Format())
-		}
-		name := fmt.Sprintf("style %q, bug %q, test %s", c.style, c.bug, c.test)
-		expect.Equal(t, name+": broken rule", rule, c.rule)
-		expect.Contains(t, name+": report", text, c.text)
-		if c.text == "" && len(s.report.Warnings)+len(s.report.Reasons) > 0 {
-			t.Errorf("%v: got %v, want no warning or reason", name, text)
-		}
+			rule := ""
+			text := fmt.Sprint(s.report.Warnings, s.report.Reasons)
+			if failed != nil {
+				rule = failed.rule()
+				text += fmt.Sprint(failed.Failure.Finding.Format())
+			}
+			if rule != c.rule {
+				t.Errorf("got the broken rule %q, want %q (empty for a pass); the report: %s", rule, c.rule, text)
+			}
+			expect.Contains(t, "the report", text, c.text)
+			if c.text == "" {
+				expect.Len(t, "warnings", s.report.Warnings, 0)
+				expect.Equal(t, fmt.Sprintf("number of reasons not to judge %q", s.report.Reasons), len(s.report.Reasons), 0)
+			}
+		})
 	}
 
 	// A replay can have any subset of the steps, and so can end before a leader's request exposes a misread field.
@@ -130,7 +134,7 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 				}
 			}
 			if o := must(r.run(t.Context(), s)); o.Failure != nil {
-				t.Errorf("style %q, seed %d, steps %v: got %v, want no failure", style, seed, s.keptSteps, o.Failure.Finding.Format())
+				t.Errorf("a correct Raft in the style %q, seed %d, snapshot steps %s: got %v, want no failure", style, seed, formatSteps(s.keptSteps), o.Failure.Finding.Format())
 			}
 		}
 	}
@@ -168,15 +172,15 @@ func TestALogMayEndBeforeItsSlice(t *testing.T) {
 		{"own-end", "relative-index", snapshotTest, job.Contract},
 		{"keeps-the-rest", "", "backup", judge.LogMatching},
 	} {
-		t.Setenv("STYLE", c.style)
-		t.Setenv("BUG", c.bug)
-		r.Tests = []string{c.test}
-		rule := ""
-		if _, failed := searched(t, r); failed != nil {
-			rule = failed.rule()
-		}
-		if rule != c.rule {
-			t.Errorf("style %q, bug %q, test %s: got the broken rule %q, want %q", c.style, c.bug, c.test, rule, c.rule)
-		}
+		t.Run(fmt.Sprintf("style=%s,bug=%s,test=%s", c.style, c.bug, c.test), func(t *testing.T) {
+			t.Setenv("STYLE", c.style)
+			t.Setenv("BUG", c.bug)
+			r.Tests = []string{c.test}
+			rule := ""
+			if _, failed := searched(t, r); failed != nil {
+				rule = failed.rule()
+			}
+			expect.Equal(t, "the broken rule (empty for a pass)", rule, c.rule)
+		})
 	}
 }

@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -44,17 +45,17 @@ func TestFindingIsClassifiedByItsFieldsNotItsText(t *testing.T) {
 		}, judge.UnknownLayer, 2},
 		{"a panic in Raft", job.Panic, []job.Line{{Site: job.Site{inRaft}}}, judge.RaftLayer, 1},
 	} {
-		rapid.Check(t, func(t *rapid.T) {
+		t.Run(c.name, rapid.MakeCheck(func(t *rapid.T) {
 			f := &job.Finding{Rule: c.rule, Text: misleading.Draw(t, "text"), Lines: slices.Clone(c.lines)}
 			for i := range f.Lines {
 				f.Lines[i].Text = misleading.Draw(t, "line")
 			}
 			o := &outcome{runSpec: runSpec{service: true}, Verdict: judge.Verdict{Failure: &judge.Failure{Server: tape.None, Finding: f}}}
 			layer, kept := r.layers().failedLayer(o), len(r.layers().withoutIdleRaft(f.Lines))
-			expect.Equal(t, c.name+": blamed layer", layer, c.layer)
-			expect.Equal(t, c.name+": lines without Raft's idle goroutines", kept, c.kept)
-			expect.Equal(t, c.name+": UsesNames", f.UsesNames(), false)
-		})
+			expect.Equal(t, "the blamed layer", layer, c.layer)
+			expect.Equal(t, "lines left after dropping Raft's idle goroutines", kept, c.kept)
+			expect.Equal(t, fmt.Sprintf("UsesNames with the misleading text %q", f.Text), f.UsesNames(), false)
+		}))
 	}
 }
 

@@ -137,11 +137,11 @@ func TestReportShowsTheStateAtTheFailure(t *testing.T) {
 			oneLine := strings.Join(strings.Fields(text), " ")
 			for _, want := range c.want {
 				if !regexp.MustCompile(want).MatchString(oneLine) {
-					t.Errorf("want a match for %q in:\n%v", want, text)
+					t.Errorf("want a match for %#q in the report:\n%v", want, text)
 				}
 			}
 			if strings.Contains(oneLine, c.unwanted) {
-				t.Errorf("want no %q in:\n%v", c.unwanted, text)
+				t.Errorf("want no %q in the report:\n%v", c.unwanted, text)
 			}
 		})
 	}
@@ -153,7 +153,7 @@ func TestReportShowsTheStateAtTheFailure(t *testing.T) {
 		got := fmt.Sprint(s.report.Warnings)
 		expectTexts(t, got, "in Cond.Wait", "waiting in Once.Do")
 		if strings.Contains(got, "channel") {
-			t.Errorf("got the warnings %s, want no mention of a channel", got)
+			t.Errorf("got the warnings %s, want no mention of a channel for waits in sync.Cond and sync.Once", got)
 		}
 	})
 }

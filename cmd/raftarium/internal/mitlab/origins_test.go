@@ -132,7 +132,7 @@ func findingOf(t *testing.T, r *runner, rule string) string {
 
 func expectTexts(t *testing.T, got string, want ...string) {
 	t.Helper()
-	expect.Contains(t, "the finding for "+os.Getenv("BUG"), got, want...)
+	expect.Contains(t, "the finding for the bug "+os.Getenv("BUG"), got, want...)
 }
 
 func TestWaitsAndWrongValuesAreTracedToTheirLines(t *testing.T) {
@@ -160,7 +160,7 @@ func (l waitingLab) testLongWaits(t *testing.T) {
 	for _, bug := range []string{"long-lock", "stranded"} {
 		s, failed := searched(t, l.with(t, bug, "election"))
 		if failed != nil {
-			t.Fatalf("%v: got %+v, want no failure", bug, failed.Failure.Finding)
+			t.Fatalf("variant %s: got the failure %+v, want none, because the wait ends after 40 s", bug, failed.Failure.Finding)
 		}
 		if got := s.report.Tests[0].Virtual.Seconds(); got < 40 {
 			t.Errorf("%s: got a run of %.0f s, want one that waits 40 s for the lock", bug, got)
@@ -197,7 +197,7 @@ func (l waitingLab) testLockedStates(t *testing.T) {
 		t.Fatal("second-vote: all runs pass, want a failure")
 	}
 	if len(o.Failure.OutdatedStates) == 0 {
-		t.Fatalf("second-vote: got %+v, want a failure with outdated states", o.Failure)
+		t.Fatalf("second-vote: the failure %q has no OutdatedStates, want some, because the servers sleep with their locks", o.rule())
 	}
 	text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
 	expectTexts(t, text, "is shown as it was before 1.", "while this lock is held: "+nap)
@@ -215,7 +215,7 @@ func (l waitingLab) testWrongValues(t *testing.T) {
 	const namesGo = "one of them starts here: "
 	expectTexts(t, findingOf(t, l.with(t, "parallel-apply", "agreement"), judge.ApplyOrder), namesGo+l.at(t, "raft.go", "go send("))
 	if got := findingOf(t, l.with(t, "skip-apply", "agreement"), judge.ApplyOrder); strings.Contains(got, namesGo) {
-		t.Errorf("got\n%s\nwant no go statement for a single applier", got)
+		t.Errorf("bug skip-apply has a single applier: want no %q in the finding:\n%s", namesGo, got)
 	}
 }
 
@@ -225,10 +225,10 @@ func (l waitingLab) testOpenRequests(t *testing.T) {
 		"warning: heartbeats wait for a reply", "while it waits for this call: "+call, "raftarium lab --run Test\n")
 
 	if report := expectReport(t, l.with(t, "one-append", "election", "agreement", "partitions"), 0); len(report.Warnings) > 0 {
-		t.Errorf("got the warnings %v, want none while the heartbeats go on", report.Warnings)
+		t.Errorf("with one open append per peer: got the warnings %v, want none while the heartbeats go on", report.Warnings)
 	}
 	if text := plainText(t, expectReport(t, l.with(t, "", "TestIdle"), 0)); strings.Contains(text, "own tests too") {
-		t.Errorf("got\n%s\nwant no advice to run the tests that have just passed", text)
+		t.Errorf("got the report\n%s\nwant no advice to run the tests that have just passed", text)
 	}
 }
 

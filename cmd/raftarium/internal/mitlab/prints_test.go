@@ -19,22 +19,27 @@ func TestAReportShowsThePrintsThatPrecedeTheMarkInTheirFile(t *testing.T) {
 		{"", "partitions", `S\d`},
 		{"counter", "TestMessages5B", `S\d( of Raft group \d)?`},
 	} {
-		r := small(t, "minority", 1, c.test)
-		r.CoursePackage = c.pkg
-		f := expectReport(t, r, cli.StatusUnsafe, "Your last prints before the failure", "has won term", "\n  output   ").Tests[0].Failure
-		file := string(must(os.ReadFile(f.Output)))
-		before, after, _ := strings.Cut(file, failureMark+" at "+job.Time(f.At)+": "+f.Rule)
-		if len(f.Prints) == 0 || !strings.HasSuffix(before, strings.Join(f.Prints, "\n")+"\n") {
-			t.Errorf("%s: want the failure's mark after the report's prints %q in:\n%s", c.test, f.Prints, file)
-		}
-		labelled := regexp.MustCompile(`^\d+\.\d{3}s ` + c.label + `: server \d has won`)
-		if slices.ContainsFunc(f.Prints, func(line string) bool { return !labelled.MatchString(line) }) {
-			t.Errorf("%s: the prints are %q, want a time and a server in each", c.test, f.Prints)
-		}
-		if c.pkg != "" {
-			expect.Contains(t, c.test+": the output after the mark", after, "Fatal: wrong value")
-			expect.Equal(t, c.test+": the student's prints without a time", f.untimedPrints, 0)
-		}
+		t.Run(c.test, func(t *testing.T) {
+			r := small(t, "minority", 1, c.test)
+			r.CoursePackage = c.pkg
+			f := expectReport(t, r, cli.StatusUnsafe, "Your last prints before the failure", "has won term", "\n  output   ").Tests[0].Failure
+			file := string(must(os.ReadFile(f.Output)))
+			before, after, _ := strings.Cut(file, failureMark+" at "+job.Time(f.At)+": "+f.Rule)
+			if len(f.Prints) == 0 {
+				t.Fatalf("the report has no prints, want the last ones before the failure in:\n%s", file)
+			}
+			if !strings.HasSuffix(before, strings.Join(f.Prints, "\n")+"\n") {
+				t.Errorf("want the mark %q right after the report's prints %q in the file:\n%s", failureMark, f.Prints, file)
+			}
+			labelled := regexp.MustCompile(`^\d+\.\d{3}s ` + c.label + `: server \d has won`)
+			if slices.ContainsFunc(f.Prints, func(line string) bool { return !labelled.MatchString(line) }) {
+				t.Errorf("the prints are %q, want a time and a server in each, as in %s", f.Prints, labelled)
+			}
+			if c.pkg != "" {
+				expect.Contains(t, "the output after the mark", after, "Fatal: wrong value")
+				expect.Equal(t, "the student's prints without a time", f.untimedPrints, 0)
+			}
+		})
 	}
 }
 
@@ -42,7 +47,7 @@ func TestProbeOutputIsNotShownAsTheStudentsPrints(t *testing.T) {
 	f := expectReport(t, small(t, "unsaved-vote", DefaultSeeds, "persistence"), cli.StatusUnsafe).Tests[0].Failure
 	const ours = "the network delivers a duplicate"
 	if strings.Contains(strings.Join(f.Prints, "\n"), ours) {
-		t.Errorf("the prints are %q, want none with %q", f.Prints, ours)
+		t.Errorf("the prints are %q, want none with the probe's own remark %q", f.Prints, ours)
 	}
 }
 
@@ -69,12 +74,12 @@ func TestAFailureWithPrintsFitsBelowItsHeading(t *testing.T) {
 		_, failure, _ := strings.Cut(text, "\nFAILED ")
 		for _, want := range []string{"\n  reduced  ", "\n  fails    ", "宽...\n", "has matchIndex ["} {
 			if !strings.Contains(failure, want) {
-				t.Errorf("%d rows: want %q below FAILED:\n%s", rows, want, text)
+				t.Errorf("a terminal of %d rows: want %q below FAILED:\n%s", rows, want, text)
 			}
 		}
-		expect.Equal(t, fmt.Sprintf("%v rows: the logs' ^^^ mark appears in\n%s", rows, failure), strings.Contains(failure, "^^^"), rows > 24)
+		expect.Equal(t, fmt.Sprintf("a terminal of %d rows: the logs' ^^^ mark appears in\n%s", rows, failure), strings.Contains(failure, "^^^"), rows > 24)
 		if got := strings.Count(failure, "\n"); got > rows-2 {
-			t.Errorf("%v rows: the failure takes %v lines, want at most %v:\n%v", rows, got, rows-2, text)
+			t.Errorf("a terminal of %d rows: the failure takes %v lines, want at most %v:\n%v", rows, got, rows-2, text)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
 )
 
 // The rule: a correct Raft is never accused because of a part of the lab's interface that the probe has not found.
@@ -34,8 +35,9 @@ func TestARenamedPartOfTheInterfaceIsNamedAndNotBlamed(t *testing.T) {
 func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
 	r := variant(t, edited(t, "Entries", "Entry"), "raft", "persistence")
 	report := expectReport(t, r, 0, allJudged, "fields identified in trial runs: entries=Entry")
-	if len(report.Unread)+len(report.Reasons) > 0 {
-		t.Errorf("got the unread fields %q and the reasons not to judge %q, want neither", report.Unread, report.Reasons)
+	expect.Len(t, "unread fields after Entries is renamed to Entry", report.Unread, 0)
+	if len(report.Reasons) > 0 {
+		t.Errorf("after Entries is renamed to Entry: got the reasons not to judge %q, want none", report.Reasons)
 	}
 
 	t.Setenv("BUG", "unsaved-log")
@@ -49,7 +51,7 @@ func TestTheOnlyFieldThatFitsIsUsedIfATrialConfirmsIt(t *testing.T) {
 		"r.commit, append", "-5, float64(r.commit), append", "u.Commit", "int(u.Done)")
 	report = expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Spare.", "name it with --field leaderCommit=NAME")
 	if slices.Contains(report.Inferred, "leaderCommit=Spare") {
-		t.Errorf("got the inferred fields %q, want no leaderCommit=Spare", report.Inferred)
+		t.Errorf("got the inferred fields %q, want no leaderCommit=Spare, because Spare never agrees with commitIndex", report.Inferred)
 	}
 }
 
@@ -59,6 +61,6 @@ func TestTheLogsAreDrawnWithoutAReadableRole(t *testing.T) {
 	t.Setenv("BUG", "always-truncate")
 	report := expectReport(t, r, cli.StatusUnsafe, "covered by commitIndex", "   term ")
 	if text := plainText(t, report); strings.Contains(text, "follower, term") {
-		t.Errorf("want no guessed role in:\n%s", text)
+		t.Errorf("with roles called modeA to modeC: want no server labelled as a follower, got:\n%s", text)
 	}
 }

@@ -44,7 +44,7 @@ func expectOutput(t *testing.T, args []string, want int, texts ...string) {
 func expectCleanup(t *testing.T) {
 	dir, link := t.TempDir(), filepath.Join(t.TempDir(), "tëmp files")
 	if err := os.Symlink(dir, link); err != nil {
-		t.Fatal(err)
+		t.Fatalf("linking the temporary folder: %v", err)
 	}
 	t.Setenv("TMPDIR", link)
 	t.Cleanup(func() {
@@ -60,8 +60,10 @@ func TestUnusualTreesAreFound(t *testing.T) {
 		".":    {"go.mod", "module raft", "raft.go", raft, "labrpc/a.go", ""},
 		"raft": {"src/raft/raft.go", raft, "src/raft/._raft.go", "\x00", "src/labrpc/a.go", "", "__MACOSX/src/labrpc/._a.go", ""},
 	} {
-		if tree, err := build.Find(writeFiles(t, t.TempDir(), files...)); err != nil || tree.Raft != want {
-			t.Errorf("got the tree %+v (error %v), want its Raft in %q", tree, err, want)
+		if tree, err := build.Find(writeFiles(t, t.TempDir(), files...)); err != nil {
+			t.Errorf("finding the lab in the files and contents %q: %v", files, err)
+		} else {
+			expect.Equal(t, fmt.Sprintf("the Raft's folder in the files and contents %q", files), tree.Raft, want)
 		}
 	}
 	expectOutput(t, []string{writeFiles(t, t.TempDir(), "a/labrpc/a.go", "", "b/labrpc/a.go", "")}, cli.StatusMisuse, "contains 2 labs: pass one of them, such as a, b")
@@ -82,7 +84,7 @@ func TestAnOldGoUsesItsDownloadedToolchainForAGOPATHTree(t *testing.T) {
 	name := func(v string) string { return fmt.Sprintf("golang.org/toolchain@v0.0.1-%s.%s-%s", v, env[1], env[2]) }
 	cache := writeFiles(t, t.TempDir(), name("go1.25.0")+"/bin/go", "", name("go1.26.0")+"/incomplete", "")
 	if err := os.Symlink(env[0], filepath.Join(cache, name("go1.26.1"))); err != nil {
-		t.Fatal(err)
+		t.Fatalf("linking the toolchain into the module cache: %v", err)
 	}
 	t.Setenv("GOMODCACHE", cache)
 	t.Setenv("GO111MODULE", "off")
@@ -106,17 +108,19 @@ func TestAFailedBuildNamesItsCause(t *testing.T) {
 	expectCleanup(t)
 	dir := edited(t) // one folder, so that the probe compiles once
 	for _, c := range []struct {
-		file, text string
-		status     int
-		want       string
+		name, file, text string
+		status           int
+		want             string
 	}{
-		{"raft/x.go", "package raft\nfunc (r *Raft) Kill() {}", 2, "raft/x.go:2: method Raft.Kill already declared at raft/raft.go:"},
-		{"raft/x.go", "package raft\nvar _ int = `\x1b[2J`", 2, "cannot use `\ufffd[2J`"},
-		{"raft/config.go", "package raft\nvar _ = mine", 2, "If you changed labrpc, config.go"},
-		{"go.mod", "\ufeffmodule course", 1, "go.mod:1"},
+		{"duplicate method", "raft/x.go", "package raft\nfunc (r *Raft) Kill() {}", 2, "raft/x.go:2: method Raft.Kill already declared at raft/raft.go:"},
+		{"escape sequence", "raft/x.go", "package raft\nvar _ int = `\x1b[2J`", 2, "cannot use `\ufffd[2J`"},
+		{"changed config.go", "raft/config.go", "package raft\nvar _ = mine", 2, "If you changed labrpc, config.go"},
+		{"BOM in go.mod", "go.mod", "\ufeffmodule course", 1, "go.mod:1"},
 	} {
-		expectOutput(t, []string{writeFiles(t, dir, c.file, c.text)}, c.status, c.want)
-		must(0, os.Remove(filepath.Join(dir, c.file)))
+		t.Run(c.name, func(t *testing.T) {
+			expectOutput(t, []string{writeFiles(t, dir, c.file, c.text)}, c.status, c.want)
+			must(0, os.Remove(filepath.Join(dir, c.file)))
+		})
 	}
 	writeFiles(t, dir, "go.mod", "module course\ngo 1.22", "raft/x.go", "package raft\nimport _ \"example.com/x\"")
 	expectOutput(t, []string{dir}, 2, "run `go get example.com/x` in ")
@@ -145,16 +149,18 @@ func TestOurReplacementsAreNamedIfTheyBreakValidCode(t *testing.T) {
 		"../clock/go.mod", "module example.com/clock",
 		"../clock/clock.go", "package clock\nimport (\"sync\"; \"time\")\nfunc Use(*time.Ticker) {}\nfunc Hold(*sync.Mutex) {}")
 	for _, c := range []struct {
-		text   string
-		status int
-		want   []string
+		name, text string
+		status     int
+		want       []string
 	}{
-		{`import ("time"; "example.com/clock"); func _() { clock.Use(time.NewTicker(1)) }`, cli.StatusFailed, []string{ours, "raft/x.go:2: ", "replaces time.Timer and time.Ticker"}},
-		{`import ("sync"; "example.com/clock"); func _() { clock.Hold(new(sync.Mutex)) }`, cli.StatusFailed, []string{ours, "replaces the types of package sync"}},
-		{`import "course/labrpc"; var _ = labrpc.Trace`, cli.StatusFailed, []string{ours, "your additions to it are missing"}},
-		{`import "course/labrpc"; var _ = labrpc.Tarce`, cli.StatusMisuse, []string{"the code does not compile"}},
+		{"ticker", `import ("time"; "example.com/clock"); func _() { clock.Use(time.NewTicker(1)) }`, cli.StatusFailed, []string{ours, "raft/x.go:2: ", "replaces time.Timer and time.Ticker"}},
+		{"mutex", `import ("sync"; "example.com/clock"); func _() { clock.Hold(new(sync.Mutex)) }`, cli.StatusFailed, []string{ours, "replaces the types of package sync"}},
+		{"addition to labrpc", `import "course/labrpc"; var _ = labrpc.Trace`, cli.StatusFailed, []string{ours, "your additions to it are missing"}},
+		{"student's typo", `import "course/labrpc"; var _ = labrpc.Tarce`, cli.StatusMisuse, []string{"the code does not compile"}},
 	} {
-		expectOutput(t, []string{writeFiles(t, dir, "raft/x.go", "package raft\n"+c.text)}, c.status, c.want...)
+		t.Run(c.name, func(t *testing.T) {
+			expectOutput(t, []string{writeFiles(t, dir, "raft/x.go", "package raft\n"+c.text)}, c.status, c.want...)
+		})
 	}
 }
 
@@ -206,7 +212,7 @@ func TestOnlyTheEndOfALongOutputIsKept(t *testing.T) {
 	}
 	fmt.Fprint(&out, "end")
 	if cap(out) > 4<<20 {
-		t.Errorf("the buffer takes %v bytes, want at most 4 MiB", cap(out))
+		t.Errorf("after 16 MB of output, the buffer takes %d bytes, want at most %d", cap(out), 4<<20)
 	}
 	expect.Equal(t, "the end of the buffer", string(out[len(out)-3:]), "end")
 }
@@ -229,8 +235,11 @@ func TestOpenUsesThePageWithoutADisplay(t *testing.T) {
 	err := cli.ShowRecording(root, "a.txt", true)
 	expect.Equal(t, "ShowRecording's error", err, nil)
 	const first, last = "window [a.txt] violation\nnote: no display", "web [a.txt] violation\n"
-	if got := log.String(); !strings.HasPrefix(got, first) || !strings.HasSuffix(got, last) {
-		t.Errorf("got the viewers' log %q, want it to start with %q and end with %q", got, first, last)
+	if !strings.HasPrefix(log.String(), first) {
+		t.Errorf("got the viewers' log %q, want the failed window first: %q", &log, first)
+	}
+	if !strings.HasSuffix(log.String(), last) {
+		t.Errorf("got the viewers' log %q, want the page last: %q", &log, last)
 	}
 }
 
@@ -263,7 +272,7 @@ func TestANilPointerInTheTesterIsNotBlamedOnTheStudent(t *testing.T) {
 	f := r.tapeReader().testerPanic("runtime error: invalid memory address or nil pointer dereference", stack)
 	expect.Equal(t, "the finding's rule", f.Rule, job.CourseTest)
 	expect.Equal(t, "the finding's text", f.Text, "The test panicked on a nil pointer, outside your code.")
-	expect.Equal(t, fmt.Sprintf("the number of lines in %q", job.Texts(f.Lines)), len(f.Lines), 1)
+	expect.Len(t, "the finding's lines", job.Texts(f.Lines), 1)
 }
 
 func TestRSMWithoutAServiceRunsTheTestsOfTheCourse(t *testing.T) {
@@ -271,12 +280,12 @@ func TestRSMWithoutAServiceRunsTheTestsOfTheCourse(t *testing.T) {
 	const note = "running the lab's own 4A tests"
 	dir := writeFiles(t, withVersions(t), "kvraft1/rsm/rsm_test.go", "package rsm\nimport \"testing\"\nfunc TestBasic4A(t *testing.T) {}")
 	if _, out := command(t, dir+"/kvraft1/rsm"); strings.Contains(out, note) {
-		t.Errorf("with a service:\n%s\nwant no %q", out, note)
+		t.Errorf("lab in rsm, with a service, prints\n%s\nwant no %q", out, note)
 	}
 	store := string(must(os.ReadFile(dir + "/kvraft1/store.go")))
 	writeFiles(t, dir, "kvraft1/store.go", strings.ReplaceAll(store, ".Call(", ".Omit("))
 	expectOutput(t, []string{dir + "/kvraft1/rsm"}, cli.StatusFailed, note)
 	if _, out := command(t, dir+"/kvraft1/rsm", "--test", "election"); strings.Contains(out, note) {
-		t.Errorf("with --test:\n%s\nwant no %q", out, note)
+		t.Errorf("lab in rsm, with --test election, prints\n%s\nwant no %q", out, note)
 	}
 }

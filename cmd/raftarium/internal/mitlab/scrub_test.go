@@ -18,7 +18,7 @@ func TestPathsAndTheAccountNameAreScrubbedFromOutput(t *testing.T) {
 		"file->/etc/x":           "file-><path>",
 	} {
 		if got := s.text(text); got != want {
-			t.Errorf("scrubbing %q gives %q, want %q", text, got, want)
+			t.Errorf("scrubbing %q for the user ann, whose lab is /Users/Ann Lee/src, gives %q, want %q", text, got, want)
 		}
 	}
 }
@@ -34,7 +34,7 @@ func TestWindowsPathsAreScrubbedInEverySpelling(t *testing.T) {
 		"raft/raft.go:7 has 2/3 votes":            "raft/raft.go:7 has 2/3 votes",
 	} {
 		if got := s.text(text); got != want {
-			t.Errorf("scrubbing %q gives %q, want %q", text, got, want)
+			t.Errorf("scrubbing %#q for the user Zoë Lee gives %#q, want %#q", text, got, want)
 		}
 	}
 }
@@ -44,6 +44,6 @@ func TestPathsAreScrubbedFromRecordedEvidence(t *testing.T) {
 	facts := map[*tape.Event][]tape.Event{&run[0]: {{Kind: tape.Evidence, Text: `C1 puts "/home/ann/notes"`}}}
 	events := recordRun(run, 0, facts, newScrubber("/home/ann/src", "/home/ann", "ann"))
 	if got, want := events[len(events)-1].Text, `C1 puts "<path>"`; got != want {
-		t.Errorf("the recorded evidence is %q, want %q", got, want)
+		t.Errorf("evidence that quotes /home/ann/notes is recorded as %q, want %q", got, want)
 	}
 }

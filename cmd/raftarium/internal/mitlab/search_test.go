@@ -16,36 +16,38 @@ import (
 )
 
 func TestALimitEndsOnlyItsTest(t *testing.T) {
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		rules   []string // of the run of each test; "" passes
 		results []string
 		status  int
 	}{
-		{[]string{job.TimeLimit, "", ""}, []string{NotJudged, Passed, Passed}, statusNotJudged},
-		{[]string{job.MemoryLimit, job.EventLimit, ""}, []string{NotJudged, NotJudged, Passed}, statusNotJudged},
-		{[]string{job.TimeLimit, job.EndlessLoop, ""}, []string{NotJudged, Failed, NotRun}, cli.StatusNoProgress},
-		{[]string{job.Unsupported, "", ""}, []string{NotJudged, NotRun, NotRun}, statusNotJudged},
+		"one limit":                       {[]string{job.TimeLimit, "", ""}, []string{NotJudged, Passed, Passed}, statusNotJudged},
+		"two limits":                      {[]string{job.MemoryLimit, job.EventLimit, ""}, []string{NotJudged, NotJudged, Passed}, statusNotJudged},
+		"a failure ends all tests":        {[]string{job.TimeLimit, job.EndlessLoop, ""}, []string{NotJudged, Failed, NotRun}, cli.StatusNoProgress},
+		"unsupported code ends all tests": {[]string{job.Unsupported, "", ""}, []string{NotJudged, NotRun, NotRun}, statusNotJudged},
 	} {
-		s := newSearch(&runner{Options: Options{Tree: must(build.Find(smallLab)), Tests: Names()[:3], Config: script.DefaultConfig()}})
-		for i, rule := range c.rules {
-			o := &outcome{runSpec: s.spec(i, 1)}
-			if rule != "" {
-				o.Failure = &judge.Failure{Server: tape.None, Finding: &job.Finding{Rule: rule}}
+		t.Run(name, func(t *testing.T) {
+			s := newSearch(&runner{Options: Options{Tree: must(build.Find(smallLab)), Tests: Names()[:3], Config: script.DefaultConfig()}})
+			for i, rule := range c.rules {
+				o := &outcome{runSpec: s.spec(i, 1)}
+				if rule != "" {
+					o.Failure = &judge.Failure{Server: tape.None, Finding: &job.Finding{Rule: rule}}
+				}
+				s.add(i, o)
+				if s.stopsAfter(o) {
+					break
+				}
 			}
-			s.add(i, o)
-			if s.stopsAfter(o) {
-				break
+			if err := s.conclude(t.Context()); err != nil {
+				t.Fatalf("concluding runs that end with %q: %v", c.rules, err)
 			}
-		}
-		if err := s.conclude(t.Context()); err != nil {
-			t.Fatalf("concluding runs that end with %q: %v", c.rules, err)
-		}
-		var results []string
-		for _, test := range s.report.Tests {
-			results = append(results, test.Result)
-		}
-		expect.DeepEqual(t, fmt.Sprintf("runs that end with %q: the tests' results", c.rules), results, c.results)
-		expect.Equal(t, fmt.Sprintf("runs that end with %q: exit status", c.rules), namedStatus(s.report.Status), namedStatus(c.status))
+			var results []string
+			for _, test := range s.report.Tests {
+				results = append(results, test.Result)
+			}
+			expect.DeepEqual(t, fmt.Sprintf("runs that end with %q: the tests' results", c.rules), results, c.results)
+			expect.Equal(t, fmt.Sprintf("runs that end with %q: exit status", c.rules), namedStatus(s.report.Status), namedStatus(c.status))
+		})
 	}
 }
 
@@ -60,7 +62,7 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 		"not judged: progress (not tested in these runs)\n" +
 		"in some or all runs, `lab` skipped some checks, because it couldn't read these fields or confirm their values from your messages: nextIndex\n" +
 		"`lab` finds fewer bugs when it can't read your Raft log; if a field just has an unusual name, tell `lab` with --field\n"
-	expect.Contains(t, "the report", r.text(t.Context(), postmortem.Style{}), want)
+	expect.Contains(t, "the report with commitIndex, log and nextIndex unread", r.text(t.Context(), postmortem.Style{}), want)
 }
 
 func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
@@ -73,7 +75,7 @@ func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
 		expect.Contains(t, fmt.Sprintf("the report with status %v", namedStatus(status)), text, "with --race, `lab` can't read your Raft log")
 		for _, otherReason := range []string{"--field", "cannot read", "couldn't read"} {
 			if strings.Contains(text, otherReason) {
-				t.Errorf("status %v: want no %q in:\n%v", namedStatus(status), otherReason, text)
+				t.Errorf("status %v: want --race as the only reason, and no %q, in the report:\n%v", namedStatus(status), otherReason, text)
 			}
 		}
 	}

@@ -59,23 +59,24 @@ func TestASelectOnApplyChIsBlamedOnlyIfItDropsAMessage(t *testing.T) {
 		{"drop", "", judge.RaftLayer, "// with a default"},
 		{"drop-on-signal", "", judge.RaftLayer, "// with a signal"},
 	} {
-		t.Setenv("SEND", c.design)
-		t.Setenv("BUG", c.bug)
-		var layer, evidence string
-		if _, o := searched(t, r); o != nil {
-			layer = r.layers().failedLayer(o)
-			evidence = fmt.Sprint(o.Failure.Finding.Format())
-			expectPlayback(t, r, o)
-		}
+		t.Run(fmt.Sprintf("send=%s,bug=%s", c.design, c.bug), func(t *testing.T) {
+			t.Setenv("SEND", c.design)
+			t.Setenv("BUG", c.bug)
+			var layer, evidence string
+			if _, o := searched(t, r); o != nil {
+				layer = r.layers().failedLayer(o)
+				evidence = fmt.Sprint(o.Failure.Finding.Format())
+				expectPlayback(t, r, o)
+			}
 
-		blame := "its select takes another branch: "
-		if c.line != "" {
-			blame += positionOf(t, dir, "raft/raft.go", c.line)
-		}
-		expect.Equal(t, fmt.Sprintf("design %v, bug %q: blamed layer", c.design, c.bug), layer, c.layer)
-		if strings.Contains(evidence, blame) != (c.line != "") {
-			t.Errorf("design %v, bug %q: got %v, want %q in it: %v", c.design, c.bug, evidence, blame, c.line != "")
-		}
+			expect.Equal(t, "the blamed layer (empty for a pass)", layer, c.layer)
+			const blame = "its select takes another branch: "
+			if c.line != "" {
+				expect.Contains(t, "the finding", evidence, blame+positionOf(t, dir, "raft/raft.go", c.line))
+			} else if strings.Contains(evidence, blame) {
+				t.Errorf("want no %q for a select that retries, got the finding %s", blame, evidence)
+			}
+		})
 	}
 }
 
@@ -86,19 +87,17 @@ func TestOurRaftTestsNameTheSelectThatDropsAMessage(t *testing.T) {
 	for design, line := range map[string]string{
 		"retry": "", "retry-on-signal": "", "retry-on-timeout": "", "drop": "// with a default", "drop-on-signal": "// with a signal",
 	} {
-		t.Setenv("SEND", design)
-		_, o := searched(t, r)
-		if (o != nil) != (line != "") {
-			t.Errorf("with the send design %q, some run fails: got %v, want %v", design, o != nil, line != "")
-			continue
-		}
-		if o == nil {
-			continue
-		}
+		t.Run(design, func(t *testing.T) {
+			t.Setenv("SEND", design)
+			if line == "" {
+				requirePass(t, r)
+				return
+			}
 
-		blame := "its select takes another branch: " + positionOf(t, dir, "raft/raft.go", line)
-		expect.Equal(t, design+": broken rule", o.rule(), judge.ApplyOrder)
-		expect.Contains(t, design+": finding", fmt.Sprint(o.Failure.Finding.Format()), blame)
-		expectPlayback(t, r, o)
+			o := requireFailure(t, r, judge.ApplyOrder)
+			blame := "its select takes another branch: " + positionOf(t, dir, "raft/raft.go", line)
+			expect.Contains(t, "the finding", fmt.Sprint(o.Failure.Finding.Format()), blame)
+			expectPlayback(t, r, o)
+		})
 	}
 }

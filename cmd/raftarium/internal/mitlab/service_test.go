@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -51,19 +52,23 @@ func TestCorrectServicesPass(t *testing.T) {
 		{"kvraft", "", ""}, {"kvraft", "no-op", ""}, {"kvraft", "numbered-tries", ""}, {"kvraft", "worker", ""}, {"kvraft", "no-timeout", ""},
 		{"kvraft", "late-waiter-with-timeout", "late waiter"}, {"kvraft1", "", ""},
 	} {
-		s, failed := searched(t, smallService(t, c.pkg, c.variant, 1))
-		if failed != nil {
-			t.Errorf("%+v: %v fails with %+v, want no failure", c, failed.test, failed.Failure.Finding)
-		}
-		warnings := ""
-		for _, w := range s.report.Warnings {
-			warnings += w.Rule
-		}
-		expect.Equal(t, fmt.Sprintf("%+v: warnings", c), warnings, c.warning)
-		expect.Equal(t, fmt.Sprintf("%+v: linearizability is judged", c), slices.Contains(s.report.Judged, judge.Linearizability), true)
-		if slices.ContainsFunc(s.report.Tests, func(r TestReport) bool { return r.Result == Skipped }) {
-			t.Errorf("%+v: got the tests %+v, want none skipped", c, s.report.Tests)
-		}
+		t.Run(c.pkg+" "+cmp.Or(c.variant, "plain"), func(t *testing.T) {
+			s, failed := searched(t, smallService(t, c.pkg, c.variant, 1))
+			if failed != nil {
+				t.Errorf("the test %s fails with %+v, want no failure", failed.test, failed.Failure.Finding)
+			}
+			warnings := ""
+			for _, w := range s.report.Warnings {
+				warnings += w.Rule
+			}
+			expect.Equal(t, "the warnings' rules", warnings, c.warning)
+			expect.Equal(t, fmt.Sprintf("linearizability is among the judged %q", s.report.Judged), slices.Contains(s.report.Judged, judge.Linearizability), true)
+			for _, test := range s.report.Tests {
+				if test.Result == Skipped {
+					t.Errorf("the test %s was skipped, want it to run", test.Name)
+				}
+			}
+		})
 	}
 }
 
@@ -114,12 +119,14 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 
 func TestARaftBugIsNotBlamedOnTheService(t *testing.T) {
 	for _, bug := range []string{"unsaved-log", "no-election", "no-commit", "panic", "deadlock", "skip-apply"} {
-		r := smallService(t, "kvraft", bug, 1)
-		if _, o := searched(t, r); o == nil {
-			t.Errorf("%v: all runs pass, want a failure", bug)
-		} else if layer := r.layers().failedLayer(o); layer != judge.RaftLayer && (bug != "skip-apply" || layer != judge.UnknownLayer) {
-			t.Errorf("the bug %s is blamed on the layer %q: %+v, want the layer %q", bug, layer, o.Failure.Finding, judge.RaftLayer)
-		}
+		t.Run(bug, func(t *testing.T) {
+			r := smallService(t, "kvraft", bug, 1)
+			if _, o := searched(t, r); o == nil {
+				t.Error("all runs pass, want a failure in Raft")
+			} else if layer := r.layers().failedLayer(o); layer != judge.RaftLayer && (bug != "skip-apply" || layer != judge.UnknownLayer) {
+				t.Errorf("got the blamed layer %q, want %q; the finding: %+v", layer, judge.RaftLayer, o.Failure.Finding)
+			}
+		})
 	}
 }
 
@@ -130,17 +137,19 @@ func TestLayerIsUnknownIfRaftOrTheServiceCanBeAtFault(t *testing.T) {
 		"blocked-applier-under-lock": "sending on a channel: kvraft/",
 		"restore-panics":             "bad snapshot",
 	} {
-		pkg := "kvraft"
-		if bug == "restore-panics" {
-			pkg = "kvraft1"
-		}
-		r := smallService(t, pkg, bug, 1)
-		if _, o := searched(t, r); o == nil {
-			t.Errorf("%v: all runs pass, want a failure", bug)
-		} else {
-			expect.Equal(t, bug+": blamed layer", r.layers().failedLayer(o), judge.UnknownLayer)
-			expect.Contains(t, bug+": finding", fmt.Sprint(o.Failure.Finding), evidence)
-		}
+		t.Run(bug, func(t *testing.T) {
+			pkg := "kvraft"
+			if bug == "restore-panics" {
+				pkg = "kvraft1"
+			}
+			r := smallService(t, pkg, bug, 1)
+			if _, o := searched(t, r); o == nil {
+				t.Errorf("all runs of %s pass, want a failure", pkg)
+			} else {
+				expect.Equal(t, "the blamed layer", r.layers().failedLayer(o), judge.UnknownLayer)
+				expect.Contains(t, "the finding", fmt.Sprint(o.Failure.Finding), evidence)
+			}
+		})
 	}
 }
 
@@ -150,9 +159,9 @@ func TestClerksAreObservedInTheTestsOfTheCourse(t *testing.T) {
 		r.Tests, r.CoursePackage = []string{"TestTwoStores"}, "kvraft"
 		o := must(r.run(t.Context(), newSearch(r).spec(0, 1)))
 		expect.Equal(t, fmt.Sprintf("bug %q: broken rule", bug), o.rule(), want)
-		expect.Equal(t, fmt.Sprintf("bug %q: linearizability is judged", bug), slices.Contains(o.Judged, judge.Linearizability), true)
+		expect.Equal(t, fmt.Sprintf("bug %q: linearizability is among the judged %q", bug, o.Judged), slices.Contains(o.Judged, judge.Linearizability), true)
 		if want == job.Deadlock && o.virtual.Seconds() > 90 {
-			t.Errorf("bug %q: the deadlock is found after %v, want at most 90s", bug, o.virtual)
+			t.Errorf("bug %q: the deadlock is found after %v, want at most 90s of virtual time", bug, o.virtual)
 		}
 	}
 }

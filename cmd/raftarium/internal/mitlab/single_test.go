@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -12,7 +13,6 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
@@ -35,9 +35,12 @@ func TestCorrectSingleServersPass(t *testing.T) {
 	for _, c := range []struct{ pkg, variant, want string }{
 		{"kvsrv", "", judged + "\n"}, {"kvsrv", "acknowledges", judged + "\n"}, {lockPackage, "", judged + ", mutual exclusion\n"},
 	} {
-		if report := expectReport(t, smallSingle(t, c.pkg, c.variant), 0, c.want); len(report.Warnings)+len(report.Unread)+len(report.NotJudged) > 0 {
-			t.Errorf("%s, variant %q: want no warning, and nothing unread or not judged, in:\n%s", c.pkg, c.variant, report.text(t.Context(), postmortem.Style{}))
-		}
+		t.Run(c.pkg+" "+cmp.Or(c.variant, "plain"), func(t *testing.T) {
+			report := expectReport(t, smallSingle(t, c.pkg, c.variant), 0, c.want)
+			expect.Len(t, "warnings", report.Warnings, 0)
+			expect.Len(t, "unread fields", report.Unread, 0)
+			expect.Len(t, "properties that weren't judged", report.NotJudged, 0)
+		})
 	}
 }
 
@@ -68,8 +71,11 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 			expect.Equal(t, "the cause", o.Cause, c.cause)
 			expect.Equal(t, "the blamed layer", r.layers().failedLayer(o), c.layer)
 			expect.Contains(t, "the finding", fmt.Sprint(f), c.evidence)
-			expect.Equal(t, "the finding mentions a Raft entry", strings.Contains(fmt.Sprint(f), "entry"), false)
-			expect.Equal(t, "the finding mentions a last state", strings.Contains(fmt.Sprint(f), "last state"), false)
+			for _, unwanted := range []string{"entry", "last state"} {
+				if strings.Contains(fmt.Sprint(f), unwanted) {
+					t.Errorf("want no %q, because a single server has no Raft, in the finding %v", unwanted, f)
+				}
+			}
 			if c.layer == judge.LockLayer {
 				expect.Contains(t, "the evidence", fmt.Sprint(f.Lines), lockPackage+"/lock.go:")
 			}
@@ -91,7 +97,7 @@ func TestCorrectLockPassesAnySubsetOfTheSteps(t *testing.T) {
 			}
 		}
 		if o := must(r.run(t.Context(), s)); o.Failure != nil {
-			t.Errorf("seed %d, steps %s: got %+v, want no failure", seed, formatSteps(s.keptSteps), o.Failure.Finding)
+			t.Errorf("lock-retry, seed %d, steps %s: got %+v, want no failure", seed, formatSteps(s.keptSteps), o.Failure.Finding)
 		}
 	}
 }
@@ -117,7 +123,7 @@ func withVersions(t *testing.T) string {
 	return dir
 }
 
-func TestEachFolderSelectsItsTests(t *testing.T) {
+func TestEachFolderSelectsItsTestsAndRefusesOthers(t *testing.T) {
 	dir := withVersions(t)
 	for folder, want := range map[string][]Test{
 		".": Suite(), "raft": Suite(), "counter": Suite(), "kvraft1": ServiceSuite(), "kvraft1/rsm": ServiceSuite(),
@@ -161,7 +167,7 @@ func TestASingleServerMayImportTheRaft(t *testing.T) {
 	dir := writeFiles(t, withVersions(t), "kvsrv1/disk.go", "package kvsrv\nimport \"course/raft\"\nvar _ *raft.Persister")
 	tree := must(build.Find(dir))
 	server, lock := tree.Single()
-	expect.Equal(t, "the single server", server, "kvsrv1")
-	expect.Equal(t, "the lock", lock, lockPackage)
+	expect.Equal(t, "the single server's package", server, "kvsrv1")
+	expect.Equal(t, "the lock's package", lock, lockPackage)
 	expect.Equal(t, "the single server is a service on Raft", tree.IsService(server), false)
 }

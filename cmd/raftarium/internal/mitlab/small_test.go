@@ -1,6 +1,7 @@
 package mitlab
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -85,7 +86,7 @@ func requireFailure(t *testing.T, r *runner, rule string) *outcome {
 		t.Fatalf("bug %q: all runs of %q pass, want a failure of %q", os.Getenv("BUG"), r.Tests, rule)
 	}
 	if o.rule() != rule {
-		t.Fatalf("bug %q: got %+v, want the rule %q", os.Getenv("BUG"), o.Failure.Finding, rule)
+		t.Fatalf("bug %q: got the broken rule %q, want %q; the finding: %+v", os.Getenv("BUG"), o.rule(), rule, o.Failure.Finding)
 	}
 	return o
 }
@@ -138,6 +139,9 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 	}
 	if rule := o.rule(); rule == judge.Linearizability || rule == judge.ExactlyOnce {
 		_, suspects := s.Judge().Keys()
+		if len(suspects) == 0 {
+			t.Fatalf("%s: the playback suspects no key, want one for the failure %q", run, rule)
+		}
 		h := s.Judge().KeyHistory(suspects[0])
 		expect.Equal(t, run+": the check of the suspect key's history ends", h.Work(1<<20), true)
 		expect.Equal(t, run+": the playback adopts the recorded counterexample for the suspect key", h.Adopted, true)
@@ -166,32 +170,37 @@ func expectPlayback(t *testing.T, r *runner, o *outcome) (size int, notes []clus
 
 func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 	for _, variant := range []string{"", "no-op", "slow-backup", "commit-if-everywhere", "loser-votes-again"} {
-		r := small(t, variant, 1, Names()...)
-		got := requirePass(t, r)
-		if len(got.Judged) != len(judge.Properties()) {
-			t.Errorf("variant %q: got the judged properties %q, want %q", variant, got.Judged, judge.Properties())
-		}
-		if len(got.Unread)+len(got.Warnings) > 0 {
-			t.Errorf("variant %q: got the unread fields %v and the warnings %v, want neither", variant, got.Unread, got.Warnings)
-		}
+		t.Run(cmp.Or(variant, "plain"), func(t *testing.T) {
+			r := small(t, variant, 1, Names()...)
+			got := requirePass(t, r)
+			if len(got.Judged) != len(judge.Properties()) {
+				t.Errorf("got the judged properties %q, want %q", got.Judged, judge.Properties())
+			}
+			expect.Len(t, "unread fields", got.Unread, 0)
+			expect.Len(t, "warnings", got.Warnings, 0)
+		})
 	}
 }
 
 func TestUnluckySeedsDoNotFailACorrectRaft(t *testing.T) {
 	r := small(t, "", 1)
 	for _, c := range []struct {
-		test    string
-		servers int
-		seed    uint64
+		name, test string
+		servers    int
+		seed       uint64
 	}{
-		{"figure8", 9, 29},    // only one server of a bare majority can win
-		{"election", 4, 4114}, // an old leader has just been reconnected
+		{"only one server of a bare majority can win", "figure8", 9, 29},
+		{"an old leader has just been reconnected", "election", 4, 4114},
 	} {
-		s := runSpec{test: c.test, config: r.Config}
-		s.config.Servers, s.config.Seed = c.servers, c.seed
-		if o := must(r.run(t.Context(), s)); o.Failure != nil || len(o.Warnings) > 0 {
-			t.Errorf("%+v: got the failure %q and the warnings %v, want neither", c, o.rule(), o.Warnings)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			s := runSpec{test: c.test, config: r.Config}
+			s.config.Servers, s.config.Seed = c.servers, c.seed
+			o := must(r.run(t.Context(), s))
+			if o.Failure != nil {
+				t.Errorf("%s with %d servers, seed %d: got the failure %+v, want none", c.test, c.servers, c.seed, o.Failure.Finding)
+			}
+			expect.Len(t, "warnings", o.Warnings, 0)
+		})
 	}
 }
 
@@ -257,12 +266,14 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 		"clears-vote": "cleared vote", "poll": "busy loop", "leak": job.Leak, "chatter": "too much output",
 		"used-reply": "reused reply",
 	} {
-		w := requirePass(t, small(t, bug, 1, "persistence")).Warnings
-		if len(w) != 1 || w[0].Rule != rule {
-			t.Fatalf("%v: got the warnings %v, want only %q", bug, w, rule)
-		}
-		expectBlame(t, bug, &job.Finding{Lines: job.ReadLines(w[0].Lines)})
-		expect.Equal(t, bug+": the warning's command", w[0].Open, "raftarium lab --test persistence --servers 5 --seed 1 --open")
+		t.Run(bug, func(t *testing.T) {
+			w := requirePass(t, small(t, bug, 1, "persistence")).Warnings
+			if len(w) != 1 || w[0].Rule != rule {
+				t.Fatalf("got the warnings %v, want only %q", w, rule)
+			}
+			expectBlame(t, bug, &job.Finding{Lines: job.ReadLines(w[0].Lines)})
+			expect.Equal(t, "the warning's command", w[0].Open, "raftarium lab --test persistence --servers 5 --seed 1 --open")
+		})
 	}
 }
 
@@ -288,7 +299,7 @@ func TestAFallingCommitIndexIsAWarningWithItsLine(t *testing.T) {
 func TestAnUnstableLeaderIsAWarning(t *testing.T) {
 	w := requirePass(t, small(t, "no-timer-reset", 1, "election")).Warnings
 	if len(w) != 1 || w[0].Rule != "unstable leader" {
-		t.Errorf("got the warnings %v, want only an unstable leader", w)
+		t.Errorf("bug no-timer-reset: got the warnings %v, want only an unstable leader", w)
 	}
 }
 
@@ -308,9 +319,7 @@ func TestLimitsStopARunAndNameItsLine(t *testing.T) {
 func TestTheProcessorTimeOfAllRunsHasALimit(t *testing.T) {
 	r := small(t, "", 1, "election")
 	r.Total = 1
-	if err := newSearch(r).runAll(t.Context()); err == nil || !strings.Contains(err.Error(), "more than 1ns of processor time") {
-		t.Errorf(`got the error %v, want "more than 1ns of processor time" in it`, err)
-	}
+	expect.Contains(t, "the search's error with a limit of 1ns", fmt.Sprint(newSearch(r).runAll(t.Context())), "more than 1ns of processor time")
 }
 
 func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
@@ -323,7 +332,12 @@ func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
 		if a.Failure != nil {
 			t.Errorf("%v: got the failure %q, want none", sp.test, a.rule())
 		}
-		expect.Equal(t, sp.test+": two runs have the same events", reflect.DeepEqual(a.events, b.events), true)
+		expect.Equal(t, sp.test+": number of events in a second run of seed 7", len(b.events), len(a.events))
+		for k := range min(len(a.events), len(b.events)) {
+			if !reflect.DeepEqual(a.events[k], b.events[k]) {
+				t.Fatalf("%s: two runs of seed 7 differ at event %d:\n first %+v\nsecond %+v", sp.test, k, a.events[k], b.events[k])
+			}
+		}
 		size, notes := expectPlayback(t, r, a)
 		printed := slices.ContainsFunc(notes, func(n cluster.Note) bool {
 			return strings.HasPrefix(n.Text, fmt.Sprintf("S%d prints: server %d has won", n.Server, n.Server-1))
@@ -343,14 +357,14 @@ func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	}
 	f := must(newExaminer(r).examine(t.Context(), o))
 	if f.At > o.Failure.At {
-		t.Errorf("the reduced run fails at %v, want no later than %v", f.At, o.Failure.At)
+		t.Errorf("the reduced run fails at %v, want no later than the original's %v", f.At, o.Failure.At)
 	}
-	expect.Equal(t, "failed replays", f.Failed, replays)
+	expect.Equal(t, "replays that fail again", f.Failed, replays)
 	expect.Contains(t, "the replay command", f.Replay, "--servers 3")
 	args := append(strings.Fields(f.Replay)[2:], smallLab, "--out", t.TempDir())
-	if status, out := command(t, args...); status != 3 || !strings.Contains(out, f.Text) {
-		t.Errorf("with the bug: got status %v, want 3 (unsafe) and %q in:\n%v", namedStatus(status), f.Text, out)
-	}
+	status, out := command(t, args...)
+	expect.Equal(t, "the replay's exit status with the bug", namedStatus(status), 3)
+	expect.Contains(t, "the replay's output with the bug", out, f.Text)
 	t.Setenv("BUG", "")
 	if status, out := command(t, args...); status != 0 {
 		t.Errorf("without the bug: got status %v, want 0:\n%v", namedStatus(status), out)
@@ -361,14 +375,14 @@ func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 func edited(t *testing.T, pairs ...string) string {
 	dir := filepath.Join(testdir.For(t, "lab"), "my labs", "src")
 	if err := os.CopyFS(dir, os.DirFS(smallLab)); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying the small lab: %v", err)
 	}
 	var original string
 	for _, file := range must(filepath.Glob(dir + "/raft/*.go")) {
 		text := string(must(os.ReadFile(file)))
 		original += text
 		if err := os.WriteFile(file, []byte(strings.NewReplacer(pairs...).Replace(text)), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("editing the small lab: %v", err)
 		}
 	}
 	for pair := range slices.Chunk(pairs, 2) {
@@ -389,8 +403,11 @@ func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 	expect.Equal(t, "the exit status", namedStatus(status), 0)
 	expect.Contains(t, "the report", out, "not judged: persistence (`lab` cannot read your log)")
 	expect.DeepEqual(t, "the lab's files after the run", files(), before)
-	dir = edited(t, "r.votes++", "r.vtoes++")
-	status, out = command(t, dir)
+}
+
+func TestACompileErrorIsReportedWithItsLine(t *testing.T) {
+	slow.Test(t, "compiles a lab")
+	status, out := command(t, edited(t, "r.votes++", "r.vtoes++"))
 	expect.Equal(t, "the exit status with a typo", namedStatus(status), 2)
 	expect.Contains(t, "the report with a typo", out, "\nraft/election.go:36: r.vtoes undefined")
 }
@@ -401,7 +418,7 @@ func writeFiles(t *testing.T, dir string, pairs ...string) string {
 	for pair := range slices.Chunk(pairs, 2) {
 		name := filepath.Join(dir, pair[0])
 		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, []byte(pair[1]), 0o777)); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing a file of the lab: %v", err)
 		}
 	}
 	return dir

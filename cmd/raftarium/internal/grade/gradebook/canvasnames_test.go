@@ -35,7 +35,7 @@ func TestNoCanvasFileIsAssignedToTheWrongUser(t *testing.T) {
 
 		for name, got := range CanvasOwners(names, readBook(t, table, Columns{})) {
 			if got != want[name] {
-				t.Fatalf("with the table, %q gives %+v, want %+v", name, got, want[name])
+				t.Fatalf("with the table, %q has the owner\n     %+v\nwant %+v", name, got, want[name])
 			}
 		}
 		users := map[string]string{} // by the prefix
@@ -98,9 +98,8 @@ func TestNumbersInAFileNameDoNotHideItsOwner(t *testing.T) {
 		for i, got := range ownersOf(nil, names...) {
 			u := uploads[i]
 			if u.hasNumberedName {
-				if got.ID != "" || got.Doubt == "" {
-					t.Fatalf("without the table, %q gives %+v, want a Doubt and no ID", u.name, got)
-				}
+				expect.Equal(t, "the ID for the ambiguous "+u.name+" without the table", got.ID, "")
+				expect.Equal(t, "the ambiguous "+u.name+" gets a Doubt without the table", got.Doubt != "", true)
 				continue
 			}
 			what := u.name + " without the table: "
@@ -126,7 +125,7 @@ func TestNumbersInAFileNameDoNotHideItsOwner(t *testing.T) {
 		}
 		for i, m := range matches {
 			if u := uploads[i]; len(m.Students) > 0 && (u.isGroup || m.Students[0].ID != u.user) {
-				t.Fatalf("the grade of %+v goes to %v, want only its user, or nobody for a group", u, m.Students)
+				t.Fatalf("the grade of %q (from a group: %t) goes to %v, want only user %s, or nobody for a group", u.name, u.isGroup, m.Students, u.user)
 			}
 		}
 	})
@@ -141,8 +140,11 @@ func TestFilesWithTheSameNumbersAreNotFromCanvas(t *testing.T) {
 			names = append(names, start+end)
 		}
 		for name, got := range CanvasOwners(names, nil) {
-			if got != (Owner{Doubt: got.Doubt}) || got.Doubt == "" {
-				t.Fatalf("%q gives %+v, want only the field Doubt set", name, got)
+			if got.Doubt == "" {
+				t.Fatalf("%q among %q gets no Doubt, want one, because they share their numbers", name, names)
+			}
+			if got != (Owner{Doubt: got.Doubt}) {
+				t.Fatalf("%q among %q has the owner %+v, want only the field Doubt set", name, names, got)
 			}
 		}
 	})
@@ -151,26 +153,28 @@ func TestFilesWithTheSameNumbersAreNotFromCanvas(t *testing.T) {
 func TestTheGradebookResolvesAnAmbiguousFileName(t *testing.T) {
 	const group = "team_2_101_2001_node.go"
 	for _, c := range []struct {
-		rows  string
-		names []string
-		want  string // the user, the prefix and IsGroup of the first name
+		rows       string
+		names      []string
+		id, prefix string // of the first name
+		isGroup    bool
 	}{
-		{"Lee,101,A,\n", []string{group}, "101 team_2_101 true"},
-		{"Lee,101,A,\nRoss,2,A,\n", []string{group}, " " + group + " false"},
-		{"Lee,101,A,\nTeam,2,A,\n", []string{group}, "2 team_2 false"},
-		{"Lee,101,A,\nRoss,2,A,\n", []string{group, "team_2_101_2002_log.go"}, "101 team_2_101 true"},
-		{"Wu,7,A,\n", []string{group, "team_2_101_2002_log.go"}, " team_2_101 false"},
-		{"Wu,1,A,\n", []string{"lee_101_2001_lab_1_2_work.zip"}, "101 lee_101 false"},
-		{"Lee,7,A,\n", []string{"red_7_2001_01_election.zip"}, "7 red_7 true"},
-		{"Lee,101,A,\n", []string{"team_200_101_2001_work.zip"}, "101 team_200_101 true"},
-		{"Lee,101,A,\nRoss,200,A,\n", []string{"team_200_101_2001_work.zip"}, " team_200_101_2001_work.zip false"},
-		{"Wu,7,A,\n", []string{"lee_101_2001_1_node.go", "lee_101_2002_log.go"}, "101 lee_101 false"},
-		{"Wu,7,A,\n", []string{"lee_101_2001_work", "lee_101_2001_work.tar.gz"}, "101 lee_101 false"},
+		{"Lee,101,A,\n", []string{group}, "101", "team_2_101", true},
+		{"Lee,101,A,\nRoss,2,A,\n", []string{group}, "", group, false},
+		{"Lee,101,A,\nTeam,2,A,\n", []string{group}, "2", "team_2", false},
+		{"Lee,101,A,\nRoss,2,A,\n", []string{group, "team_2_101_2002_log.go"}, "101", "team_2_101", true},
+		{"Wu,7,A,\n", []string{group, "team_2_101_2002_log.go"}, "", "team_2_101", false},
+		{"Wu,1,A,\n", []string{"lee_101_2001_lab_1_2_work.zip"}, "101", "lee_101", false},
+		{"Lee,7,A,\n", []string{"red_7_2001_01_election.zip"}, "7", "red_7", true},
+		{"Lee,101,A,\n", []string{"team_200_101_2001_work.zip"}, "101", "team_200_101", true},
+		{"Lee,101,A,\nRoss,200,A,\n", []string{"team_200_101_2001_work.zip"}, "", "team_200_101_2001_work.zip", false},
+		{"Wu,7,A,\n", []string{"lee_101_2001_1_node.go", "lee_101_2002_log.go"}, "101", "lee_101", false},
+		{"Wu,7,A,\n", []string{"lee_101_2001_work", "lee_101_2001_work.tar.gz"}, "101", "lee_101", false},
 	} {
 		b := readBook(t, "Student,ID,Section,Election (1)\nPoints Possible,,,10\n"+c.rows, Columns{})
 		o := CanvasOwners(c.names, b)[c.names[0]]
-		if got := fmt.Sprintf("%s %s %v", o.ID, o.Prefix, o.IsGroup); got != c.want {
-			t.Errorf("%q with the rows %q gives the ID, prefix and IsGroup %q, want %q", c.names, c.rows, got, c.want)
-		}
+		what := fmt.Sprintf("the owner of the first of %q, with the students %q: ", c.names, c.rows)
+		expect.Equal(t, what+"ID", o.ID, c.id)
+		expect.Equal(t, what+"Prefix", o.Prefix, c.prefix)
+		expect.Equal(t, what+"IsGroup", o.IsGroup, c.isGroup)
 	}
 }

@@ -16,6 +16,8 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/unicode/norm"
 	"pgregory.net/rapid"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // The lists are short, so that names and numbers often coincide.
@@ -158,7 +160,7 @@ func saved(t *rapid.T, rows [][]string) string {
 		}
 	}
 	if err := w.WriteAll(rows); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the generated table: %v", err)
 	}
 
 	encoding := rapid.SampledFrom([]func(string) (string, error){
@@ -169,7 +171,7 @@ func saved(t *rapid.T, rows [][]string) string {
 	}).Draw(t, "encoding")
 	file, err := encoding(text.String())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("encoding the generated table: %v", err)
 	}
 	return file
 }
@@ -235,6 +237,7 @@ func fill(t *rapid.T, file string, named Columns, all []submission) (filled stri
 func (m *team) grade() float64 { return math.Round(100*maximum*float64(m.points)/possible) / 100 }
 
 func expectGrades(t *rapid.T, got map[string]float64, class []person) {
+	t.Helper()
 	want := map[string]float64{}
 	for _, p := range class {
 		if p.team.submitted {
@@ -249,13 +252,19 @@ func expectGrades(t *rapid.T, got map[string]float64, class []person) {
 }
 
 func expectOtherCells(t *rapid.T, filled string, rows [][]string, heading string) {
+	t.Helper()
 	got := uploadedRows(t, strings.TrimPrefix(filled, "\ufeff"))
 	column := slices.Index(rows[0], heading)
 	sameRow := func(a, b []string) bool {
 		return slices.Equal(a[:column], b[:column]) && slices.Equal(a[column+1:], b[column+1:])
 	}
-	if !slices.EqualFunc(got, rows, sameRow) {
-		t.Fatalf("got the cells %q, want %q except for the grades", got, rows)
+	if len(got) != len(rows) {
+		t.Fatalf("the filled table has %d rows, want the original %d:\n%s", len(got), len(rows), filled)
+	}
+	for i := range rows {
+		if !sameRow(got[i], rows[i]) {
+			t.Fatalf("row %d of the filled table may change only in the column %q:\n got %q\nwant %q", i+1, heading, got[i], rows[i])
+		}
 	}
 }
 
@@ -311,9 +320,9 @@ func TestEachStudentInCanvasGetsTheirGradeAndPage(t *testing.T) {
 		owners := ownersOf(readBook(t, file, Columns{}), namesOf(all)...)
 		for i, s := range all {
 			name := CanvasFeedbackName(owners[i]) + ".zip"
-			if user, upload := canvasRecipient(name); user != s.team.id || upload != "90"+s.team.id {
-				t.Fatalf("Canvas attaches %q to the upload %q of the user %q, want that of %q", name, upload, user, s.name)
-			}
+			user, upload := canvasRecipient(name)
+			expect.Equal(t, "the user to whom Canvas gives "+name, user, s.team.id)
+			expect.Equal(t, "the upload to which Canvas attaches "+name, upload, "90"+s.team.id)
 		}
 	})
 }
@@ -330,7 +339,8 @@ func TestNoMistakeGivesAGradeToTheWrongStudent(t *testing.T) {
 		victim := rapid.IntRange(0, len(class)-1).Draw(t, "victim")
 		other := class[rapid.IntRange(0, len(class)-1).Draw(t, "other")]
 
-		switch rapid.SampledFrom([]string{"no column of groups", "group renamed", "row missing", "number repeated", "second submission"}).Draw(t, "mistake") {
+		mistake := rapid.SampledFrom([]string{"no column of groups", "group renamed", "row missing", "number repeated", "second submission"}).Draw(t, "mistake")
+		switch mistake {
 		case "no column of groups":
 			tableHasGroups = false
 		case "group renamed": // to the name of another one, or one that differs by a character that files lack
@@ -357,10 +367,10 @@ func TestNoMistakeGivesAGradeToTheWrongStudent(t *testing.T) {
 		for id, grade := range importIntoMoodle(t, filled, language, maximum) {
 			i := slices.IndexFunc(class, func(p person) bool { return p.id == id })
 			if i < 0 || !class[i].team.submitted {
-				t.Fatalf("participant %s has submitted nothing but gets the grade %v, want none:\n%s", id, grade, filled)
+				t.Fatalf("mistake %q: participant %s has submitted nothing but gets the grade %v, want none:\n%s", mistake, id, grade, filled)
 			}
 			if want := class[i].team.grade(); grade != want {
-				t.Fatalf("participant %s gets the grade %v, want %v or none:\n%s", id, grade, want, filled)
+				t.Fatalf("mistake %q: participant %s gets the grade %v, want %v or none:\n%s", mistake, id, grade, want, filled)
 			}
 		}
 	})

@@ -5,13 +5,15 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func sample(t *testing.T, name string) string {
 	t.Helper()
 	text, err := os.ReadFile("testdata/" + name)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample table: %v", err)
 	}
 	return strings.ReplaceAll(string(text), "\r\n", "\n") // Git may change the ends of lines
 }
@@ -53,19 +55,17 @@ func TestABadTableGetsAnErrorWithItsPlace(t *testing.T) {
 		{"reversed columns", "Section,ID,FirstName,LastName,Election (1)\n,,,Points Possible,20\nDS 1,101,Ann,Lee,\n", election, "a different order or letter case"},
 		{"groups in Canvas", canvas, Columns{Group: "Section"}, "only for Moodle"},
 	} {
-		if _, err := Read(strings.NewReader(c.table), c.named); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s: got the error %v, want %q in it", c.name, err, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			_, err := Read(strings.NewReader(c.table), c.named)
+			expect.Contains(t, "Read's error", fmt.Sprint(err), c.want)
+		})
 	}
 }
 
 func TestTheMaximumIsReadInEachNumberFormat(t *testing.T) {
 	for text, want := range map[string]float64{"20": 20, "12,5": 12.5, "1,000.00": 1000, "1.000,00": 1000, "1\u00a0000,50": 1000.5, "7.50000": 7.5, "2,000.000": 2000, "1,000,000": 1e6} {
 		table := "sep=;\nGrades\n\nStudent;ID;Section;Election (1);;\nPoints Possible;;;" + text + "\n;;;\n"
-		b, err := Read(strings.NewReader(table), Columns{})
-		if err != nil || b.Maximum != want {
-			t.Errorf("%q gives %+v and the error %v, want the maximum %v", text, b, err, want)
-		}
+		expect.Equal(t, fmt.Sprintf("the maximum read from %q", text), readBook(t, table, Columns{}).Maximum, want)
 	}
 }
 
@@ -75,52 +75,52 @@ func TestMatchFindsTheStudentOrSaysWhyItCannot(t *testing.T) {
 	canvas := sample(t, "canvas.csv")
 	const suffix = "_assignsubmission_file"
 	groups := Columns{Grade: "Bewertung", Group: "Gruppe"}
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		table string
 		named Columns
 		files []string
 		want  string // in the last match, or in the error
 	}{
-		{moodle, Columns{}, []string{"Ann Lee_102" + suffix}, `[["Ann Lee" (102)] ]`},
-		{moodle, Columns{}, []string{"Ann Lee_101" + suffix, "Team A_103" + suffix}, `the number 103 belongs to "José Müller" in the table, not to "Team A"`},
-		{moodle, Columns{}, []string{"Ann Lee_101" + suffix, "Ann Lee_107" + suffix}, "no student with the number 107"},
-		{moodle, Columns{}, []string{"Ann Lee_101" + suffix + "_a.zip", "Ann Lee_101" + suffix + "_b.zip"}, `"Ann Lee" has 2 submissions`},
-		{strings.Replace(moodle, "102", "101", 1), Columns{}, []string{"Ann Lee_101" + suffix}, "the number 101 in 2 rows"},
-		{moodle, Columns{}, []string{"annlee_101_2002_work.zip"}, "like it's from Canvas, but the table is from Moodle"},
-		{foreign, groups, []string{"Pats Ramp;D_101" + suffix}, `[["Ann Lee" (102) "Pat O'Neil" (104)] ]`},
-		{foreign, groups, []string{"Team Süd_7" + suffix, "Standard-Gruppe" + suffix}, "no Moodle student or group number"},
-		{foreign, groups, []string{"Ann Lee_101" + suffix}, `[["Ann Lee" (101)] ]`},
-		{strings.ReplaceAll(foreign, "Team_Süd", "Ann Lee"), groups, []string{"Ann Lee_101" + suffix}, "both a student and a group"},
-		{strings.ReplaceAll(foreign, "Team_Süd", "Ann Lee"), groups, []string{"Pat ONeil_104" + suffix, "Ann Lee_9" + suffix}, "both a student and a group"},
-		{foreign, groups, []string{"Team Süd_7" + suffix, "José Müller_103" + suffix}, "has 2 submissions"},
-		{foreign, Columns{Grade: "Bewertung"}, []string{"Team Süd_101" + suffix}, "name their column with --group-column"},
-		{canvas, Columns{Grade: "Quiz"}, []string{"teama_101_2002_work.zip"}, "enter its members' grades by hand"},
-		{canvas, Columns{Grade: "Quiz"}, []string{"team_101_104_2002_work.zip"}, "could belong to Canvas user 101 or 104: rename the file"},
-		{canvas, Columns{Grade: "Quiz"}, []string{"teama_999_2002_work.zip"}, "no submission matches a student in this table"},
+		"namesakes":            {moodle, Columns{}, []string{"Ann Lee_102" + suffix}, `[["Ann Lee" (102)] ]`},
+		"another's number":     {moodle, Columns{}, []string{"Ann Lee_101" + suffix, "Team A_103" + suffix}, `the number 103 belongs to "José Müller" in the table, not to "Team A"`},
+		"unknown number":       {moodle, Columns{}, []string{"Ann Lee_101" + suffix, "Ann Lee_107" + suffix}, "no student with the number 107"},
+		"two uploads":          {moodle, Columns{}, []string{"Ann Lee_101" + suffix + "_a.zip", "Ann Lee_101" + suffix + "_b.zip"}, `"Ann Lee" has 2 submissions`},
+		"repeated number":      {strings.Replace(moodle, "102", "101", 1), Columns{}, []string{"Ann Lee_101" + suffix}, "the number 101 in 2 rows"},
+		"wrong platform":       {moodle, Columns{}, []string{"annlee_101_2002_work.zip"}, "like it's from Canvas, but the table is from Moodle"},
+		"escaped group name":   {foreign, groups, []string{"Pats Ramp;D_101" + suffix}, `[["Ann Lee" (102) "Pat O'Neil" (104)] ]`},
+		"default group":        {foreign, groups, []string{"Team Süd_7" + suffix, "Standard-Gruppe" + suffix}, "no Moodle student or group number"},
+		"individual work":      {foreign, groups, []string{"Ann Lee_101" + suffix}, `[["Ann Lee" (101)] ]`},
+		"student like a group": {strings.ReplaceAll(foreign, "Team_Süd", "Ann Lee"), groups, []string{"Ann Lee_101" + suffix}, "both a student and a group"},
+		"group like a student": {strings.ReplaceAll(foreign, "Team_Süd", "Ann Lee"), groups, []string{"Pat ONeil_104" + suffix, "Ann Lee_9" + suffix}, "both a student and a group"},
+		"group and member":     {foreign, groups, []string{"Team Süd_7" + suffix, "José Müller_103" + suffix}, "has 2 submissions"},
+		"no group column":      {foreign, Columns{Grade: "Bewertung"}, []string{"Team Süd_101" + suffix}, "name their column with --group-column"},
+		"Canvas group":         {canvas, Columns{Grade: "Quiz"}, []string{"teama_101_2002_work.zip"}, "enter its members' grades by hand"},
+		"two possible users":   {canvas, Columns{Grade: "Quiz"}, []string{"team_101_104_2002_work.zip"}, "could belong to Canvas user 101 or 104: rename the file"},
+		"nobody matches":       {canvas, Columns{Grade: "Quiz"}, []string{"teama_999_2002_work.zip"}, "no submission matches a student in this table"},
 	} {
-		b, err := Read(strings.NewReader(c.table), c.named)
-		if err != nil {
-			t.Fatalf("reading the table for %q: %v", c.files, err)
-		}
-		matches, err := b.Match(ownersOf(b, c.files...))
-		got := fmt.Sprint(err)
-		if err == nil {
-			last := matches[len(matches)-1]
-			got = fmt.Sprintf("[%v %s]", last.Students, last.Doubt)
-		}
-		if !strings.Contains(got, c.want) {
-			t.Errorf("matching the files %q gives %s, want %s in it", c.files, got, c.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			b, err := Read(strings.NewReader(c.table), c.named)
+			if err != nil {
+				t.Fatalf("reading the table for %q: %v", c.files, err)
+			}
+			matches, err := b.Match(ownersOf(b, c.files...))
+			got := fmt.Sprint(err)
+			if err == nil {
+				last := matches[len(matches)-1]
+				got = fmt.Sprintf("[%v %s]", last.Students, last.Doubt)
+			}
+			expect.Contains(t, fmt.Sprintf("matching %q: the error, or the last file's [students doubt]", c.files), got, c.want)
+		})
 	}
 }
 
 func TestFeedbackReachesItsStudentWhateverTheirName(t *testing.T) {
 	for _, name := range []string{"7", "anon", "a_7_8_b", "x_7_assignsubmission_file", "../a/b", ""} {
 		if got := moodleRecipient(MoodleFeedbackName(&Student{Name: name, ID: "101"})); got != "101" {
-			t.Errorf("Moodle gives the page of %q to %q, want 101", name, got)
+			t.Errorf("Moodle gives the page of %q to the participant %q, want 101", name, got)
 		}
-		if user, upload := canvasRecipient(CanvasFeedbackName(Owner{Name: name, ID: "101", upload: "2002"})); user != "101" || upload != "2002" {
-			t.Errorf("Canvas attaches the page of %q to the user %q and the upload %q, want 101 and 2002", name, user, upload)
-		}
+		user, upload := canvasRecipient(CanvasFeedbackName(Owner{Name: name, ID: "101", upload: "2002"}))
+		expect.Equal(t, fmt.Sprintf("the user to whom Canvas gives the page of %q", name), user, "101")
+		expect.Equal(t, fmt.Sprintf("the upload to which Canvas attaches the page of %q", name), upload, "2002")
 	}
 }

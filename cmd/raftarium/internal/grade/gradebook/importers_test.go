@@ -18,8 +18,11 @@ import (
 func uploadedRows(t rapid.TB, file string) [][]string {
 	t.Helper()
 	rows, err := csv.NewReader(strings.NewReader(file)).ReadAll()
-	if err != nil || !utf8.ValidString(file) {
-		t.Fatalf("the platform cannot read the upload (%v):\n%s", err, file)
+	if err != nil {
+		t.Fatalf("reading the upload as comma-separated rows of one length: %v\n%s", err, file)
+	}
+	if !utf8.ValidString(file) {
+		t.Fatalf("got the upload %q, but the platforms need valid UTF-8", file)
 	}
 	return rows
 }
@@ -63,8 +66,11 @@ func importIntoCanvas(t rapid.TB, file, heading string) map[string]float64 {
 	if rows[0][0] == "LastName" {
 		id = 2
 	}
-	if rows[0][id] != "ID" || !slices.Contains(rows[0], "Section") {
-		t.Fatalf("got the headings %q, but Canvas needs ID in column %d, and Section", rows[0], id+1)
+	if rows[0][id] != "ID" {
+		t.Fatalf(`got the headings %q, but Canvas needs "ID" in column %d`, rows[0], id+1)
+	}
+	if !slices.Contains(rows[0], "Section") {
+		t.Fatalf(`got the headings %q, but Canvas needs "Section"`, rows[0])
 	}
 	column := slices.Index(rows[0], heading)
 	grades := map[string]float64{}

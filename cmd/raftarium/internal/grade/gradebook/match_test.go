@@ -31,6 +31,7 @@ func drawRenaming(t *rapid.T) (name, cell string) {
 func TestGroupsThatASpreadsheetMergesGetNoGrade(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		name, cell := drawRenaming(t)
+		t.Logf("a spreadsheet saves the group %q of student 1 as %q, the group of student 2", name, cell)
 		other := rapid.SampledFrom([]string{"Blue", "Team 1.1", "Team 11", "10.25", "1234", "1-A"}).Draw(t, "other")
 		var class []person
 		for i, group := range []string{name, cell, other} {
@@ -127,7 +128,7 @@ func TestTheTableAndTheFilesMayOrderANameDifferently(t *testing.T) {
 		for table, file := range map[string]string{moodle: moodleFolder(inFolder, p.id), canvas: canvasFile(p, "")} {
 			b := readBook(t, fmt.Sprintf(table, inTable), Columns{})
 			if matches, err := b.Match(ownersOf(b, file)); err != nil || len(matches[0].Students) != 1 {
-				t.Fatalf("%q gives %+v and the error %v, want the student %q", file, matches, err, inTable)
+				t.Fatalf("the file %q has the matches %+v (error: %v), want only the student %q", file, matches, err, inTable)
 			}
 		}
 	})
