@@ -55,12 +55,15 @@ func TestReusedClientIDLosesOperationsWithoutSessions(t *testing.T) {
 				t.Fatalf("the first client got %d answers, want %d", n, c.first)
 			}
 			if n := runClient(s, &log, c.sessions > 0, 1); n != c.wantAnswers {
-				t.Errorf("the second client got %d answers, want %d", n, c.wantAnswers)
+				t.Errorf("the second client with the same ID got %d answers to its one append, want %d", n, c.wantAnswers)
 			}
 			var st kv.ServerStatus
 			s.Inspect(&st)
+			if len(st.Keys) == 0 {
+				t.Fatal("the store is empty after the appends, want the key x")
+			}
 			if n := len(st.Keys[0].Value); n != c.wantValue {
-				t.Errorf("%d appends took effect, want %d", n, c.wantValue)
+				t.Errorf("%d of the two clients' %d appends took effect, want %d", n, c.first+1, c.wantValue)
 			}
 		})
 	}
@@ -84,7 +87,7 @@ func TestMessagesAreNoLargerThanDocumented(t *testing.T) {
 		{"reply", len(reply.AppendTo(nil)), 40 + len("value")},
 	} {
 		if c.size > c.most {
-			t.Errorf("a %s takes %d bytes, want %d at most", c.name, c.size, c.most)
+			t.Errorf("a %s with the largest numbers takes %d bytes, want at most the documented %d", c.name, c.size, c.most)
 		}
 	}
 }

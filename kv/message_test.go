@@ -103,12 +103,12 @@ func TestDecodersAcceptOnlyTheExactEncoding(t *testing.T) {
 					}
 				}
 				if got, err := decode(append(b[:len(b):len(b)], 0)); err == nil {
-					t.Fatalf("%+v with a byte behind it was decoded as %+v, want an error", v, got)
+					t.Fatalf("%+v with an extra zero byte at the end was decoded as %+v, want an error", v, got)
 				}
 				got, err := decode(b)
 				clear(b)
 				if err != nil || !reflect.DeepEqual(got, v) {
-					t.Fatalf("%+v was decoded as %+v, error %v; want the same value", v, got, err)
+					t.Fatalf("after encoding, decoding (error %v) and clearing the input:\n got %+v\nwant %+v", err, got, v)
 				}
 			})
 		})
@@ -129,8 +129,10 @@ func TestErrorsOfRequestsAndRepliesNameTheField(t *testing.T) {
 		{"reply", "\x01\x01\x00\x00\x00\x01", "reply: way to read is not one of log"},
 		{"reply", "\x01\x01\x00\x00\x00\x01\x06", "reply: way to read is not one of log"},
 	} {
-		if got, err := decoders[c.of]([]byte(c.in)); err == nil || !strings.HasPrefix(err.Error(), c.want) {
-			t.Errorf("%s %q was decoded as %+v, error %v; want %q", c.of, c.in, got, err, c.want)
+		if got, err := decoders[c.of]([]byte(c.in)); err == nil {
+			t.Errorf("the invalid %s %q was decoded as %+v, want the error %q", c.of, c.in, got, c.want)
+		} else if !strings.HasPrefix(err.Error(), c.want) {
+			t.Errorf("decoding the %s %q: got the error %q, want it to start with %q", c.of, c.in, err, c.want)
 		}
 	}
 }
@@ -148,7 +150,8 @@ func TestDecodersBoundTheirMemory(t *testing.T) {
 			v, err := decoders[of](in)
 			most := uint64(2*len(in) + 2048)
 			if used := heap.Allocated(most, func() { _, _ = decoders[of](in) }); used > most {
-				t.Fatalf("%s: %d bytes took %d bytes of memory, want %d at most: %+v, error %v", of, len(in), used, most, v, err)
+				t.Fatalf("decoding a %s of %d bytes, damaged with %#x at offset %d, allocated %d bytes, want at most %d (result %+v, error %v)",
+					of, len(in), damage, at, used, most, v, err)
 			}
 		}
 	})
@@ -163,12 +166,12 @@ func fuzz(f *testing.F, of string, values ...encoder) {
 		v, err := decoders[of](b)
 		if err != nil {
 			if !strings.HasPrefix(err.Error(), of+": ") {
-				t.Fatalf("got the error %q, want it to start with %q", err, of)
+				t.Fatalf("decoding %x: got the error %q, want it to start with %q", b, err, of+": ")
 			}
 			return
 		}
 		if again := v.AppendTo(nil); !bytes.Equal(again, b) {
-			t.Fatalf("%x was decoded as %+v, which is encoded as %x; want the same bytes", b, v, again)
+			t.Fatalf("%x was decoded as %+v, which is encoded as %x; want only the canonical encoding to be accepted", b, v, again)
 		}
 	})
 }

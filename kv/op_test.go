@@ -28,7 +28,7 @@ func TestCommandRoundTrips(t *testing.T) {
 		if err != nil {
 			t.Errorf("decoding %+v: %v", want, err)
 		} else if got != want {
-			t.Errorf("decoded %+v, want %+v", got, want)
+			t.Errorf("the command after encoding and decoding:\n got %+v\nwant %+v", got, want)
 		}
 	}
 }
@@ -40,7 +40,7 @@ func TestDecodedCommandSharesNoMemory(t *testing.T) {
 		t.Fatalf("decoding %x: %v", b, err)
 	}
 	clear(b)
-	expect.Equal(t, "command after its bytes were cleared", got, commands[len(commands)-1])
+	expect.DeepEqual(t, "the decoded command after the input buffer was zeroed", got, commands[len(commands)-1])
 }
 
 func TestDecodeNamesTheFieldThatIsWrong(t *testing.T) {
@@ -83,7 +83,7 @@ func FuzzDecodeCommand(f *testing.F) {
 			return
 		}
 		if again := c.AppendTo(nil); !bytes.Equal(again, b) {
-			t.Errorf("%x was read as %+v, which is written as %x; want the same bytes", b, c, again)
+			t.Errorf("%x was decoded as %+v, which is encoded as %x; want only the canonical encoding to be accepted", b, c, again)
 		}
 	})
 }

@@ -35,7 +35,7 @@ func TestReusedEffectsKeepNoOldData(t *testing.T) {
 	} {
 		empty := reflect.Zero(reflect.TypeOf(got)).Interface()
 		if old := litter.Differences(got, empty); len(old) > 0 {
-			t.Errorf("a reused %T has old data in %v, want it empty", got, old)
+			t.Errorf("after Reset, a reused %T still has old data in the fields %v, want them empty", got, old)
 		}
 	}
 }

@@ -186,7 +186,7 @@ func (w *world) serve(id raft.ID, ev kv.ServerEvent) {
 	}
 	for _, c := range out.Compacts {
 		if first, ok := w.snapshots[c.Index]; ok && string(first) != string(c.State) {
-			w.wrong = fmt.Sprintf("%v's snapshot at index %d differs from an earlier snapshot at that index, want equal bytes", id, c.Index)
+			w.wrong = fmt.Sprintf("%v's snapshot at index %d differs from an earlier snapshot at that index:\n got %q\nwant %q", id, c.Index, c.State, first)
 		}
 		w.snapshots[c.Index], w.kept[id] = c.State, c.Index
 	}
@@ -248,7 +248,7 @@ func (s *stream) finish(d *kv.Result) string {
 		before := s.want
 		s.want = slices.DeleteFunc(slices.Clone(before), func(was string) bool { return (was == s.op.Old) != d.Swapped })
 		if len(s.want) == 0 {
-			return fmt.Sprintf("%v on one of %q gave swapped=%t, want %t", s.op, before, d.Swapped, !d.Swapped)
+			return fmt.Sprintf("%+v, while the key held one of %q, gave swapped=%t, want %t", s.op, before, d.Swapped, !d.Swapped)
 		}
 	}
 	after := make([]string, len(s.want))
@@ -270,7 +270,7 @@ func (s *stream) finish(d *kv.Result) string {
 	case s.op.Kind != kv.Get:
 		s.want = after
 	case !slices.Contains(s.want, string(d.Value)):
-		return fmt.Sprintf("%s was read as %q, want one of %q", s.key, d.Value, s.want)
+		return fmt.Sprintf("Get(%q) returned %q, want one of %q", s.key, d.Value, s.want)
 	default:
 		s.want = []string{string(d.Value)}
 	}
@@ -404,7 +404,7 @@ func (w *world) run() string {
 		for i := 1; i <= clients; i++ {
 			for _, s := range w.users[i].streams {
 				if !slices.Contains(s.want, got[s.key]) {
-					return fmt.Sprintf("in the end %v holds %s = %q, want one of %q", id, s.key, got[s.key], s.want)
+					return fmt.Sprintf("after applying the whole log, %v stores %s = %q, want one of %q", id, s.key, got[s.key], s.want)
 				}
 			}
 		}
@@ -413,10 +413,18 @@ func (w *world) run() string {
 }
 
 func TestOperationsTakeEffectExactlyOnceUnderFaults(t *testing.T) {
-	for _, m := range []mode{implicit, registered, {window: 2}, {sessions: 100, window: 1}, swapping, {sessions: 2, window: 2, swaps: true}} {
+	for name, m := range map[string]mode{
+		"no sessions": implicit, "no sessions,window 2": {window: 2}, "no sessions,swaps": swapping, "enough sessions": {sessions: 100, window: 1},
+		"expiring sessions,window 2": registered, "expiring sessions,window 2,swaps": {sessions: 2, window: 2, swaps: true},
+	} {
 		for seed := range uint64(slow.Count(12, 300)) {
-			if wrong := newWorld(seed, m).run(); wrong != "" {
-				t.Fatalf("mode %+v, seed %d: %s", m, seed, wrong)
+			passed := t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
+				if wrong := newWorld(seed, m).run(); wrong != "" {
+					t.Errorf("with all rules on: %s", wrong)
+				}
+			})
+			if !passed {
+				break
 			}
 		}
 	}
@@ -441,7 +449,7 @@ func TestWithoutASafetyRuleClientsGetAWrongResult(t *testing.T) {
 					return
 				}
 			}
-			t.Error("nothing went wrong in 300 runs, want a wrong result in at least one")
+			t.Error("no wrong result in 300 runs without this safety rule, want at least one")
 		})
 	}
 }
@@ -452,9 +460,11 @@ func TestWithoutALivenessOrCostRuleResultsStayCorrect(t *testing.T) {
 			continue
 		}
 		for seed := range uint64(slow.Count(15, 50)) {
-			if wrong := newWorld(seed, implicit, r.Name).run(); wrong != "" && !strings.Contains(wrong, "progress") {
-				t.Errorf("without %s, seed %d: %s", r.Name, seed, wrong)
-			}
+			t.Run(fmt.Sprintf("without %s/seed %d", r.Name, seed), func(t *testing.T) {
+				if wrong := newWorld(seed, implicit, r.Name).run(); wrong != "" && !strings.Contains(wrong, "progress") {
+					t.Errorf("a wrong result, although the disabled rule isn't a safety rule: %s", wrong)
+				}
+			})
 		}
 	}
 }

@@ -37,8 +37,10 @@ func TestEachQuestionFindsItsAnswerFirst(t *testing.T) {
 		if matches[0].Partial {
 			t.Errorf("%q has only a partial match, want a direct answer", q.Text)
 		}
-		if q.Scenario != "" && matches[0].Scenario.Name != q.Scenario {
-			t.Errorf("%q leads to %s, want %v", q.Text, matches[0].Scenario.Name, q.Scenario)
+		if q.Scenario != "" && matches[0].Scenario == nil {
+			t.Errorf("%q leads to no scenario, want %v", q.Text, q.Scenario)
+		} else if q.Scenario != "" && matches[0].Scenario.Name != q.Scenario {
+			t.Errorf("%q leads to the scenario %s, want %v", q.Text, matches[0].Scenario.Name, q.Scenario)
 		}
 		if strings.Count(q.Answer+" ", ". ") > 2 {
 			t.Errorf("the answer to %q is %q, want at most two sentences", q.Text, q.Answer)
@@ -50,7 +52,7 @@ func TestMostRewordingsFindTheirAnswer(t *testing.T) {
 	slow.Test(t, "ranks many queries")
 	data, err := os.ReadFile("testdata/rewordings.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the queries: %v", err)
 	}
 	x := scenarios.NewIndex(scenarios.Library())
 	found, all := 0, 0
@@ -69,7 +71,7 @@ func TestMostRewordingsFindTheirAnswer(t *testing.T) {
 	}
 	t.Logf("%d of %d find their answer", found, all)
 	if all == 0 || found*5 < all*4 {
-		t.Errorf("%v of %v rewordings find their answer, want at least four in five", found, all)
+		t.Errorf("%v of %v rewordings find their answer among the first three results, want at least 80%%; the misses are above", found, all)
 	}
 }
 
@@ -96,7 +98,7 @@ func TestEachBasicTermFindsItsDefinition(t *testing.T) {
 	} {
 		matches := x.Rank("what is " + strings.ToLower(term))
 		if len(matches) == 0 || matches[0].Question == nil {
-			t.Errorf("%q finds %q, want a question first", term, firstThree(x, "what is "+strings.ToLower(term)))
+			t.Errorf("\"what is %s\" finds %q, want a question first", strings.ToLower(term), firstThree(x, "what is "+strings.ToLower(term)))
 			continue
 		}
 		expect.Contains(t, "the first question for "+term, matches[0].Question.Text, term)
@@ -130,7 +132,7 @@ func TestNamesPrefixesAndTyposFindTheirScenario(t *testing.T) {
 	}
 	for query, want := range cases {
 		if names := firstThree(x, query); names == nil || names[0] != want {
-			t.Errorf("%q finds %q, want %s", query, names, want)
+			t.Errorf("%q finds %q, want %q first", query, names, want)
 		}
 	}
 }
@@ -156,14 +158,14 @@ func TestATypoInAWordOfFiveLettersIsCorrected(t *testing.T) {
 			for _, typo := range []string{missing, wrong, extra, swapped} {
 				query := strings.Replace(question, word, typo, 1)
 				if got := firstAnswer(x, query); got != question {
-					t.Errorf("%q has the answer %q, want %q", query, got, question)
+					t.Errorf("%q directly matches the question %q, want %q", query, got, question)
 				}
 			}
 		}
 	}
 	for typo, word := range map[string]string{"quorm": "quorum", "comit": "commit", "lesae": "lease"} {
 		if got := firstThree(x, typo); len(got) == 0 || !slices.Contains(firstThree(x, word), got[0]) {
-			t.Errorf("%q finds %q, want one of the results for %q", typo, got, word)
+			t.Errorf("%q finds %q, want the first to be among %q, the results for %q", typo, got, firstThree(x, word), word)
 		}
 	}
 }
@@ -180,7 +182,7 @@ func TestOneUnknownWordDoesNotHideAnAnswer(t *testing.T) {
 		for i := range len(words) + 1 {
 			longer := strings.Join(slices.Insert(slices.Clone(words), i, "zebra"), " ")
 			if got := firstAnswer(x, longer); got != want {
-				t.Errorf("%q has the answer %q, want %q", longer, got, want)
+				t.Errorf("%q directly matches the question %q, want %q, as without \"zebra\"", longer, got, want)
 			}
 		}
 	}
@@ -191,9 +193,9 @@ func TestAnIndexOfUserFilesOmitsBuiltInAnswers(t *testing.T) {
 	for _, query := range []string{"odd nodes", "选"} {
 		matches := x.Rank(query)
 		if len(matches) == 0 || matches[0].Scenario == nil {
-			t.Fatalf("%q finds %v, want a scenario first", query, matches)
+			t.Fatalf("%q finds %q, want one of the user's scenarios first", query, firstThree(x, query))
 		}
-		expect.Equal(t, query+": the first match's question", matches[0].Question, nil)
+		expect.Equal(t, "the built-in question in the first match for "+query, matches[0].Question, nil)
 	}
 }
 
@@ -204,7 +206,7 @@ func TestTheSearchFindsEachDefinitionOfTheGlossary(t *testing.T) {
 		matches := index.Rank(query)
 		defines := func(m scenarios.Match) bool { return m.Question != nil && m.Question.Answer == e.Definition }
 		if place := slices.IndexFunc(matches, defines); place != 0 {
-			t.Errorf("%q finds %q, want the glossary's definition first (its index is %v)", query, firstThree(index, query), place)
+			t.Errorf("%q finds %q, want the glossary's definition first (it is at index %v; -1 means absent)", query, firstThree(index, query), place)
 		}
 	}
 }

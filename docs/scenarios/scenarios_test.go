@@ -1,30 +1,44 @@
 package scenarios_test
 
 import (
-	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 )
 
 func TestCommentsGiveHeadingSummaryTopicHintsAndPicture(t *testing.T) {
-	for text, want := range map[string]string{
-		"":                            "mine|||[]|0s false",
-		"servers 3\n# Late: no title": "mine|||[]|0s false",
-		"# 选举：谁赢？\n# Topic：course":    "选举|谁赢？|Course|[]|0s false",
-		"# A: b：c\n# hint： x: y":      "A|B：c.||[x: y]|0s false",
-		"seed 1\n# hint: a\nat 1s heal # Hint: b\n# prose\n# topic: T": "mine||T|[a b]|0s false",
-		"# Hint 1: a\n# hint #2: b\n# Hints 3: c":                      "Hints 3|C.||[a b]|0s false",
-		"# picture: soon\n# hint:":                                     "mine|||[]|0s false",
-		"# topic: Wahl\n# Wahl: übrig?":                                "Wahl|Übrig?|Wahl|[]|0s false",
-		"\ufeff\"needs raftarium format 3\"\r\n# A: b\r\n#Picture : 1.6 s\r\n# hint: x: y\r\n\r\n# hint: z": "A|B.||[x: y z]|1.6s true",
+	for name, c := range map[string]struct {
+		text, heading, summary, topic string
+		hints                         []string
+		picture                       time.Duration // 0 for none
+	}{
+		"an empty file":           {heading: "mine"},
+		"a title after a setting": {text: "servers 3\n# Late: no title", heading: "mine"},
+		"full-width colons":       {text: "# 选举：谁赢？\n# Topic：course", heading: "选举", summary: "谁赢？", topic: "Course"},
+		"two colons in a line":    {text: "# A: b：c\n# hint： x: y", heading: "A", summary: "B：c.", hints: []string{"x: y"}},
+		"comments among steps":    {text: "seed 1\n# hint: a\nat 1s heal # Hint: b\n# prose\n# topic: T", heading: "mine", topic: "T", hints: []string{"a", "b"}},
+		"numbered hints":          {text: "# Hint 1: a\n# hint #2: b\n# Hints 3: c", heading: "Hints 3", summary: "C.", hints: []string{"a", "b"}},
+		"invalid values":          {text: "# picture: soon\n# hint:", heading: "mine"},
+		"a title after the topic": {text: "# topic: Wahl\n# Wahl: übrig?", heading: "Wahl", summary: "Übrig?", topic: "Wahl"},
+		"a BOM, a format line and CRLF": {
+			text:    "\ufeff\"needs raftarium format 3\"\r\n# A: b\r\n#Picture : 1.6 s\r\n# hint: x: y\r\n\r\n# hint: z",
+			heading: "A", summary: "B.", hints: []string{"x: y", "z"}, picture: 1600 * time.Millisecond,
+		},
 	} {
-		s := scenarios.New("mine.txt", text)
-		at, ok := s.Picture()
-		if got := fmt.Sprintf("%s|%s|%s|%v|%v %v", s.Heading(), s.Summary(), s.Topic(), s.Hints(), at, ok); got != want {
-			t.Errorf("%q: got heading|summary|topic|hints|picture %q, want %q", text, got, want)
-		}
+		t.Run(name, func(t *testing.T) {
+			t.Logf("mine.txt contains %q", c.text)
+			s := scenarios.New("mine.txt", c.text)
+			at, ok := s.Picture()
+			expect.Equal(t, "the heading", s.Heading(), c.heading)
+			expect.Equal(t, "the summary", s.Summary(), c.summary)
+			expect.Equal(t, "the topic", s.Topic(), c.topic)
+			expect.DeepEqual(t, "the hints", s.Hints(), c.hints)
+			expect.Equal(t, "the picture's time", at, c.picture)
+			expect.Equal(t, "the file sets a picture's time", ok, c.picture != 0)
+		})
 	}
 }
 

@@ -58,6 +58,9 @@ func marked(events string, selects func(Step) bool) string {
 	return strings.Join(list, ", ")
 }
 
+const legend = `"probe N" is an AppendEntries after index N, "ack N" and "refuse N" are replies for index N,
+"store N" saves the log up to N, "chunk N B" confirms B bytes of snapshot N, and "start T" is a restart in term T`
+
 func isStep(s Step) bool { return s.Kind != None }
 
 func TestOnlyNewProgressCountsAsACatchUpStep(t *testing.T) {
@@ -77,31 +80,31 @@ func TestOnlyNewProgressCountsAsACatchUpStep(t *testing.T) {
 		"a crash that loses a new term": "ack 9*, term 7*, start 1, ack 5*",
 	} {
 		if got := marked(want, isStep); got != want {
-			t.Errorf("%s: events, with a star on each step of progress:\n got %q\nwant %q", name, got, want)
+			t.Errorf("%s: events, with a star on each step of progress:\n got %q\nwant %q\n%s", name, got, want, legend)
 		}
 	}
 }
 
 func TestOnlyAStepTowardsTheGoalRestartsAWait(t *testing.T) {
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		graded bool
 		want   string
 	}{
-		{false, "term 2, refuse 20*, refuse 19*, chunk 5 10*, store 9*, ack 9*, store 10*, ack 10"},
-		{false, "ack 10, store 11, ack 11, refuse 13, refuse 12, chunk 20 10, ack 2, ack 3"},
-		{false, "ack 10, ack 2, ack 3*"},
-		{false, "ack 50, fault, ack 2, ack 3*"}, // the leader may not have got the first one
-		{true, "term 2, refuse 20, refuse 19*, store 9, ack 9*, ack 30*, ack 31, ack 2, ack 3"},
-		{true, "ack 30*, refuse 40, refuse 39*, chunk 50 10*, probe 9, probe 8"},
+		"steps up to the goal":        {false, "term 2, refuse 20*, refuse 19*, chunk 5 10*, store 9*, ack 9*, store 10*, ack 10"},
+		"steps beyond the goal":       {false, "ack 10, store 11, ack 11, refuse 13, refuse 12, chunk 20 10, ack 2, ack 3"},
+		"entries are sent again":      {false, "ack 10, ack 2, ack 3*"},
+		"entries again after a fault": {false, "ack 50, fault, ack 2, ack 3*"}, // the leader may not have got the first one
+		"acknowledgements and writes": {true, "term 2, refuse 20, refuse 19*, store 9, ack 9*, ack 30*, ack 31, ack 2, ack 3"},
+		"a repair beyond the goal":    {true, "ack 30*, refuse 40, refuse 39*, chunk 50 10*, probe 9, probe 8"},
 	} {
 		wait := Wait{Goal: 10, Graded: c.graded}
 		if got := marked(c.want, wait.Counts); got != c.want {
-			t.Errorf("wait %+v: events, with a star on each that restarts it:\n got %q\nwant %q", wait, got, c.want)
+			t.Errorf("%s: events, with a star on each that restarts a wait for index 10 (graded=%v):\n got %q\nwant %q\n%s", name, c.graded, got, c.want, legend)
 		}
 	}
 
-	expect.Equal(t, "Apply(9, 20) restarts an ungraded wait", Wait{Goal: 10}.Counts(Apply(9, 20)), false)
-	expect.Equal(t, "Apply(9, 20) restarts a graded wait", Wait{Goal: 10, Graded: true}.Counts(Apply(9, 20)), true)
+	expect.Equal(t, "Apply(9, 20) restarts an ungraded wait for index 10", Wait{Goal: 10}.Counts(Apply(9, 20)), false)
+	expect.Equal(t, "Apply(9, 20) restarts a graded wait for index 10", Wait{Goal: 10, Graded: true}.Counts(Apply(9, 20)), true)
 }
 
 func TestRepeatedEventsStopCountingAsSteps(t *testing.T) {
@@ -120,7 +123,7 @@ func TestRepeatedEventsStopCountingAsSteps(t *testing.T) {
 		}
 		for _, event := range circle {
 			if step := f.observe(event); isStep(step) {
-				t.Fatalf("seed %d: got the step %+v for %q in the fourth round of %q, want none", seed, step, event, circle)
+				t.Fatalf("seed %d: %q still counts as progress (%+v) in the fourth round of %q, want no step\n%s", seed, event, step, circle, legend)
 			}
 		}
 	}

@@ -44,7 +44,7 @@ func TestWorkCountsItsProcessorTimeUnderAnyLoadAndPauses(t *testing.T) {
 			used := time.Duration(rapid.IntRange(0, 100).Draw(t, "used")) * time.Millisecond
 			delay := time.Duration(rapid.IntRange(0, 60_000).Draw(t, "delay")) * time.Millisecond
 			if got := p.pass(used+delay, used); got != p.used {
-				t.Fatalf("the stopwatch reads %v, want the processor time, %v", got, p.used)
+				t.Fatalf("after another %v of work and %v of delay, the stopwatch reads %v, want the total processor time, %v", used, delay, got, p.used)
 			}
 		}
 	})
@@ -58,7 +58,7 @@ func TestBlockedCodeCountsRealTimeWithoutPauses(t *testing.T) {
 	}
 	expect.Equal(t, "the reading after 20 s in a blocked state", p.watch.Read(), 20*time.Second)
 	if got := p.pass(time.Hour, 0); got > 21*time.Second {
-		t.Errorf("after a pause of an hour: got %v, want at most 21s", got)
+		t.Errorf("after the process was suspended for an hour, the stopwatch reads %v, want at most 21s (it read 20s before)", got)
 	}
 }
 
@@ -131,13 +131,13 @@ func TestRealGoroutinesCountAsBlockedOrWorking(t *testing.T) {
 	}
 }
 
-func TestClockLimitIsAtLeastTenTimesTheProcessorLimit(t *testing.T) {
+func TestClockLimitIsAtLeastTenTimesTheProcessorLimitAndAMinute(t *testing.T) {
 	for _, limit := range []time.Duration{1, time.Minute, 2 * time.Hour} {
-		if got := ClockLimit(limit); got < 10*limit || got < time.Minute {
-			t.Errorf("ClockLimit(%v) = %v, want ten times the limit, and at least a minute", limit, got)
+		if got, least := ClockLimit(limit), max(10*limit, time.Minute); got < least {
+			t.Errorf("ClockLimit(%v) = %v, want at least %v", limit, got, least)
 		}
 	}
 	if got := ClockLimit(1<<63 - 1); got <= 0 {
-		t.Errorf("the longest limit: got %v, want a positive time, without an overflow", got)
+		t.Errorf("ClockLimit(MaxInt64) = %v, want a positive time, without an overflow", got)
 	}
 }

@@ -26,7 +26,7 @@ func TestAnnotateAndReadRoundTrip(t *testing.T) {
 	expect.DeepEqual(t, "the failure that is read back", Read(text), &want)
 	expect.DeepEqual(t, "the failure that is read back with CRLF", Read(strings.ReplaceAll(text, "\n", "\r\n")), &want)
 	if !strings.HasPrefix(text, "# a first line\n") {
-		t.Errorf("want the scenario's first line at the start of:\n%v", text)
+		t.Errorf("want the scenario's \"# a first line\" to stay at the start of:\n%v", text)
 	}
 }
 
@@ -46,15 +46,21 @@ func TestAFailureMessageCannotAlterItsScenario(t *testing.T) {
 		}
 		text := f.Annotate(scenario)
 		sc, err := script.Parse(strings.NewReader(text), "")
-		if err != nil || len(sc.Steps) != 1 {
-			t.Fatalf("%q parses to %+v (error %v), want one step", text, sc, err)
+		if err != nil {
+			t.Fatalf("parsing the annotated scenario %q: %v", text, err)
+		}
+		if len(sc.Steps) != 1 {
+			t.Fatalf("the annotated scenario %q has the steps %+v, want only the original \"crash s1\"", text, sc.Steps)
 		}
 		if !reflect.DeepEqual(sc.Config, want.Config) {
-			t.Fatalf("%q has the settings %+v, want %+v", text, sc.Config, want.Config)
+			t.Fatalf("the settings of the annotated scenario %q changed:\n got %+v\nwant %+v", text, sc.Config, want.Config)
 		}
 		got := Read(text)
-		if got == nil || got.At != 0 {
-			t.Fatalf("Read(%q) = %+v, want a failure at time 0", text, got)
+		if got == nil {
+			t.Fatalf("Read(%q) = nil, want the annotated failure", text)
+		}
+		if got.At != 0 {
+			t.Fatalf("Read(%q).At = %v, want 0: a message must not set the failure's time", text, got.At)
 		}
 		if strings.ContainsAny(got.Message+got.Advice, "\x1b\x00\r\n") {
 			t.Fatalf("got the message %q and the advice %q, want no control characters", got.Message, got.Advice)
@@ -64,17 +70,22 @@ func TestAFailureMessageCannotAlterItsScenario(t *testing.T) {
 
 func TestReadIgnoresAnIncompleteFailureComment(t *testing.T) {
 	const begin = "# failed test: t\n# message: m\n"
-	for _, text := range []string{
-		scenario, begin, begin + "# failure: at=soon state=0", begin + "# failure: at=-1s state=0",
-		begin + "# failure: at=100h state=0", begin + "# failure: at=1s", "# failure: at=1s state=0",
+	for name, text := range map[string]string{
+		"no comment":         scenario,
+		"no failure line":    begin,
+		"an invalid time":    begin + "# failure: at=soon state=0",
+		"a negative time":    begin + "# failure: at=-1s state=0",
+		"too late a time":    begin + "# failure: at=100h state=0",
+		"no state":           begin + "# failure: at=1s",
+		"no test or message": "# failure: at=1s state=0",
 	} {
 		if got := Read(text); got != nil {
-			t.Errorf("got %+v from %q, want nil", got, text)
+			t.Errorf("%s: Read(%q) = %+v, want nil", name, text, got)
 		}
 	}
 }
 
-func TestStateOfDependsOnTheCommitIndexButNotOnKeyOrder(t *testing.T) {
+func TestStateOfDependsOnTheCommitIndexAndKeysButNotOnKeyOrder(t *testing.T) {
 	state := func(commit raft.Index, keys ...string) string {
 		s := cluster.ServerView{Raft: raft.Status{Commit: commit}}
 		for _, key := range keys {
@@ -82,7 +93,7 @@ func TestStateOfDependsOnTheCommitIndexButNotOnKeyOrder(t *testing.T) {
 		}
 		return StateOf(&cluster.View{Servers: []cluster.ServerView{s}})
 	}
-	expect.Equal(t, "the state with its keys reordered", state(1, "y", "x"), state(1, "x", "y"))
-	expect.Equal(t, "another commit index changes the state", state(1, "x") != state(2, "x"), true)
-	expect.Equal(t, "another key changes the state", state(1, "x") != state(1, "y"), true)
+	expect.Equal(t, "the digest for the keys y, x, which should equal the digest for x, y", state(1, "y", "x"), state(1, "x", "y"))
+	expect.Equal(t, "the digests for the commit indexes 1 and 2 differ", state(1, "x") != state(2, "x"), true)
+	expect.Equal(t, "the digests for the keys x and y differ", state(1, "x") != state(1, "y"), true)
 }

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -18,7 +19,7 @@ var isReport = outfile.Header("report", "ours")
 func write(t *testing.T, name, text string) {
 	t.Helper()
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the file to overwrite: %v", err)
 	}
 }
 
@@ -30,33 +31,32 @@ func TestEveryForeignFileSurvivesAndNothingElseIsCopied(t *testing.T) {
 	texts := append([]string{"", "report of ours, old"}, foreign...)
 	const output = "report of ours"
 
-	var want []string
+	want := map[string]int{}
 	for range 100 {
 		name := names[random.IntN(len(names))]
 		text := texts[random.IntN(len(texts))]
 		write(t, name, text)
 		isForeign := slices.Contains(foreign, text)
 		if isForeign {
-			want = append(want, text)
+			want[strconv.Quote(text)]++
 		}
 
 		var notes strings.Builder
 		err := outfile.Write(name, []byte(output), isReport, &notes)
-		expect.Equal(t, fmt.Sprintf("overwriting %q in %v: error", text, name), err, nil)
-		expect.Equal(t, name+" after Write", outfile.Peek(name), output)
-		expect.Equal(t, fmt.Sprintf("overwriting %q in %v prints a note", text, name), notes.Len() > 0, isForeign)
+		step := fmt.Sprintf("overwriting %q in the file %q", text, name)
+		expect.Equal(t, step+": error", err, nil)
+		expect.Equal(t, step+": new contents", outfile.Peek(name), output)
+		expect.Equal(t, fmt.Sprintf("%s: reports a backup (output %q)", step, &notes), notes.Len() > 0, isForeign)
 	}
 
-	var copies []string
+	copies := map[string]int{}
 	entries, _ := os.ReadDir(".") // the comparison notices an error
 	for _, entry := range entries {
 		if !slices.Contains(names, entry.Name()) {
-			copies = append(copies, outfile.Peek(entry.Name()))
+			copies[strconv.Quote(outfile.Peek(entry.Name()))]++
 		}
 	}
-	slices.Sort(copies)
-	slices.Sort(want)
-	expect.DeepEqual(t, "contents of the backup copies", copies, want)
+	expect.DeepEqual(t, "the number of backups of each overwritten text", copies, want)
 }
 
 func TestAFileThatCannotBeCopiedIsLeftAlone(t *testing.T) {

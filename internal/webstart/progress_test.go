@@ -64,7 +64,7 @@ func TestProgressAddsUpTwoBuildsAndThenClearsItsLine(t *testing.T) {
 		page, staleInPage := start()
 		compile(page, 1, 8)
 		staleInPage <- packageNames(1, 100)
-		terminal.want(t, "with a second build", "compiling package 18 of 120")
+		terminal.want(t, "with one build at 10 of 20 and another at 8 of 100", "compiling package 18 of 120")
 
 		compile(server, 11, 20)
 		server.Close()
@@ -79,7 +79,7 @@ func TestProgressKeepsTheCompilersMessages(t *testing.T) {
 	const messages = "go: downloading example v1.0.0\n# example/p2\np2/a.go:3:1: wrong type\n\thave int\n"
 	p := &Progress{terminal: io.Discard}
 	got := p.follow(strings.NewReader("example/p1\r\nexample/p2\n"+messages+"example/p3\n"), func() []string {
-		t.Error("a short build listed its stale packages, want only long builds to do so")
+		t.Error("a short build (3 packages) asked for the list of packages to compile, want only long builds to ask")
 		return nil
 	})
 	expect.Equal(t, "the output without package names", got, messages)
@@ -88,7 +88,7 @@ func TestProgressKeepsTheCompilersMessages(t *testing.T) {
 func TestAPipeGetsNoProgress(t *testing.T) {
 	reader, writer, err := os.Pipe()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating a pipe: %v", err)
 	}
 	defer reader.Close()
 	defer writer.Close()

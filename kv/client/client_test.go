@@ -17,8 +17,9 @@ var timing = kv.ClientTiming{Timeout: 100 * time.Millisecond, Backoff: 8 * time.
 
 // rig drives one client, and simulates the network and the clock.
 type rig struct {
-	t *testing.T
-	c kv.Client
+	t    *testing.T
+	c    kv.Client
+	last kv.ClientEvent // for failure messages
 }
 
 // newRig starts client c1 with servers s1 to s3. Its first request goes to s1.
@@ -30,8 +31,30 @@ func newRig(t *testing.T, off ...string) *rig {
 
 func (r *rig) step(ev kv.ClientEvent) *kv.ClientEffects {
 	var out kv.ClientEffects
+	r.last = ev
 	r.c.Step(ev, &out)
 	return &out
+}
+
+// after describes the client's last event, as the start of a failure message.
+func (r *rig) after() string {
+	switch ev := r.last.(type) {
+	case *kv.Invoke:
+		return "after a new operation"
+	case *kv.ClientTimerFired:
+		return fmt.Sprintf("after timer %d fired", ev.Key)
+	case *kv.ClientDeliver:
+		return fmt.Sprintf("after %v replied %q to operation %d", ev.From, ev.Reply.Status, ev.Reply.Seq)
+	}
+	return fmt.Sprintf("after %T", r.last)
+}
+
+// recipients lists the servers that get a request.
+func recipients(out *kv.ClientEffects) (ids []raft.ID) {
+	for _, s := range out.Sends {
+		ids = append(ids, s.To)
+	}
+	return ids
 }
 
 func (r *rig) invoke() *kv.ClientEffects {
@@ -56,44 +79,49 @@ func (r *rig) status() kv.ClientStatus {
 // wantRequest checks that the client sends a request to server to and waits for the reply.
 func (r *rig) wantRequest(out *kv.ClientEffects, to raft.ID, seq uint64, try uint32) {
 	r.t.Helper()
-	if len(out.Sends) != 1 || len(out.Done) != 0 {
-		r.t.Fatalf("got the requests %+v and the results %+v, want only a request to %v", out.Sends, out.Done, to)
+	when := r.after()
+	if len(out.Sends) != 1 {
+		r.t.Fatalf("%s: got requests to %v, want one to %v (operation %v, try %v)", when, recipients(out), to, seq, try)
 	}
+	when += fmt.Sprintf(", in try %v of operation %v", try, seq)
+	expect.Len(r.t, when+": results", out.Done, 0)
 	s := out.Sends[0]
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's recipient", seq, try), s.To, to)
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's client", seq, try), s.Req.Client, 1)
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's sequence number", seq, try), s.Req.Seq, seq)
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's try", seq, try), s.Req.Try, try)
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: request's key", seq, try), s.Req.Op.Key, "x")
+	expect.Equal(r.t, when+": request's recipient", s.To, to)
+	expect.Equal(r.t, when+": request's client", s.Req.Client, 1)
+	expect.Equal(r.t, when+": request's sequence number", s.Req.Seq, seq)
+	expect.Equal(r.t, when+": request's try", s.Req.Try, try)
+	expect.Equal(r.t, when+": request's key", s.Req.Op.Key, "x")
 	r.wantTimer(out, timing.Timeout)
 	st := r.status()
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Busy", seq, try), st.Busy, true)
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Resting", seq, try), st.Resting, false)
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Server", seq, try), st.Server, to)
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Seq", seq, try), st.Seq, seq)
-	expect.Equal(r.t, fmt.Sprintf("operation %v, try %v: Status.Try", seq, try), st.Try, try)
+	expect.Equal(r.t, when+": Status.Busy", st.Busy, true)
+	expect.Equal(r.t, when+": Status.Resting", st.Resting, false)
+	expect.Equal(r.t, when+": Status.Server", st.Server, to)
+	expect.Equal(r.t, when+": Status.Seq", st.Seq, seq)
+	expect.Equal(r.t, when+": Status.Try", st.Try, try)
 }
 
 func (r *rig) wantTimer(out *kv.ClientEffects, length time.Duration) {
 	r.t.Helper()
 	if want := []kv.ClientTimer{{Min: length, Max: length * 5 / 4}}; !slices.Equal(out.Timers, want) {
-		r.t.Errorf("timers: got %+v, want %+v", out.Timers, want)
+		r.t.Errorf("%s: got the timers %+v, want %+v", r.after(), out.Timers, want)
 	}
 }
 
 func (r *rig) wantBackoff(out *kv.ClientEffects) {
 	r.t.Helper()
-	if len(out.Sends)+len(out.Done) != 0 || !r.status().Resting {
-		r.t.Fatalf("got the effects %+v and the status %+v, want the client to back off", *out, r.status())
+	if len(out.Sends) != 0 {
+		r.t.Fatalf("%s: got requests to %v, want the client to back off first", r.after(), recipients(out))
 	}
+	expect.Len(r.t, r.after()+": results", out.Done, 0)
+	expect.Equal(r.t, r.after()+": backing off (Status.Resting)", r.status().Resting, true)
 	r.wantTimer(out, timing.Backoff)
 }
 
 func (r *rig) wantNothing(what string, out *kv.ClientEffects) {
 	r.t.Helper()
-	if len(out.Sends)+len(out.Done)+len(out.Timers) != 0 {
-		r.t.Errorf("%s led to %+v, want no effects", what, *out)
-	}
+	expect.Len(r.t, "servers asked after "+what, recipients(out), 0)
+	expect.Len(r.t, "results after "+what, out.Done, 0)
+	expect.Len(r.t, "timer changes after "+what, out.Timers, 0)
 }
 
 func TestOKReplyCompletesAnOperation(t *testing.T) {
@@ -101,14 +129,14 @@ func TestOKReplyCompletesAnOperation(t *testing.T) {
 	r.wantRequest(r.invoke(), 1, 1, 1)
 	out := r.reply(1, kv.Reply{Seq: 1, Index: 9, Value: []byte("v")})
 	if len(out.Done) != 1 {
-		t.Fatalf("results: got %+v, want exactly 1", out.Done)
+		t.Fatalf("results after the OK reply: got %+v, want exactly 1", out.Done)
 	}
 	expect.Equal(t, "result's sequence number", out.Done[0].Seq, 1)
 	expect.Equal(t, "result's index", out.Done[0].Index, 9)
 	expect.Equal(t, "result's tries", out.Done[0].Tries, 1)
 	expect.Equal(t, "result's value", string(out.Done[0].Value), "v")
 	if want := []kv.ClientTimer{{Cancel: true}}; !slices.Equal(out.Timers, want) {
-		t.Errorf("timers: got %+v, want %+v", out.Timers, want)
+		t.Errorf("timers after the OK reply: got %+v, want %+v", out.Timers, want)
 	}
 	expect.Equal(t, "busy after the reply", r.status().Busy, false)
 	r.wantRequest(r.invoke(), 1, 2, 1)
@@ -120,9 +148,7 @@ func TestClientsStartAtDifferentServers(t *testing.T) {
 		c := New()
 		c.Step(&kv.ClientStart{ID: id, Servers: []raft.ID{2, 5, 7}, Timing: timing}, &out)
 		c.Step(&kv.Invoke{Op: kv.Op{Kind: kv.Get, Key: "x"}}, &out)
-		if out.Sends[0].To != want {
-			t.Errorf("%v asks %v first, want %v", id, out.Sends[0].To, want)
-		}
+		expect.DeepEqual(t, fmt.Sprintf("which of s2, s5 and s7 client %v asks first", id), recipients(&out), []raft.ID{want})
 	}
 }
 
@@ -134,7 +160,7 @@ func TestTimeoutRetriesAtTheNextServerWithTheSameSeq(t *testing.T) {
 	}
 	out := r.reply(2, kv.Reply{Seq: 1})
 	if len(out.Done) != 1 {
-		t.Fatalf("results: got %+v, want exactly 1", out.Done)
+		t.Fatalf("results after the OK reply: got %+v, want exactly 1", out.Done)
 	}
 	expect.Equal(t, "the result's tries after four timeouts", out.Done[0].Tries, 5)
 }
@@ -199,6 +225,9 @@ func TestClientEscapesARedirectLoop(t *testing.T) {
 			r.wantBackoff(out)
 			out = r.fire()
 		}
+		if len(out.Sends) == 0 {
+			t.Fatal("got no request after the backoff, want a retry")
+		}
 		at = out.Sends[0].To
 	}
 	if rests == 0 {
@@ -216,7 +245,7 @@ func TestHintsAreFollowedAgainAfterABackoff(t *testing.T) {
 			to := at%3 + 1
 			out := r.reply(at, kv.Reply{Seq: 1, Status: kv.NotLeader, Leader: to})
 			if len(out.Sends) != 1 || out.Sends[0].To != to {
-				t.Fatalf("after %v named %v as leader, the client sent %+v, want one request to %v", at, to, out.Sends, to)
+				t.Fatalf("after %v named %v as leader, the client asked %v, want one request to %v", at, to, recipients(out), to)
 			}
 			at = to
 		}
@@ -246,8 +275,9 @@ func TestLateAndForeignRepliesAreIgnored(t *testing.T) {
 func TestClientWithoutServersSendsNothing(t *testing.T) {
 	r := &rig{t: t, c: New()}
 	r.step(&kv.ClientStart{ID: 1, Timing: timing})
-	for _, out := range []*kv.ClientEffects{r.invoke(), r.fire()} {
-		expect.Len(t, "requests sent", out.Sends, 0)
+	for _, event := range []func() *kv.ClientEffects{r.invoke, r.fire} {
+		out := event()
+		expect.Len(t, r.after()+": servers asked", recipients(out), 0)
 		r.wantTimer(out, timing.Timeout)
 	}
 }
@@ -302,38 +332,41 @@ func trail(c kv.Client, events []kv.ClientEvent) []byte {
 
 func TestClientAndClonesAgreeOnRandomEvents(t *testing.T) {
 	for seed := range uint64(300) {
-		r := rand.New(rand.NewPCG(seed, 3))
-		random := func() []kv.ClientEvent {
-			var events []kv.ClientEvent
-			for range 20 {
-				switch r.IntN(5) {
-				case 0:
-					events = append(events, &kv.Invoke{Op: kv.Op{Kind: kv.Kind(r.IntN(3) + 1), Key: "x", Value: "v"}})
-				case 1:
-					events = append(events, &kv.ClientTimerFired{})
-				case 2:
-					var off []string
-					if i := r.IntN(2 * len(Rules())); i < len(Rules()) {
-						off = append(off, Rules()[i].Name)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 3))
+			random := func() []kv.ClientEvent {
+				var events []kv.ClientEvent
+				for range 20 {
+					switch r.IntN(5) {
+					case 0:
+						events = append(events, &kv.Invoke{Op: kv.Op{Kind: kv.Kind(r.IntN(3) + 1), Key: "x", Value: "v"}})
+					case 1:
+						events = append(events, &kv.ClientTimerFired{})
+					case 2:
+						var off []string
+						if i := r.IntN(2 * len(Rules())); i < len(Rules()) {
+							off = append(off, Rules()[i].Name)
+						}
+						events = append(events, &kv.SetRules{Without: off})
+					default:
+						events = append(events, &kv.ClientDeliver{From: raft.ID(r.IntN(5)), Reply: &kv.Reply{
+							Client: 1, Seq: uint64(r.IntN(20)), Status: kv.Status(r.IntN(4)), Leader: raft.ID(r.IntN(5)),
+						}})
 					}
-					events = append(events, &kv.SetRules{Without: off})
-				default:
-					events = append(events, &kv.ClientDeliver{From: raft.ID(r.IntN(5)), Reply: &kv.Reply{
-						Client: 1, Seq: uint64(r.IntN(20)), Status: kv.Status(r.IntN(4)), Leader: raft.ID(r.IntN(5)),
-					}})
+				}
+				return events
+			}
+			a := newRig(t).c
+			for round := range 5 {
+				events := random()
+				b, c := a.Clone(), a.Clone()
+				trail(c, random())
+				if !bytes.Equal(trail(a, events), trail(b, events)) {
+					t.Fatalf("round %d: after the same 20 events, a clone's effects or state differ from its original's; their final statuses:\n   clone %+v\noriginal %+v",
+						round, (&rig{c: b}).status(), (&rig{c: a}).status())
 				}
 			}
-			return events
-		}
-		a := newRig(t).c
-		for range 5 {
-			events := random()
-			b, c := a.Clone(), a.Clone()
-			trail(c, random())
-			if !bytes.Equal(trail(a, events), trail(b, events)) {
-				t.Fatalf("seed %v: after the same events, a clone's effects or state differ from its original's", seed)
-			}
-		}
+		})
 	}
 }
 

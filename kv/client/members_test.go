@@ -48,14 +48,12 @@ func (r *ring) setLeader(id raft.ID) bool {
 // or to the next server once that one has left or timed out.
 func TestAClientAsksTheRightServerWhileServersJoinAndLeave(t *testing.T) {
 	for seed := range uint64(150) {
-		if wrong := joinAndLeave(t, rand.New(rand.NewPCG(seed, 5))); wrong != "" {
-			t.Fatalf("seed %d: %s", seed, wrong)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { joinAndLeave(t, rand.New(rand.NewPCG(seed, 5))) })
 	}
 }
 
-// joinAndLeave runs a client, and returns the fault, if any.
-func joinAndLeave(t *testing.T, random *rand.Rand) string {
+// joinAndLeave runs a client, and compares the recipient of each request with the model's.
+func joinAndLeave(t *testing.T, random *rand.Rand) {
 	r := newRig(t)
 	m := ring{servers: []raft.ID{1, 2, 3}, next: 1}
 	var asked raft.ID // receiver of the current try
@@ -78,12 +76,12 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 			m.set(servers)
 			out = r.step(&kv.SetServers{Servers: servers})
 		case !st.Busy:
-			what, want, hops = "an operation", m.next, 0
+			what, want, hops = "an operation begins", m.next, 0
 			seq++
 			clear(failed)
 			out = r.invoke()
 		case n < 6:
-			what, hops = "a timeout", 0
+			what, hops = "the timer fires", 0
 			failed[asked] = true
 			if !slices.ContainsFunc(m.servers, func(s raft.ID) bool { return !failed[s] }) {
 				failed = map[raft.ID]bool{asked: true}
@@ -109,13 +107,12 @@ func joinAndLeave(t *testing.T, random *rand.Rand) string {
 		}
 		switch {
 		case want == raft.None && len(out.Sends) != 0:
-			return fmt.Sprintf("step %d: %s, and the client asks %v; want no request", step, what, out.Sends[0].To)
+			t.Fatalf("step %d: %s, and the client asks %v; want no request", step, what, out.Sends[0].To)
 		case want != raft.None && (len(out.Sends) != 1 || out.Sends[0].To != want):
-			return fmt.Sprintf("step %d: %s, and the client sends %+v; want a request to %v of %v", step, what, out.Sends, want, m.servers)
+			t.Fatalf("step %d: %s, and the client asks %v; want only [%v] (the members are %v)", step, what, recipients(out), want, m.servers)
 		}
 		if want != raft.None {
 			asked = want
 		}
 	}
-	return ""
 }

@@ -23,14 +23,14 @@ func (r *rig) wantSent(out *kv.ClientEffects, want ...kv.Command) {
 		for _, s := range out.Sends {
 			sent = append(sent, s.Req.Command)
 		}
-		r.t.Fatalf("the client sent the requests %+v, want %+v", sent, want)
+		r.t.Fatalf("%s: got the requests %+v, want %+v", r.after(), sent, want)
 	}
 	for i := range want {
 		got := out.Sends[i].Req.Command
 		got.Op.Key, got.Op.Value = "", ""
 		want[i].Client = 1
 		if got != want[i] {
-			r.t.Errorf("request %d is %+v, want %+v", i, got, want[i])
+			r.t.Errorf("%s: request %d of %d, without its key and value:\n got %+v\nwant %+v", r.after(), i+1, len(want), got, want[i])
 		}
 	}
 }
@@ -45,18 +45,18 @@ func TestAClientRegistersBeforeItsFirstOperation(t *testing.T) {
 	r.wantSent(r.invoke(), kv.Command{Seq: 1, Op: register})
 	st := r.status()
 	expect.Equal(t, "while registering: Registration.Seq", st.Registration.Seq, 1)
-	expect.Equal(t, "while registering: session", st.Session, 0)
-	expect.Equal(t, "while registering: busy", st.Busy, true)
-	expect.Equal(t, "while registering: try", st.Try, 0)
+	expect.Equal(t, "while registering: Status.Session", st.Session, 0)
+	expect.Equal(t, "while registering: Status.Busy", st.Busy, true)
+	expect.Equal(t, "while registering: Status.Try", st.Try, 0)
 	r.wantSent(r.reply(1, kv.Reply{Seq: 1, Index: 9}), kv.Command{Seq: 2, Op: appends, Session: 9})
 	out := r.reply(1, kv.Reply{Seq: 2, Index: 10})
 	if len(out.Done) != 1 {
-		t.Fatalf("results: got %+v, want exactly 1", out.Done)
+		t.Fatalf("%s: got the results %+v, want exactly 1", r.after(), out.Done)
 	}
-	expect.Equal(t, "result is expired", out.Done[0].Expired, false)
+	expect.Equal(t, r.after()+": Result.Expired", out.Done[0].Expired, false)
 	r.wantSent(r.invoke(), kv.Command{Seq: 3, Op: appends, Session: 9})
 	r.wantSent(r.reply(2, kv.Reply{Seq: 1, Index: 11})) // a second reply to the registration
-	expect.Equal(t, "session after a second reply", r.status().Session, 9)
+	expect.Equal(t, "session after a second reply to the registration", r.status().Session, 9)
 }
 
 func TestRegistrationIsRetriedWithTheSameSeq(t *testing.T) {
@@ -73,9 +73,9 @@ func TestExpiredOperationIsReportedAndNotRetried(t *testing.T) {
 	out := r.reply(1, kv.Reply{Seq: 2, Status: kv.Expired})
 	expect.Len(t, "requests sent after an Expired reply", out.Sends, 0)
 	if len(out.Done) != 1 {
-		t.Fatalf("results: got %+v, want exactly 1", out.Done)
+		t.Fatalf("%s: got the results %+v, want exactly 1", r.after(), out.Done)
 	}
-	expect.Equal(t, "result is expired", out.Done[0].Expired, true)
+	expect.Equal(t, r.after()+": Result.Expired", out.Done[0].Expired, true)
 	expect.Equal(t, "result's sequence number", out.Done[0].Seq, 2)
 	r.wantSent(r.step(&kv.ClientTimerFired{})) // a timer that had already expired
 	r.wantSent(r.invoke(), kv.Command{Seq: 3, Op: register})
@@ -114,20 +114,20 @@ func TestWindowLimitsOutstandingOperations(t *testing.T) {
 	// server.
 	out := r.step(&kv.ClientTimerFired{Key: 2})
 	r.wantSent(out, kv.Command{Seq: 3, Op: appends, Lowest: 3})
-	expect.Equal(t, "retry's recipient", out.Sends[0].To, 2)
+	expect.Equal(t, "the server asked after operation 3 timed out at s1", out.Sends[0].To, 2)
 	if len(out.Timers) != 1 {
-		t.Fatalf("timers: got %+v, want exactly 1", out.Timers)
+		t.Fatalf("timers set for the retry: got %+v, want exactly 1", out.Timers)
 	}
-	expect.Equal(t, "timer's key", out.Timers[0].Key, 2)
+	expect.Equal(t, "the key of the retry's timer", out.Timers[0].Key, 2)
 	st := r.status()
-	expect.Equal(t, "window", st.Window, 3)
+	expect.Equal(t, "Status.Window", st.Window, 3)
 	if len(st.Outstanding) != 3 {
 		t.Fatalf("outstanding operations: got %+v, want exactly 3", st.Outstanding)
 	}
-	expect.Equal(t, "first operation's Seq", st.Seq, 3)
-	expect.Equal(t, "first operation's try", st.Try, 2)
-	expect.Equal(t, "second operation's Seq", st.Outstanding[1].Seq, 4)
-	expect.Equal(t, "third operation's Seq", st.Outstanding[2].Seq, 5)
+	expect.Equal(t, "first outstanding operation's Seq", st.Seq, 3)
+	expect.Equal(t, "first outstanding operation's try", st.Try, 2)
+	expect.Equal(t, "second outstanding operation's Seq", st.Outstanding[1].Seq, 4)
+	expect.Equal(t, "third outstanding operation's Seq", st.Outstanding[2].Seq, 5)
 }
 
 func TestWaitingOperationsAreSentOnceRegistered(t *testing.T) {
@@ -140,9 +140,9 @@ func TestWaitingOperationsAreSentOnceRegistered(t *testing.T) {
 	r.reply(1, kv.Reply{Seq: 2, Status: kv.Expired})
 	out := r.reply(1, kv.Reply{Seq: 3, Index: 9})
 	if len(out.Done) != 1 {
-		t.Fatalf("results: got %+v, want exactly 1", out.Done)
+		t.Fatalf("%s: got the results %+v, want exactly 1", r.after(), out.Done)
 	}
-	expect.Equal(t, "result is expired", out.Done[0].Expired, false)
+	expect.Equal(t, "Result.Expired of operation 3, which succeeded before the session expired", out.Done[0].Expired, false)
 }
 
 func TestBackoffGrowsWhileTheLeaderIsBusy(t *testing.T) {
@@ -160,8 +160,8 @@ func TestBackoffGrowsWhileTheLeaderIsBusy(t *testing.T) {
 		expect.Len(t, fmt.Sprintf("try %v: requests sent after a Busy reply", try-1), out.Sends, 0)
 		last = out.Timers[0].Min
 		st := r.status()
-		expect.Equal(t, fmt.Sprintf("try %v: Status.Resting", try-1), st.Resting, true)
-		expect.Equal(t, fmt.Sprintf("try %v: Status.Refused", try-1), st.Refused, true)
+		expect.Equal(t, fmt.Sprintf("try %v: Status.Resting after a Busy reply", try-1), st.Resting, true)
+		expect.Equal(t, fmt.Sprintf("try %v: Status.Refused after a Busy reply", try-1), st.Refused, true)
 		if out = r.fire(); len(out.Sends) != 1 {
 			t.Fatalf("after the backoff, the client sent %v requests, want 1", len(out.Sends))
 		}
@@ -199,8 +199,8 @@ func TestWithoutGiveUpExpiredAllOperationsMoveToOneNewSession(t *testing.T) {
 
 	out := r.reply(1, kv.Reply{Seq: 2, Status: kv.Expired})
 	r.wantSent(out, kv.Command{Seq: 4, Op: register, Lowest: 2})
-	if want := (kv.ClientTimer{Key: 0, Cancel: true}); out.Timers[0] != want {
-		t.Errorf("the timers are %+v, want %+v first", out.Timers, want)
+	if want := (kv.ClientTimer{Key: 0, Cancel: true}); len(out.Timers) == 0 || out.Timers[0] != want {
+		t.Errorf("after the Expired reply, the timers are %+v, want the backoff canceled first: %+v", out.Timers, want)
 	}
 	st := r.status()
 	expect.Equal(t, "while waiting for a session: Status.Resting", st.Resting, false)

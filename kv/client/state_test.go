@@ -49,8 +49,11 @@ func TestStatusFollowsAnOperation(t *testing.T) {
 	} {
 		step.do()
 		st := r.status()
-		got := shown{st.Busy, st.Resting, st.Refused, st.Try, st.Server}
-		expect.Equal(t, step.name+": status", got, step.want)
-		expect.Equal(t, step.name+": operation's value", st.Op.Value, "a")
+		expect.Equal(t, step.name+": Status.Busy", st.Busy, step.want.busy)
+		expect.Equal(t, step.name+": Status.Resting", st.Resting, step.want.resting)
+		expect.Equal(t, step.name+": Status.Refused", st.Refused, step.want.refused)
+		expect.Equal(t, step.name+": Status.Try", st.Try, step.want.try)
+		expect.Equal(t, step.name+": Status.Server", st.Server, step.want.server)
+		expect.Equal(t, step.name+": Status.Op.Value", st.Op.Value, "a")
 	}
 }

@@ -54,6 +54,7 @@ func TestKillsKeepTheHistoryLinearizable(t *testing.T) {
 			at = rand.N(3)
 		}
 		victim, other := c.members[at], c.members[(at+1)%3]
+		t.Logf("round %d, victim %v: %s", rounds, victim, []string{"kill during recovery", "kill all", "pause", "partition", "kill two", "replace"}[rounds%6])
 		switch rounds % 6 {
 		case 0:
 			kill(victim)
@@ -100,8 +101,11 @@ func TestKillsKeepTheHistoryLinearizable(t *testing.T) {
 
 func (c *cluster) wantStop(id raft.ID, message string) {
 	c.t.Helper()
-	if status := c.wait(id); status != 1 || !strings.Contains(c.log.String(), message) {
-		c.t.Fatalf("%v ended with status %d, want 1 and the message %q", id, status, message)
+	if status := c.wait(id); status != 1 {
+		c.t.Fatalf("%v ended with exit status %d, want 1 for the error %q", id, status, message)
+	}
+	if !strings.Contains(c.log.String(), message) {
+		c.t.Fatalf("%v ended, but the servers' log lacks the wanted error %q", id, message)
 	}
 }
 
@@ -135,12 +139,12 @@ func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
 
 	path := filepath.Join(c.servers[3].Config.Data, "raft.db")
 	db, err := os.ReadFile(path)
-	livetest.Must(t, err)
-	livetest.Must(t, os.WriteFile(path, bytes.ReplaceAll(db, []byte("precious"), []byte("Precious")), 0o600))
+	livetest.NoError(t, "reading s3's database", err)
+	livetest.NoError(t, "damaging s3's database", os.WriteFile(path, bytes.ReplaceAll(db, []byte("precious"), []byte("Precious")), 0o600))
 	c.start(3)
 	c.wantStop(3, "has a wrong checksum")
 
-	livetest.Must(t, os.RemoveAll(c.servers[3].Config.Data))
+	livetest.NoError(t, "deleting s3's data folder", os.RemoveAll(c.servers[3].Config.Data))
 	c.start(3)
 	c.wantStop(3, "s3 joined the cluster with a different data folder")
 
@@ -158,7 +162,7 @@ func TestDamagedServerIsRefusedAndReplaced(t *testing.T) {
 	h.AwaitWrites(t, 20)
 	livetest.NoError(t, "checking the clients' history", h.Check(t))
 	if value, err := c.Get(ctx, "k"); value != "precious" {
-		t.Fatalf("Get(k) = %q, %v; want \"precious\"", value, err)
+		t.Fatalf("after s4 replaced the damaged s3, Get(k) = %q, %v; want \"precious\"", value, err)
 	}
 }
 
@@ -184,12 +188,12 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 	run, err := replay.Merge(t.Context(), c.servers[1].Config.Data, c.servers[2].Config.Data, c.servers[3].Config.Data)
 	livetest.NoError(t, "merging the records", err)
 	if !run.Verdict.OK() {
-		t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
+		t.Errorf("the replay's verdict is %+v, want every check to pass", run.Verdict)
 	}
 	if len(run.Gaps) > 0 {
 		t.Errorf("the replay has the gaps %q, want none", run.Gaps)
 	}
-	expect.Equal(t, "replayed processes", run.Processes, 4)
+	expect.Equal(t, "replayed processes (three servers and one restart)", run.Processes, 4)
 	if run.Operations < 100 {
 		t.Errorf("replayed %v operations, want at least 100", run.Operations)
 	}
@@ -205,7 +209,7 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 		livetest.NoError(t, fmt.Sprintf("listing %v's records", id), err)
 		for _, path := range paths {
 			b, err := os.ReadFile(path)
-			livetest.Must(t, err)
+			livetest.NoError(t, "reading a record file", err)
 			r, err := record.NewReader(bytes.NewReader(b), core.New(), server.New())
 			livetest.NoError(t, fmt.Sprintf("opening %s", path), err)
 			var last int64
@@ -223,12 +227,12 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 					delivered = append(delivered, message{d.From, id, s.Sent, string(d.Msg.AppendTo(nil))})
 				}
 				if s.Time <= last { // otherwise a time would not identify a step
-					t.Fatalf("%v: step %+v has time %v, want it later than %v", path, s, s.Time, last)
+					t.Fatalf("%v: the step for a %T has the timestamp %v, want it later than the previous step's, %v", path, s.Event, s.Time, last)
 				}
 				last = s.Time
 			}
-			expect.Equal(t, path+": ending (0 cut, 1 stopped, 2 full)", r.End, record.Cut)
-			expect.Equal(t, path+": server", r.Server, id)
+			expect.Equal(t, path+": how a killed server's record ends (0 cut off, 1 stopped, 2 full)", r.End, record.Cut)
+			expect.Equal(t, path+": the recorded server ID", r.Server, id)
 		}
 	}
 	if len(delivered) < 20 {
@@ -236,7 +240,7 @@ func TestRecordsOfKilledServersExplainEachMessage(t *testing.T) {
 	}
 	for _, m := range delivered {
 		if !sent[m] {
-			t.Fatalf("%v received %x, sent at %v; want that send in %v's records", m.to, m.bytes, m.time, m.from)
+			t.Fatalf("%v recorded the delivery of the message %#x, sent at timestamp %v; want that send in %v's records", m.to, m.bytes, m.time, m.from)
 		}
 	}
 }

@@ -50,13 +50,15 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 	livetest.NoError(t, "Put(x)", client.Put(ctx, "x", "a"))
 	livetest.NoError(t, "Append(x)", client.Append(ctx, "x", "b"))
 	livetest.NoError(t, "Put(y)", client.Put(ctx, "y", "other"))
-	for _, want := range []bool{true, false} {
+	for i, want := range []bool{true, false} {
 		if swapped, err := client.CompareAndSwap(ctx, "x", "ab", "c"); swapped != want || err != nil {
-			t.Fatalf("CompareAndSwap(x, ab, c) = %v, %v; want %v and no error", swapped, err, want)
+			t.Fatalf("call %d of CompareAndSwap(x, ab, c), with x at first \"ab\": got %v, %v; want %v and no error", i+1, swapped, err, want)
 		}
 	}
-	if err := client.Put(ctx, strings.Repeat("k", live.MaxKey+1), "v"); err == nil || errors.Is(err, kv.ErrMaybe) {
-		t.Errorf("Put with an oversized key returned %v, want an error other than ErrMaybe", err)
+	if err := client.Put(ctx, strings.Repeat("k", live.MaxKey+1), "v"); err == nil {
+		t.Error("Put with a key longer than MaxKey succeeded, want an error")
+	} else if errors.Is(err, kv.ErrMaybe) {
+		t.Errorf("Put with a key longer than MaxKey returned ErrMaybe (%v), want a definite refusal", err)
 	}
 
 	stopSecond := serveInProcess(t, second)
@@ -74,18 +76,18 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 		exported = append(exported, key, value)
 		return nil
 	}))
-	expect.DeepEqual(t, "export of y", exported, []string{"y", "other"})
+	expect.DeepEqual(t, "the keys and values exported for the prefix y", exported, []string{"y", "other"})
 	status := client.Status(ctx)
 	if len(status) != 1 {
-		t.Fatalf("servers in the status: got %+v, want exactly 1", status)
+		t.Fatalf("servers in the status after s1's removal: got %+v, want only s2", status)
 	}
-	expect.Equal(t, "server's ID", status[0].ID, 2)
+	expect.Equal(t, "the remaining server's ID", status[0].ID, 2)
 	expect.Equal(t, "s2's role", status[0].Role, "leader")
-	expect.Equal(t, "store size", status[0].Store, len("xcyother"))
+	expect.Equal(t, "the store's size in bytes, with x=c and y=other", status[0].Store, len("xcyother"))
 
 	livetest.NoError(t, "closing the client", client.Close())
 	stopSecond()
-	expect.DeepEqual(t, "StoredCluster", live.StoredCluster(first.Data, second.Data), map[raft.ID]string{2: addresses[2]})
+	expect.DeepEqual(t, "the members stored in the data folders after s2 replaced s1", live.StoredCluster(first.Data, second.Data), map[raft.ID]string{2: addresses[2]})
 }
 
 func TestServerWorksWhileItsLoggerIsBlocked(t *testing.T) {

@@ -50,7 +50,7 @@ func TestMain(m *testing.M) {
 	}()
 	if p.FileLimit > 0 {
 		if err := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: p.FileLimit, Max: p.FileLimit}); err != nil {
-			panic(err)
+			panic(fmt.Errorf("limiting the file size to imitate a full disk: %w", err))
 		}
 	}
 	c := p.Config
@@ -110,7 +110,7 @@ func (c *cluster) add(id raft.ID) string {
 func (c *cluster) replace(old raft.ID) {
 	ctx, id := livetest.Context(c.t), raft.ID(len(c.servers)+1)
 	livetest.NoError(c.t, fmt.Sprintf("removing %v", old), c.RemoveMember(ctx, old))
-	livetest.Must(c.t, os.RemoveAll(c.servers[old].Config.Data))
+	livetest.NoError(c.t, fmt.Sprintf("deleting %v's data folder", old), os.RemoveAll(c.servers[old].Config.Data))
 	c.add(id)
 	c.servers[id].Config.Cluster = c.servers[old].Config.Cluster
 	c.members[slices.Index(c.members, old)] = id
@@ -133,11 +133,11 @@ func (c *cluster) start(ids ...raft.ID) {
 	for _, id := range ids {
 		p := c.servers[id]
 		config, err := json.Marshal(p)
-		livetest.Must(c.t, err)
+		livetest.NoError(c.t, fmt.Sprintf("encoding %v's configuration", id), err)
 		cmd, ended := exec.Command(os.Args[0]), make(chan struct{})
 		cmd.Env, cmd.Stderr = append(os.Environ(), serverVariable+"="+string(config), "GORACE=halt_on_error=1"), c.log
 		_, err = cmd.StdinPipe()
-		livetest.Must(c.t, err)
+		livetest.NoError(c.t, fmt.Sprintf("opening %v's stdin", id), err)
 		livetest.NoError(c.t, fmt.Sprintf("starting %v", id), cmd.Start())
 		p.cmd, p.ended = cmd, ended
 		go func() {
@@ -198,7 +198,7 @@ func (c *cluster) do(ctx context.Context, op kv.Op) (string, error) {
 func (c *cluster) proxy(to string, cut *atomic.Bool) string {
 	t := c.t
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	livetest.Must(t, err)
+	livetest.NoError(t, "starting the proxy for "+to, err)
 	t.Cleanup(func() { l.Close(); cut.Store(false) })
 	forward := func(from, to net.Conn) {
 		defer to.Close()

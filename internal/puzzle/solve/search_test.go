@@ -4,10 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -65,8 +67,11 @@ func start(t *testing.T, lines string) solve.Position {
 		t.Fatalf("parsing the task %q: %v", text, err)
 	}
 	stops, err := lecture.Stops(builtin.Code(), sc)
-	if err != nil || stops[0].Turns == nil {
-		t.Fatalf("got the stops %v and the error %v, want a task", stops, err)
+	if err != nil {
+		t.Fatalf("finding the stops of the task %q: %v", text, err)
+	}
+	if len(stops) == 0 || stops[0].Turns == nil {
+		t.Fatalf("got the stops %+v for %q, want a task with turns first", stops, text)
 	}
 	first, err := solve.Start(builtin.Code(), stops[0].Turns, false)
 	if err != nil {
@@ -108,11 +113,19 @@ func TestMergingEqualPositionsLosesNoOutcome(t *testing.T) {
 			unmerged := solve.Search{Depth: merged.Depth, Unmerged: true}
 			got := outcomes(t, &merged, first)
 			want := outcomes(t, &unmerged, first)
-			if !maps.Equal(got, want) {
-				t.Errorf("got %d outcomes, want the %d of the unmerged search, each after as many moves", len(got), len(want))
+			const legend = "the lines show whether linearizability is violated; each server's up, paused, role, term, vote, commit index, log,\n" +
+				"snapshot, keys and sessions; and each client's busy, completed operations and last value"
+			for outcome, moves := range want {
+				if gotMoves, found := got[outcome]; !found {
+					t.Fatalf("the merged search misses this outcome, want it after %d moves:\n%s%s", moves, outcome, legend)
+				} else if gotMoves != moves {
+					t.Fatalf("the merged search needs %d moves for this outcome, want %d:\n%s%s", gotMoves, moves, outcome, legend)
+				}
+				delete(got, outcome)
 			}
+			expect.Len(t, "outcomes that only the merged search finds", slices.Sorted(maps.Keys(got)), 0)
 			if merged.Done.Positions >= unmerged.Done.Positions {
-				t.Errorf("visited %d positions, want fewer than the unmerged %d", merged.Done.Positions, unmerged.Done.Positions)
+				t.Errorf("the merged search visited %d positions, want fewer than the unmerged %d", merged.Done.Positions, unmerged.Done.Positions)
 			}
 		})
 	}
@@ -124,7 +137,7 @@ func TestALimitEndsTheSearchAfterTheShorterSequences(t *testing.T) {
 		longest := 0
 		s := solve.Search{Depth: 9, Limit: limit, Visit: func(p solve.Position) error {
 			if len(p.Played) < longest {
-				t.Errorf("%v comes after a sequence of %d moves, want shorter sequences first", p, longest)
+				t.Errorf("limit %+v: the sequence %v comes after a sequence of %d moves, want shorter sequences first", limit, p, longest)
 			}
 			longest = len(p.Played)
 			return nil
@@ -134,7 +147,7 @@ func TestALimitEndsTheSearchAfterTheShorterSequences(t *testing.T) {
 			t.Errorf("limit %+v: got the error %v, want ErrLimit", limit, err)
 		}
 		if s.Searched < longest-1 || s.Searched > longest {
-			t.Errorf("limit %+v: searched to depth %v, want %v or %v", limit, s.Searched, longest-1, longest)
+			t.Errorf("limit %+v: Searched = depth %v, want %v or %v, the length of the longest sequence visited", limit, s.Searched, longest-1, longest)
 		}
 	}
 }

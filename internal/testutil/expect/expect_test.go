@@ -34,7 +34,7 @@ func TestOnlyAFailedCheckReportsBothValues(t *testing.T) {
 			passed := tt.check(&r)
 
 			if r.output != tt.want {
-				t.Errorf("message: got %q, want %q", r.output, tt.want)
+				t.Errorf("the check's failure message (empty if it passes): got %q, want %q", r.output, tt.want)
 			}
 			if want := tt.want == ""; passed != want {
 				t.Errorf("the check's return value: got %v, want %v", passed, want)

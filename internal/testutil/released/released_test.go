@@ -28,7 +28,7 @@ func TestOnlyARemovedOrChangedNameIsMissing(t *testing.T) {
 		"kv put":                       {"kv put"},
 	} {
 		if got, _ := compare([][]string{strings.Fields(line)}, describe(root, nil)); !slices.Equal(got, want) {
-			t.Errorf("%q: got %q as missing, want %q", line, got, want)
+			t.Errorf("released usage %q, now \"kv get|read --json --cluster= -c=\" (= takes a value): got %q as missing, want %q", line, got, want)
 		}
 	}
 }

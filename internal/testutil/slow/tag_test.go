@@ -8,9 +8,9 @@ import "testing"
 func TestTheBuildTagAloneAddsTheSlowTests(t *testing.T) {
 	t.Setenv(Variable, "")
 	if !On() {
-		t.Error("On() = false with the tag slow, want true")
+		t.Errorf("On() = false with -tags slow and an empty $%s, want true, or else the slow tests are silently skipped", Variable)
 	}
 	if hasBuildTag("slo") {
-		t.Error(`hasBuildTag("slo") = true, want false`)
+		t.Error(`hasBuildTag("slo") = true, want false for a mere prefix of the tag "slow"`)
 	}
 }

@@ -15,10 +15,10 @@ func TestFolderIsReusedEmptyAfterItsTestEnds(t *testing.T) {
 	t.Run("an earlier test", func(t *testing.T) {
 		first = For(t, "lab")
 		if err := os.WriteFile(filepath.Join(first, "raft.go"), nil, 0o600); err != nil {
-			t.Fatal(err)
+			t.Fatalf("leaving a file in the folder: %v", err)
 		}
 		if second := For(t, "lab"); second == first {
-			t.Errorf("got %s twice, want another folder while it is in use", first)
+			t.Errorf("For returned %s twice, want another folder while it is in use", first)
 		}
 	})
 
@@ -26,6 +26,6 @@ func TestFolderIsReusedEmptyAfterItsTestEnds(t *testing.T) {
 		t.Fatalf("folder after the earlier test ended: got %s, want %s again", got, first)
 	}
 	if files, err := os.ReadDir(first); err != nil || len(files) > 0 {
-		t.Errorf("got the files %v and the error %v, want an empty folder", files, err)
+		t.Errorf("the reused folder holds %v (error %v), want it emptied", files, err)
 	}
 }

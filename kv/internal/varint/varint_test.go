@@ -26,10 +26,13 @@ func TestNumberAcceptsExactlyTheShortestEncodings(t *testing.T) {
 
 		got, rest, ok := varint.Number(b)
 		if ok != shortest {
-			t.Fatalf("Number(%.3x) reports %v, want %v", b, ok, shortest)
+			t.Fatalf("Number(%d bytes starting with %#.3x): ok = %v, want %v", len(b), b, ok, shortest)
 		}
-		if ok && (got != want || len(rest) != len(b)-size) {
-			t.Fatalf("Number(%.3x) reads %d from %d bytes, want %d from %d", b, got, len(b)-len(rest), want, size)
+		if ok && got != want {
+			t.Fatalf("Number(%d bytes starting with %#.3x) = %d, want %d", len(b), b, got, want)
+		}
+		if ok && len(rest) != len(b)-size {
+			t.Fatalf("Number(%d bytes starting with %#.3x) consumes %d bytes, want %d", len(b), b, len(b)-len(rest), size)
 		}
 	})
 }
@@ -41,19 +44,19 @@ func TestBytesReadsALengthAndAsManyBytes(t *testing.T) {
 
 		got, rest, ok := varint.Bytes(b)
 		if ok != complete {
-			t.Fatalf("Bytes(%.3x) of %d bytes reports %v, want %v", b, len(b), ok, complete)
+			t.Fatalf("Bytes(%d bytes starting with %#.3x): ok = %v, want %v (length prefix %d, valid: %v)", len(b), b, ok, complete, length, valid)
 		}
 		if !ok {
 			return
 		}
 		if !bytes.Equal(got, data[:length]) {
-			t.Fatalf("Bytes(%.3x) = %x, want %x", b, got, data[:length])
+			t.Fatalf("Bytes(%d bytes starting with %#.3x) = %x, want %x", len(b), b, got, data[:length])
 		}
 		if want := len(data) - len(got); len(rest) != want {
-			t.Fatalf("Bytes(%.3x) leaves %d bytes, want %d", b, len(rest), want)
+			t.Fatalf("Bytes(%d bytes starting with %#.3x) leaves %d bytes, want %d", len(b), b, len(rest), want)
 		}
 		if cap(got) != len(got) {
-			t.Fatalf("Bytes(%.3x) has capacity %d, want %d", b, cap(got), len(got))
+			t.Fatalf("Bytes(%d bytes starting with %#.3x) has capacity %d, want %d, so that an append can't overwrite the input", len(b), b, cap(got), len(got))
 		}
 	})
 }

@@ -42,9 +42,12 @@ func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report 
 		t.Fatalf("bug %q: making the report of %q: %v", os.Getenv("BUG"), r.Tests, err)
 	}
 	text := plainText(t, s.report)
-	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return containsWrapped(text, s) }); s.report.Status != status || len(missing) > 0 {
-		t.Fatalf("bug %q: got status %v, want %v; wanted texts that are missing: %q\n%s",
-			os.Getenv("BUG"), namedStatus(s.report.Status), namedStatus(status), missing, text)
+	wrongStatus := !expect.Equal(t, fmt.Sprintf("bug %q: the exit status", os.Getenv("BUG")), namedStatus(s.report.Status), namedStatus(status))
+	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return containsWrapped(text, s) }); len(missing) > 0 {
+		t.Fatalf("bug %q: want %q in the report:\n%s", os.Getenv("BUG"), missing, text)
+	}
+	if wrongStatus {
+		t.Fatalf("the report with the wrong status:\n%s", text)
 	}
 	return s.report
 }
@@ -54,7 +57,7 @@ const allJudged = "no violation found: election safety, log matching, leader com
 func TestTheSeedControlsAllOrders(t *testing.T) {
 	dir := edited(t)
 	if err := os.CopyFS(dir, os.DirFS(smallLab+"/../orders")); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying the package orders into the lab: %v", err)
 	}
 	r := variant(t, dir, "orders", "TestOrders", "TestMeanings")
 	r.CoursePackage = "orders"
@@ -74,7 +77,9 @@ func TestTheSeedControlsAllOrders(t *testing.T) {
 			t.Fatalf("seed %v: got %v events, want at least 100", seed, len(a))
 		}
 		expect.DeepEqual(t, fmt.Sprintf("seed %v: the second run's events, compared with the first's", seed), b, a)
-		expect.Equal(t, fmt.Sprintf("seed %v gives the same run as the previous seed", seed), slices.Equal(a, previous), false)
+		if slices.Equal(a, previous) {
+			t.Errorf("seeds %v and %v give the same events, want different orders", seed-1, seed)
+		}
 		previous = a
 	}
 	r.Tests = []string{"TestAddresses"}
@@ -100,7 +105,7 @@ func TestAReportHasAllThatGoTestShows(t *testing.T) {
 		r := small(t, bug, 1, "TestMessages5B")
 		r.CoursePackage = "counter"
 		f := expectReport(t, r, status, "mistake 0", "mistake 24", "expected:\n        15\n        received:\n        16", "xx end", "term changed").Tests[0].Failure
-		if expect.Equal(t, fmt.Sprintf("bug %q: saved pages", bug), len(f.Pages), 1) {
+		if expect.Len(t, fmt.Sprintf("bug %q: saved pages", bug), f.Pages, 1) {
 			expect.Equal(t, fmt.Sprintf("bug %q: the page", bug), string(must(os.ReadFile(f.Pages[0]))), "<p>history")
 		}
 		expect.Contains(t, fmt.Sprintf("bug %q: the saved output", bug), string(must(os.ReadFile(f.Output))), "has won term")
@@ -116,7 +121,7 @@ func TestEachGroupIsChecked(t *testing.T) {
 		o := requireFailure(t, r, rule)
 		const want = `in Raft group 2 of 3, whose S1 the tester calls "server-1-0"`
 		if lines := job.Texts(o.Failure.Finding.Lines); !slices.Contains(lines, want) {
-			t.Fatalf("%v: got the lines %q, want %q among them", bug, lines, want)
+			t.Fatalf("bug %q: got the evidence %q, want the line %q", bug, lines, want)
 		}
 		expectBlame(t, bug, o.Failure.Finding)
 		expectPlayback(t, r, o)
@@ -195,9 +200,9 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 		r.Fields = append(r.Fields, must(r.Tree.Mapping(text)))
 	}
 	r.inference = inference{}
-	if report := expectReport(t, r, 0, allJudged); len(report.Unread)+len(report.Reasons) > 0 {
-		t.Errorf("with --field: got the unread fields %q and the reasons not to judge %q, want neither", report.Unread, report.Reasons)
-	}
+	report := expectReport(t, r, 0, allJudged)
+	expect.Len(t, "with --field: unread fields", report.Unread, 0)
+	expect.Len(t, "with --field: reasons not to judge", report.Reasons, 0)
 
 	t.Setenv("BUG", "minority")
 	r.Tests = []string{"partitions"}
@@ -208,14 +213,12 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 func TestTheAdviceForAnUnreadOffsetMakesTheLogReadable(t *testing.T) {
 	r := variant(t, edited(t, "firstBase", "earliest", "Base", "SnapInd"), "raft", snapshotTest)
 	report := expectReport(t, r, 0, `checks that need the field "lastIncludedIndex"`, "Try --field lastIncludedIndex=durable.SnapInd")
-	if report.UnreadLog != "" {
-		t.Errorf("got the reason for an unread log %q, want none", report.UnreadLog)
-	}
+	expect.Equal(t, "without --field: the report's reason why the log is unreadable", report.UnreadLog, "")
 
 	r.Fields = append(r.Fields, must(r.Tree.Mapping("lastIncludedIndex=durable.SnapInd")))
-	if report := expectReport(t, r, 0); len(report.Unread)+len(report.Reasons) > 0 {
-		t.Errorf("with --field: got the unread fields %q and the reasons not to judge %q, want neither", report.Unread, report.Reasons)
-	}
+	report = expectReport(t, r, 0)
+	expect.Len(t, "with --field: unread fields", report.Unread, 0)
+	expect.Len(t, "with --field: reasons not to judge", report.Reasons, 0)
 }
 
 func TestOnlyAFieldThatARunConfirmsIsRecommended(t *testing.T) {
@@ -229,7 +232,7 @@ func TestOnlyAFieldThatARunConfirmsIsRecommended(t *testing.T) {
 	dir = edited(t, "PrevIndex", "Before", "Entries", "Cargo")
 	report := expectReport(t, variant(t, dir, "raft", "persistence"), 0, "could fit: Cargo", "name it with --field entries=NAME")
 	if reasons := strings.Join(report.Reasons, "\n"); strings.Contains(reasons, "Try --field") {
-		t.Errorf("got a recommendation, want none:\n%s", reasons)
+		t.Errorf("want no \"Try --field\", because no single field makes the log readable; got:\n%s", reasons)
 	}
 }
 
@@ -262,9 +265,9 @@ func TestAWrongMappingIsRefused(t *testing.T) {
 		"log=Log.Term": `has a field "Log.Term"`, "role=durable.role": `has a field "durable.role"`, "term=Term.": `has a field "Term."`,
 		"success=OK:yes": `never has the value "yes"`, "success=Retry": `never has the value "true"`,
 	} {
-		if status, out := command(t, smallLab, "--field", text); status != 2 || !strings.Contains(out, want) {
-			t.Errorf("--field %v: got status %v, want 2 (misuse) and %q in:\n%v", text, namedStatus(status), want, out)
-		}
+		status, out := command(t, smallLab, "--field", text)
+		expect.Equal(t, "--field "+text+": exit status", namedStatus(status), 2)
+		expect.Contains(t, "--field "+text+": output", out, want)
 	}
 }
 
@@ -280,7 +283,7 @@ func TestTurnsNeitherCauseNorHideADataRace(t *testing.T) {
 
 func TestALogIsFoundByItsType(t *testing.T) {
 	if report := expectReport(t, variant(t, edited(t, "Log", "Diary"), "raft", "persistence"), 0, allJudged); len(report.Unread) > 0 {
-		t.Errorf("got the unread fields %q, want none", report.Unread)
+		t.Errorf("with Log renamed to Diary: got the unread fields %q, want none", report.Unread)
 	}
 }
 

@@ -27,7 +27,9 @@ func expectOnlyAWarning(t *testing.T, r *runner, failed *outcome) {
 			t.Errorf("--warn %q: got the warnings %v, want one for the rule %q", r.Warn, o.Warnings, want.Rule)
 		}
 		expect.Equal(t, fmt.Sprintf("--warn %q: the run is marked as warned", r.Warn), o.Warned, true)
-		expect.Equal(t, fmt.Sprintf("--warn %q: the run still fails with a tolerated rule (%q)", r.Warn, o.rule()), slices.Contains(r.Warn, o.rule()), false)
+		if slices.Contains(r.Warn, o.rule()) {
+			t.Errorf("--warn %q: the run fails with the rule %q, want only a warning", r.Warn, o.rule())
+		}
 	}
 }
 
@@ -48,9 +50,12 @@ func TestThePrintedCommandsGoPastAFindingAndOnToMoreSeeds(t *testing.T) {
 	t.Setenv("BUG", "always-truncate")
 	given := []string{smallLab, "--test", "agreement", "--servers", "3", "--seed", "2", "--seeds", "2"}
 	status, out := command(t, append(given, "--out", t.TempDir())...)
+	if status != cli.StatusUnsafe {
+		t.Fatalf("without --warn: got status %v, want 3 (unsafe):\n%s", namedStatus(status), out)
+	}
 	past := printedCommand(t, out, "\n  go past  ")
-	if want := append(given, "--warn", "acknowledged-entries"); status != cli.StatusUnsafe || !slices.Equal(past, want) {
-		t.Fatalf("got status %v and the \"go past\" arguments %q, want 3 (unsafe) and %q in:\n%s", namedStatus(status), past, want, out)
+	if want := append(given, "--warn", "acknowledged-entries"); !slices.Equal(past, want) {
+		t.Fatalf("got the \"go past\" arguments %q, want %q in:\n%s", past, want, out)
 	}
 
 	status, out = command(t, append(past, "--warn", "Leader Completeness,state-machine-safety")...)
@@ -58,18 +63,18 @@ func TestThePrintedCommandsGoPastAFindingAndOnToMoreSeeds(t *testing.T) {
 	expect.Contains(t, "the report with --warn", out, "warning: acknowledged entries", "only because of --warn")
 	const more = " --test agreement --servers 3 --seed 2 --seeds 20 --warn acknowledged-entries,leader-completeness,state-machine-safety\n"
 	if !strings.HasSuffix(out, more) {
-		t.Errorf("want %q at the end of:\n%v", more, out)
+		t.Errorf("want the command for more seeds, %q, at the end of:\n%v", more, out)
 	}
-	expect.Equal(t, "the report with --warn lists passed properties", strings.Contains(out, "no violation found: "), false)
+	if strings.Contains(out, "no violation found: ") {
+		t.Errorf("want no \"no violation found\" in a report that passes only because of --warn:\n%s", out)
+	}
 }
 
 func TestMoreSeedsCommandAddsSeedsWithinTheLimit(t *testing.T) {
 	for seeds, want := range map[int]string{1: "--seeds 20", 20: "--seeds 100", maxSeeds: "--seed 1000001 --seeds 1000000"} {
 		r := &runner{Options: Options{Program: "raftarium", Seeds: make([]uint64, seeds), Time: defaultTime, Memory: defaultMemory}}
 		r.Config.Seed = 1
-		if got := r.commands().moreSeedsCommand(); got != "raftarium lab "+want {
-			t.Errorf("after %d seeds: got the command %q, want raftarium lab %s", seeds, got, want)
-		}
+		expect.Equal(t, fmt.Sprintf("the command after %d seeds", seeds), r.commands().moreSeedsCommand(), "raftarium lab "+want)
 	}
 }
 
@@ -92,7 +97,7 @@ func TestAReportSaysWhetherTheTestOfTheCourseFailed(t *testing.T) {
 	o := outcome{reported: &job.Finding{Rule: job.Deadlock}}
 	o.Failure = &judge.Failure{Finding: &job.Finding{Rule: judge.Acknowledged}}
 	if _, text := o.courseResult(); !strings.HasSuffix(text, "a later finding: deadlock") {
-		t.Errorf(`the lab's own test is described as %q, want "a later finding: deadlock" at the end`, text)
+		t.Errorf(`with a deadlock after the first finding, the lab's own test is described as %q, want "a later finding: deadlock" at the end`, text)
 	}
 }
 
@@ -109,8 +114,11 @@ func TestEachSetOfWarningsHasItsOwnFiles(t *testing.T) {
 	for from := range rules {
 		for to := from; to < len(rules); to++ {
 			got := name(rules[from : to+1]...)
-			if seen[got] || len(got) > 100 {
-				t.Errorf("--warn %q: got the file name %s, want a unique one of at most 100 bytes", rules[from:to+1], got)
+			if seen[got] {
+				t.Errorf("--warn %q: got the file name %s, want one that no other set of warnings has", rules[from:to+1], got)
+			}
+			if len(got) > 100 {
+				t.Errorf("--warn %q: the file name %s has %d bytes, want at most 100", rules[from:to+1], got, len(got))
 			}
 			seen[got] = true
 		}

@@ -15,7 +15,7 @@ func TestARulesTextInAReportNeverDescribesItsAbsence(t *testing.T) {
 	for _, rule := range code.Rules() {
 		text := cmp.Or(rule.Brief, rule.Summary)
 		if rule.Kind != raft.Cost && strings.Contains(strings.ToLower(text), "without the rule") {
-			t.Errorf("%s: a report would print %q, want a Brief with the rule alone", rule.Name, text)
+			t.Errorf("rule %s: a report presents %q as what happens with the rule on, want a Brief that doesn't say \"without the rule\"", rule.Name, text)
 		}
 	}
 }

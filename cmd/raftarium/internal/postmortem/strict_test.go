@@ -63,9 +63,11 @@ func TestReportNotesStrictLimitsOnlyForSlowCorrectCode(t *testing.T) {
 				}
 			}
 			hasNote := strings.Contains(got.String(), "The time limits are strict")
-			expect.Equal(t, "the report describes what the cluster waits for", got.Len() > 0, true)
+			if got.Len() == 0 {
+				t.Fatalf("got no description of the stall, want one for:\n%s", c.scenario)
+			}
 			if want := c.want != ""; hasNote != want {
-				t.Errorf("the report notes the strict limits: got %v, want %v in:\n%s", hasNote, want, &got)
+				t.Errorf("the report says \"The time limits are strict\": got %v, want %v in:\n%s", hasNote, want, &got)
 			}
 			expect.Contains(t, "the description of the stall", got.String(), c.want)
 		})

@@ -16,6 +16,6 @@ func TestATerminalGetsColorsUnlessTheUserRefuses(t *testing.T) {
 	}{{"xterm", "", true}, {"xterm", "1", false}, {"dumb", "", false}} {
 		t.Setenv("TERM", c.term)
 		t.Setenv("NO_COLOR", c.noColor)
-		expect.Equal(t, fmt.Sprintf("the style with TERM=%v NO_COLOR=%v", c.term, c.noColor), StyleOf(terminal), Style{Terminal: true, Color: c.color})
+		expect.Equal(t, fmt.Sprintf("the style with TERM=%v NO_COLOR=%q", c.term, c.noColor), StyleOf(terminal), Style{Terminal: true, Color: c.color})
 	}
 }

@@ -25,7 +25,7 @@ import (
 func writeFile(t *testing.T, text string) string {
 	path := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing an input file: %v", err)
 	}
 	return path
 }
@@ -48,7 +48,7 @@ func startServer(t *testing.T) (run func(want int, args ...string) string) {
 		t.Helper()
 		var out, errs strings.Builder
 		if status := execute(t.Context(), append([]string{"kv", "--timeout", "2m"}, args...), &out, &errs); status != want {
-			t.Fatalf("kv %q: got status %v, want %v: %s", args, status, want, &errs)
+			t.Fatalf("kv %q: got exit status %v, want %v (1 no effect, 2 misuse, 9 maybe, 10 not swapped); stderr: %s", args, status, want, &errs)
 		}
 		return out.String()
 	}
@@ -56,14 +56,14 @@ func startServer(t *testing.T) (run func(want int, args ...string) string) {
 
 func TestFailedComparisonHasItsOwnExitStatus(t *testing.T) {
 	run := startServer(t)
-	got := run(0, "cas", "lock", "", "alice") + run(10, "cas", "lock", "", "bob") + run(0, "get", "lock") +
-		run(10, "cas", "lock", "bob", "", "--json") + run(0, "cas", "lock", "alice", "", "--json") + run(1, "cas", "", "a", "b", "--json")
-	const want = `alice
-{"ok":false,"error":"the value of \"lock\" is not \"bob\"; the operation had no effect","swapped":false}
-{"ok":true,"swapped":true}
-{"ok":false,"error":"the key is empty; a key has 1 to 1024 bytes; the operation had no effect"}
-`
-	expect.Equal(t, "the output of the six commands", got, want)
+	expect.Equal(t, "the output when alice takes the free lock", run(0, "cas", "lock", "", "alice"), "")
+	expect.Equal(t, "the output when bob fails to take it", run(10, "cas", "lock", "", "bob"), "")
+	expect.Equal(t, "the lock's value", run(0, "get", "lock"), "alice\n")
+	expect.Equal(t, "the JSON when bob fails to release it", run(10, "cas", "lock", "bob", "", "--json"),
+		`{"ok":false,"error":"the value of \"lock\" is not \"bob\"; the operation had no effect","swapped":false}`+"\n")
+	expect.Equal(t, "the JSON when alice releases it", run(0, "cas", "lock", "alice", "", "--json"), `{"ok":true,"swapped":true}`+"\n")
+	expect.Equal(t, "the JSON for an empty key", run(1, "cas", "", "a", "b", "--json"),
+		`{"ok":false,"error":"the key is empty; a key has 1 to 1024 bytes; the operation had no effect"}`+"\n")
 	run(2, "cas", "lock", "alice")
 }
 
@@ -71,7 +71,7 @@ func TestFailedComparisonHasItsOwnExitStatus(t *testing.T) {
 func TestSampleExportsOpen(t *testing.T) {
 	want, err := os.ReadFile("testdata/export2.jsonl")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the wanted export: %v", err)
 	}
 	for _, path := range []string{"testdata/export1.jsonl", "testdata/export2.jsonl"} {
 		run := startServer(t)
@@ -87,8 +87,8 @@ func TestImportWarnsOfARepeatedKey(t *testing.T) {
 		file := writeFile(t, exampleLine+"\n"+`{"key":"y","value":"b"}`+"\n"+`{"key":"`+last+`","value":"c"}`+"\n"+`{"count":3}`)
 		var errs strings.Builder
 		status := execute(t.Context(), []string{"kv", "import", file, "--timeout", "2m"}, io.Discard, &errs)
-		name := fmt.Sprintf("import of x, y and %s, which says %q", last, &errs)
-		expect.Equal(t, name+": status", status, 0)
+		name := fmt.Sprintf("importing the keys x, y and %s (stderr %q)", last, &errs)
+		expect.Equal(t, name+": exit status", status, 0)
 		expect.Equal(t, name+": warns that x is repeated", strings.Contains(errs.String(), `the key "x" appears more than once`), warns)
 		expect.Equal(t, name+": the last key's value", run(0, "get", last), "c\n")
 	}
@@ -106,7 +106,7 @@ func TestExportAndImportRoundTrip(t *testing.T) {
 {"count":2}
 `
 	if got := run(0, "export", "--prefix", "a/"); got != want {
-		t.Fatalf("got the export %q, want %q", got, want)
+		t.Fatalf("export --prefix a/: got %q, want %q", got, want)
 	}
 	run(0, "delete", "a/text")
 	run(0, "delete", "a/\xff")
@@ -127,7 +127,7 @@ func TestInvalidExportsAreRefused(t *testing.T) {
 	}
 	for n := range len(entry + end) {
 		if err := read((entry + end)[:n]); err == nil || !strings.Contains(err.Error(), "cut short") {
-			t.Errorf("the first %v bytes: got %v, want an error that says they are cut short", n, err)
+			t.Errorf("reading %q: got the error %v, want \"cut short\" in it", (entry + end)[:n], err)
 		}
 	}
 	for text, want := range map[string]string{
@@ -158,25 +158,26 @@ func TestAFailedImportSaysWhetherItMayHaveWrittenKeys(t *testing.T) {
 	for first, maybe := range map[string]bool{"good": true, "bad": false} {
 		im := importer{ctx: t.Context(), service: refusing{}, timeout: time.Hour, progress: new(progress), messages: io.Discard}
 		err := im.run(strings.NewReader(`{"key":"x","value":"` + first + `"}` + "\n" + `{"key":"x","value":"bad"}` + "\n" + `{"count":2}`))
-		expect.Equal(t, fmt.Sprintf("first value %v: %q wraps the service's error", first, err), errors.Is(err, io.ErrShortWrite), true)
-		expect.Equal(t, fmt.Sprintf("first value %v: %q wraps ErrMaybe", first, err), errors.Is(err, kv.ErrMaybe), maybe)
+		what := fmt.Sprintf("importing the values %q and \"bad\" into a service that refuses \"bad\": the error (%v)", first, err)
+		expect.Equal(t, what+" wraps the refusal", errors.Is(err, io.ErrShortWrite), true)
+		expect.Equal(t, what+" wraps ErrMaybe", errors.Is(err, kv.ErrMaybe), maybe)
 	}
 }
 
 func TestRecordingIsAsPrivateAsTheDataFolders(t *testing.T) {
 	data := t.TempDir()
 	if err := errors.Join(os.Chmod(data, 0o755), os.Mkdir(filepath.Join(data, "s1"), 0o700)); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating a private data folder: %v", err)
 	}
-	for _, path := range []string{filepath.Join(data, "new"), writeFile(t, "old")} {
+	for name, path := range map[string]string{"a new file": filepath.Join(data, "new"), "an existing public file": writeFile(t, "old")} {
 		if err := writeRecording(path, []byte("secret"), []string{data}, io.Discard); err != nil {
 			t.Fatalf("writing the recording to %s: %v", path, err)
 		}
 		info, err := os.Stat(path)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading the recording's mode: %v", err)
 		}
-		expect.Equal(t, "the mode of "+path, info.Mode(), 0o600)
+		expect.Equal(t, "the mode of a recording written to "+name, info.Mode(), 0o600)
 	}
 }
 
@@ -184,7 +185,7 @@ func TestReplayBacksUpAFileThatIsNotARecording(t *testing.T) {
 	dir := t.TempDir()
 	name := filepath.Join(dir, "notes.txt")
 	if err := os.WriteFile(name, []byte("mine"), 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the user's file: %v", err)
 	}
 
 	for range 2 {

@@ -17,7 +17,7 @@ func TestHelpFitsEightyColumns(t *testing.T) {
 		text := strings.Repeat(" ", nameColumn) + cmd.Short + "\n" + cmd.Long + "\n" + cmd.Example
 		for line := range strings.SplitSeq(text, "\n") {
 			if len(line) > width {
-				t.Errorf("%s: %d columns in %q, want at most %v", cmd.Name(), len(line), line, width)
+				t.Errorf("help for %q: the line %q has %d columns, want at most %d", cmd.CommandPath(), line, len(line), width)
 			}
 		}
 	}

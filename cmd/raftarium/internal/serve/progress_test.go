@@ -4,6 +4,7 @@ package serve
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -40,16 +41,18 @@ func TestCommandEndsOnlyWithoutProgressOrAtTheOverallLimit(t *testing.T) {
 		"a slow reader":      {5 * time.Second, slowReader, time.Hour + 5*time.Second, "no progress within 5s"},
 		"a long timeout":     {time.Hour, func(*progress) {}, time.Hour, "no result within 1h0m0s"},
 	} {
-		synctest.Test(t, func(t *testing.T) {
-			p := new(progress)
-			begun := time.Now()
-			ctx, cancel := p.watch(t.Context(), test.timeout)
-			defer cancel(nil)
-			ended := make(chan time.Duration, 1)
-			context.AfterFunc(ctx, func() { ended <- time.Since(begun) })
-			test.transfer(p)
-			expect.Equal(t, name+": time until the command ends", <-ended, test.ends)
-			expect.Equal(t, name+": cause", context.Cause(ctx).Error(), test.cause)
+		t.Run(fmt.Sprintf("%s,--timeout %v", name, test.timeout), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				p := new(progress)
+				begun := time.Now()
+				ctx, cancel := p.watch(t.Context(), test.timeout)
+				defer cancel(nil)
+				ended := make(chan time.Duration, 1)
+				context.AfterFunc(ctx, func() { ended <- time.Since(begun) })
+				test.transfer(p)
+				expect.Equal(t, "the time until the command ends", <-ended, test.ends)
+				expect.Equal(t, "the error that it ends with", context.Cause(ctx).Error(), test.cause)
+			})
 		})
 	}
 }

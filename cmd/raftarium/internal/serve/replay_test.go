@@ -25,7 +25,7 @@ func TestOnlyACompleteCheckHasStatusZero(t *testing.T) {
 		"a violation and a gap": {replay.Run{Verdict: check.Verdict{Violations: []check.Violation{{Text: "two leaders"}}}, Gaps: gap}, 3, "two leaders"},
 	} {
 		var out strings.Builder
-		expect.Equal(t, name+": exit status (3 is unsafe, 6 is undecided)", printVerdict(&out, &c.run), c.status)
+		expect.Equal(t, name+": exit status (0 is passed, 3 is unsafe, 6 is undecided)", printVerdict(&out, &c.run), c.status)
 		expect.Contains(t, name+": output", out.String(), c.want)
 	}
 }

@@ -61,7 +61,7 @@ func TestInvalidServeOptionsAreRefusedWithTheReason(t *testing.T) {
 		o := serveOptions{networkFlags: networkFlags{cluster: defaultCluster}, data: "d", election: "1s..2s"}
 		change(&o)
 		if _, err := o.config(); err == nil || !strings.Contains(err.Error(), message) {
-			t.Errorf("options %+v: got the error %v, want %q in it", o, err, message)
+			t.Errorf("got the error %v, want %q in it; the options are %+v", err, message, o)
 		}
 	}
 }
@@ -73,7 +73,9 @@ func TestExitStatusSaysWhetherTheOperationTookEffect(t *testing.T) {
 		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{cmd}}, []string{"op"}, cli.Streams{Out: &out, Err: io.Discard})
 		var r result
 		name := fmt.Sprintf("after the error %v", err)
-		expect.Equal(t, name+": decoding the output", json.Unmarshal([]byte(out.String()), &r), nil)
+		if err := json.Unmarshal([]byte(out.String()), &r); err != nil {
+			t.Fatalf("%s: decoding the output %q: %v", name, &out, err)
+		}
 		expect.Equal(t, name+": exit status (1 is no effect, 9 is maybe)", got, want)
 		expect.Equal(t, name+": the JSON field ok", r.OK, want == 0)
 		expect.Equal(t, name+": the JSON field maybe", r.Maybe, want == 9)
@@ -83,17 +85,17 @@ func TestExitStatusSaysWhetherTheOperationTookEffect(t *testing.T) {
 func TestCommandsInTestsHaveNoDefaultAddress(t *testing.T) {
 	for cmd, flags := range map[string]*pflag.FlagSet{"kv": KVCommand().PersistentFlags(), "serve": Command().Flags()} {
 		if _, err := live.NewClient(live.ClientConfig{Cluster: strings.Split(flags.Lookup("cluster").DefValue, ",")}); err == nil {
-			t.Errorf("%s has a valid default for --cluster, want an invalid one, so that no test reaches a user's servers", cmd)
+			t.Errorf("%s has the valid default %q for --cluster, want an invalid one, so that no test reaches a user's servers", cmd, flags.Lookup("cluster").DefValue)
 		}
 	}
 }
 
-func TestNegativeValueShowsAnExample(t *testing.T) {
+func TestANegativeValueOrAMisspelledFlagGetsAHint(t *testing.T) {
 	for flag, want := range map[string]string{"-5": "put -- temperature -5", "--timeuot": "--timeout"} {
 		var out strings.Builder
-		if status := execute(t.Context(), []string{"kv", "put", "t", flag}, &out, &out); status != 2 || !strings.Contains(out.String(), want) {
-			t.Errorf("kv put t %v: got status %v, want 2 and %q in: %s", flag, status, want, &out)
-		}
+		status := execute(t.Context(), []string{"kv", "put", "t", flag}, &out, &out)
+		expect.Equal(t, "kv put t "+flag+": exit status (2 is misuse)", status, 2)
+		expect.Contains(t, "kv put t "+flag+": output", out.String(), want)
 	}
 }
 
@@ -150,7 +152,7 @@ func TestDataSurvivesKilledAndRestartedServers(t *testing.T) {
 	var r result
 	text := client("status", "--json")
 	if err := json.Unmarshal([]byte(text), &r); err != nil || len(r.Servers) != 3 {
-		t.Fatalf("got the status %v (error %v), want three servers", text, err)
+		t.Fatalf("kv status --json printed %v (decoding error %v), want three servers", text, err)
 	}
 	expect.Equal(t, "the role of the killed s1", r.Servers[0].Role, "unreachable")
 	if !lines.Scan() {
@@ -171,15 +173,15 @@ func TestDataSurvivesKilledAndRestartedServers(t *testing.T) {
 	// The cleanup kills this parent, and waits until its children have ended too.
 	t.Setenv("RAFTARIUM_CLUSTER", "invalid") // the folders know the addresses
 	start(os.Args[0], "serve", "--data", data)
-	expect.Equal(t, "x after the restart", client("get", "x"), "abc\n")
-	expect.Equal(t, "the unset y", client("get", "y", "--json"), `{"ok":true,"value":""}`+"\n")
+	expect.Equal(t, "kv get x after restarting all servers", client("get", "x"), "abc\n")
+	expect.Equal(t, "kv get --json of the unset key y", client("get", "y", "--json"), `{"ok":true,"value":""}`+"\n")
 }
 
 func TestServersOutliveTheReaderOfTheirOutput(t *testing.T) {
 	slow.Test(t, "runs servers")
 	reader, writer, err := os.Pipe()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating a pipe for serve's output: %v", err)
 	}
 	defer writer.Close()
 	reader.Close()
@@ -197,7 +199,7 @@ func TestServersOutliveTheReaderOfTheirOutput(t *testing.T) {
 	}()
 	var out strings.Builder
 	if status := execute(ctx, []string{"kv", "--cluster", cluster, "--timeout", "2m", "put", "x", "a"}, &out, &out); status != 0 {
-		t.Errorf("kv put: got status %v, want 0: %s", status, &out)
+		t.Errorf("kv put while serve writes to a closed pipe: got exit status %v, want 0: %s", status, &out)
 	}
 	parent.Cancel()
 	<-ctx.Done() // the servers have left their folders

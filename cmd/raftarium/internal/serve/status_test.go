@@ -12,22 +12,22 @@ import (
 func TestStatusShowsOnlyAKnownLag(t *testing.T) {
 	deposed := live.ServerStatus{ID: 1, Role: "leader", Leader: 1, Term: 1, Commit: 150, Lag: 156}
 	leader := live.ServerStatus{ID: 2, Role: "leader", Leader: 2, Term: 2, Commit: 156}
-	for _, test := range []struct {
+	for name, test := range map[string]struct {
 		server live.ServerStatus
 		want   string
 	}{
-		{leader, "0"},
-		{deposed, "-"},
-		{live.ServerStatus{ID: 3, Role: "follower", Leader: 2}, "0"},
-		{live.ServerStatus{ID: 3, Role: "follower", Leader: 2, Lag: 155}, "155"},
-		{live.ServerStatus{ID: 3, Role: "follower", Leader: 2, Lag: 156}, "-"},
-		{live.ServerStatus{ID: 3, Role: "unreachable", Error: "refused", Lag: 150}, "150"},
-		{live.ServerStatus{ID: 3, Role: "unreachable", Error: "refused", Lag: 156}, "-"},
-		{live.ServerStatus{ID: 3, Role: "candidate", Lag: 1}, "-"},
-		{live.ServerStatus{ID: 3, Role: "removed", Leader: 2}, "-"},
+		"the leader":                               {leader, "0"},
+		"a deposed leader":                         {deposed, "-"},
+		"an up-to-date follower":                   {live.ServerStatus{ID: 3, Role: "follower", Leader: 2}, "0"},
+		"a lagging follower":                       {live.ServerStatus{ID: 3, Role: "follower", Leader: 2, Lag: 155}, "155"},
+		"a follower with match index 0":            {live.ServerStatus{ID: 3, Role: "follower", Leader: 2, Lag: 156}, "-"},
+		"an unreachable server":                    {live.ServerStatus{ID: 3, Role: "unreachable", Error: "refused", Lag: 150}, "150"},
+		"an unreachable server with match index 0": {live.ServerStatus{ID: 3, Role: "unreachable", Error: "refused", Lag: 156}, "-"},
+		"a candidate, which knows no leader":       {live.ServerStatus{ID: 3, Role: "candidate", Lag: 1}, "-"},
+		"a removed server":                         {live.ServerStatus{ID: 3, Role: "removed", Leader: 2}, "-"},
 	} {
 		if got := lagText(test.server, []live.ServerStatus{deposed, leader, test.server}); got != test.want {
-			t.Errorf("%+v: got the lag %q, want %q", test.server, got, test.want)
+			t.Errorf("%s, %d entries behind: got the lag %q, want %q (\"-\" is unknown)", name, test.server.Lag, got, test.want)
 		}
 	}
 	follower := live.ServerStatus{ID: 3, Role: "follower", Leader: 2}

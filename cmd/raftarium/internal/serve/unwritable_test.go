@@ -18,7 +18,7 @@ import (
 func TestReplayExitStatusPrefersTheVerdictToAWriteError(t *testing.T) {
 	folder := t.TempDir()
 	if err := os.CopyFS(folder, os.DirFS("../../../../kv/live/internal/driver/testdata/format2")); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying the sample data folder: %v", err)
 	}
 	wantStatus := func(records string, want int) {
 		t.Helper()
@@ -26,12 +26,12 @@ func TestReplayExitStatusPrefersTheVerdictToAWriteError(t *testing.T) {
 		args := []string{"replay", folder, "--out", filepath.Join(folder, "missing", "run.rec.txt")}
 		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{ReplayCommand()}}, args, cli.Streams{Out: io.Discard, Err: &errs})
 		expect.Equal(t, records+" records: exit status with an unwritable --out (1 is failed, 6 is undecided)", got, want)
-		expect.Contains(t, records+" records: stderr", errs.String(), "run.rec.txt")
+		expect.Contains(t, records+" records: the write error on stderr", errs.String(), "run.rec.txt")
 	}
 	wantStatus("intact", cli.StatusFailed)
 
 	if err := os.WriteFile(filepath.Join(folder, "records", "00000002.rec"), []byte("damaged"), 0o600); err != nil {
-		t.Fatal(err)
+		t.Fatalf("damaging a record: %v", err)
 	}
 	wantStatus("damaged", cli.StatusLinearUnsure)
 }

@@ -25,6 +25,9 @@ func TestSiteRoundTripsThroughItsText(t *testing.T) {
 			t.Fatalf("DecodeSite(%q) = %#v, want %#v", site, got, site)
 		}
 	})
+}
+
+func TestADuplicateMessageHasNoSourcePosition(t *testing.T) {
 	line := job.Line{Text: "votes", Site: job.DecodeSite(tape.Copy)}
 	expect.Equal(t, "the text of a duplicate's line", line.String(), "votes: duplicate")
 	expect.DeepEqual(t, "the positions of a duplicate's line", line.Positions(), nil)
@@ -39,7 +42,7 @@ func TestAFindingKeepsItsFieldsOnTheTape(t *testing.T) {
 	}
 	e := must(want.Encode(1))
 	events := must(tape.Decode(new(tape.Encoder).Append(nil, &e)))
-	expect.DeepEqual(t, "the decoded finding", must(job.DecodeFinding(&events[0])), want)
+	expect.DeepEqual(t, "the finding after encoding and decoding", must(job.DecodeFinding(&events[0])), want)
 }
 
 func must[T any](v T, err error) T {

@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"testing"
 
@@ -32,7 +31,7 @@ func TestCommitIsAheadDetectsAnOffsetButNotALateApply(t *testing.T) {
 			}
 		}
 		if got, want := commitIsAhead(r.events), past > 0; got != want {
-			t.Errorf("seed %d, commitIndex %d past the entry, applyCh %d behind: commitIsAhead = %v, want %v", seed, past, lag, got, want)
+			t.Errorf("seed %d, commitIndex %d past the last entry, applyCh %d entries behind: commitIsAhead = %v, want %v", seed, past, lag, got, want)
 		}
 	}
 }
@@ -42,24 +41,24 @@ func TestATermLostInARestartFailsOnlyIfRepliesConfirmTheField(t *testing.T) {
 		r := newRun().voteWith(0, 2, 0, 3).reboot(2, tape.State{})
 		r.change(2, tape.Follower, field, "").vote(tape.RequestVote, 2, 0, 3)
 		if got := Check(r.events, true, nil).Failure; (got != nil) != wantFailure {
-			t.Errorf("a reply of term 3 with currentTerm at %d: fails = %v, want %v; finding: %+v", field, got != nil, wantFailure, findingIn(got))
+			t.Errorf("S3 replies in term 3 while its currentTerm field reads %d: the lost term is reported = %v, want %v; finding: %+v", field, got != nil, wantFailure, findingIn(got))
 		}
 	}
 }
 
 func TestAVoteIsForgottenOnlyIfItsTermComesBackWithoutIt(t *testing.T) {
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		saved  tape.State
 		warned bool
 	}{
-		{tape.State{Term: 1, Vote: tape.None}, true},
-		{tape.State{Term: 1, Vote: 0}, false},
-		{tape.State{Term: 2, Vote: tape.None}, false},
+		"the same term without the vote": {tape.State{Term: 1, Vote: tape.None}, true},
+		"the same term with the vote":    {tape.State{Term: 1, Vote: 0}, false},
+		"a later term without a vote":    {tape.State{Term: 2, Vote: tape.None}, false},
 	} {
 		r := newRun().voteWith(0, 2, 0, 1)
 		r.add(tape.Event{Kind: tape.Change, Server: 2, State: &tape.State{Term: 2, Vote: tape.None}})
 		v := Check(r.reboot(2, c.saved).events, true, nil)
-		expect.Equal(t, fmt.Sprintf("restart with the saved state %+v: the failure", c.saved), findingIn(v.Failure), nil)
-		expect.Equal(t, fmt.Sprintf("restart with the saved state %+v: warns of a forgotten vote", c.saved), hasWarning(v.Warnings, forgottenVote), c.warned)
+		expect.Equal(t, "restart in "+name+": the failure", findingIn(v.Failure), nil)
+		expect.Equal(t, "restart in "+name+": warns of a forgotten vote", hasWarning(v.Warnings, forgottenVote), c.warned)
 	}
 }

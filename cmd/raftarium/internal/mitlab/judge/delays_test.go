@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -71,74 +72,76 @@ func (r *timedRun) evidence() string {
 
 func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 	for seed := range uint64(200) {
-		random := rand.New(rand.NewPCG(seed, 1))
-		short := 1 + random.IntN(4)
-		long := short + 1 + random.IntN(4)
-		delay := time.Microsecond << random.IntN(20)
-		shortLeavesFirst := random.IntN(2) == 0
-		stalls := random.IntN(2) == 0
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 1))
+			short := 1 + random.IntN(4)
+			long := short + 1 + random.IntN(4)
+			delay := time.Microsecond << random.IntN(20)
+			shortLeavesFirst := random.IntN(2) == 0
+			stalls := random.IntN(2) == 0
 
-		r := newTimedRun()
-		var shorter, longer int
-		if shortLeavesFirst {
-			shorter = r.post(0, entriesUpTo(1, short))
-			longer = r.post(0, entriesUpTo(1, long))
-		} else {
-			longer = r.post(0, entriesUpTo(1, long))
-			shorter = r.post(0, entriesUpTo(1, short))
-		}
-		if stalls {
-			r.arrive(shorter)
-			r.add(tape.Event{Kind: tape.Stall, Server: 1, Text: "Lock"})
-		}
+			r := newTimedRun()
+			var shorter, longer int
+			if shortLeavesFirst {
+				shorter = r.post(0, entriesUpTo(1, short))
+				longer = r.post(0, entriesUpTo(1, long))
+			} else {
+				longer = r.post(0, entriesUpTo(1, long))
+				shorter = r.post(0, entriesUpTo(1, short))
+			}
+			if stalls {
+				r.arrive(shorter)
+				r.add(tape.Event{Kind: tape.Stall, Server: 1, Text: "Lock"})
+			}
 
-		r.now += delay
-		r.arrive(longer)
-		r.change(1, tape.State{Term: 1, Entries: logUpTo(long)})
-		r.answer(tape.AppendEntries, longer, true)
+			r.now += delay
+			r.arrive(longer)
+			r.change(1, tape.State{Term: 1, Entries: logUpTo(long)})
+			r.answer(tape.AppendEntries, longer, true)
 
-		r.now += delay
-		if stalls {
-			r.add(tape.Event{Kind: tape.Stall, Server: 1, Text: "Lock", N: int(r.now.Microseconds())})
-		} else {
-			r.arrive(shorter)
-		}
-		r.change(1, tape.State{Term: 1, Keep: short})
+			r.now += delay
+			if stalls {
+				r.add(tape.Event{Kind: tape.Stall, Server: 1, Text: "Lock", N: int(r.now.Microseconds())})
+			} else {
+				r.arrive(shorter)
+			}
+			r.change(1, tape.State{Term: 1, Keep: short})
 
-		want := fmt.Sprintf("A request up to index %d was sent before this one", long)
-		switch {
-		case shortLeavesFirst && stalls:
-			want = fmt.Sprintf("While its handler is still running, a later request up to index %d overtakes it", long)
-		case shortLeavesFirst:
-			want = fmt.Sprintf("A later request up to index %d has overtaken this one", long)
-		}
-		if got := r.evidence(); !strings.Contains(got, want) {
-			t.Fatalf("seed %d: got the evidence\n%s\nwant %q in it", seed, got, want)
-		}
+			want := fmt.Sprintf("A request up to index %d was sent before this one", long)
+			switch {
+			case shortLeavesFirst && stalls:
+				want = fmt.Sprintf("While its handler is still running, a later request up to index %d overtakes it", long)
+			case shortLeavesFirst:
+				want = fmt.Sprintf("A later request up to index %d has overtaken this one", long)
+			}
+			what := fmt.Sprintf("evidence for requests up to index %d and %d (the shorter is sent first: %v, its handler stalls: %v)", short, long, shortLeavesFirst, stalls)
+			expect.Contains(t, what, r.evidence(), want)
+		})
 	}
 }
 
 func TestAHandlerIsBlamedOnlyIfItAcceptsWithoutAdoptingTheTerm(t *testing.T) {
 	const want = "but the handler leaves currentTerm at 1: a.go:7 (Handle)"
-	for _, rpc := range []tape.RPC{tape.RequestVote, tape.AppendEntries, tape.InstallSnapshot} {
+	for name, rpc := range map[string]tape.RPC{"RequestVote": tape.RequestVote, "AppendEntries": tape.AppendEntries, "InstallSnapshot": tape.InstallSnapshot} {
 		for _, c := range []struct{ adopts, accepts bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
-			r := newTimedRun()
-			request := r.post(2, tape.Message{RPC: rpc, To: 1, Request: tape.None, Term: 2})
-			r.add(tape.Event{Kind: tape.Remark, Server: 1, Text: job.HandlerRemark + "a.go:7 (Handle)"})
-			r.arrive(request)
-			if c.adopts {
-				r.change(1, tape.State{Term: 2})
-			}
-			r.post(1, tape.Message{RPC: rpc, To: 2, Request: request, OK: c.accepts})
-			if rpc == tape.RequestVote { // without votes on the tape, S1 counts as elected
-				r.events[5].Message.RPC = tape.Other
-			}
+			t.Run(fmt.Sprintf("%s/adopts term=%v,accepts=%v", name, c.adopts, c.accepts), func(t *testing.T) {
+				r := newTimedRun()
+				request := r.post(2, tape.Message{RPC: rpc, To: 1, Request: tape.None, Term: 2})
+				r.add(tape.Event{Kind: tape.Remark, Server: 1, Text: job.HandlerRemark + "a.go:7 (Handle)"})
+				r.arrive(request)
+				if c.adopts {
+					r.change(1, tape.State{Term: 2})
+				}
+				r.post(1, tape.Message{RPC: rpc, To: 2, Request: request, OK: c.accepts})
+				if rpc == tape.RequestVote { // without votes on the tape, S1 counts as elected
+					r.events[5].Message.RPC = tape.Other
+				}
 
-			got := r.evidence()
-			if named := strings.Contains(got, want); named != (c.accepts && !c.adopts) {
-				names := map[tape.RPC]string{tape.RequestVote: "RequestVote", tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
-				t.Errorf("%s, %+v: got the evidence\n%s\nwant %q only if it accepts without adopting", names[rpc], c, got, want)
-			}
+				got := r.evidence()
+				if named := strings.Contains(got, want); named != (c.accepts && !c.adopts) {
+					t.Errorf("the evidence contains %q: got %v, want %v:\n%s", want, named, !named, got)
+				}
+			})
 		}
 	}
 }
@@ -162,38 +165,36 @@ func TestStalledFollowerIsExplainedByTheRequestsThatUseItsNextIndex(t *testing.T
 		"heartbeats but no snapshots":        {[]int{0, 5, 1}, false, 4, false, []string{refusals, write}, []string{snapshots}},
 		"a follower that catches up":         {[]int{0, 4, 1}, true, 9, true, nil, []string{snapshots, refusals, write}},
 	} {
-		r := newTimedRun()
-		r.change(0, tape.State{Term: 1, Role: tape.Leader, Keep: 9, Next: c.next})
-		r.add(tape.Event{Kind: tape.Remark, N: 1, Text: job.NextRemark + "a.go:3"})
-		exchange := func(m tape.Message, ok bool) {
-			m.To = 1
-			m.Term = 1
-			m.Request = tape.None
-			request := r.post(0, m)
-			r.arrive(request)
-			r.answer(m.RPC, request, ok)
-		}
-		for range 6 {
-			if c.snapshot {
-				exchange(tape.Message{RPC: tape.InstallSnapshot, Index: 4}, false)
+		t.Run(name, func(t *testing.T) {
+			r := newTimedRun()
+			r.change(0, tape.State{Term: 1, Role: tape.Leader, Keep: 9, Next: c.next})
+			r.add(tape.Event{Kind: tape.Remark, N: 1, Text: job.NextRemark + "a.go:3"})
+			exchange := func(m tape.Message, ok bool) {
+				m.To = 1
+				m.Term = 1
+				m.Request = tape.None
+				request := r.post(0, m)
+				r.arrive(request)
+				r.answer(m.RPC, request, ok)
 			}
-			exchange(tape.Message{RPC: tape.AppendEntries, Index: c.prevLogIndex}, false)
-			r.post(0, entriesUpTo(2, 9)) // it confirms the reading of nextIndex
-		}
-		if c.catchesUp {
-			exchange(entriesUpTo(1, 9), true)
-		}
+			for range 6 {
+				if c.snapshot {
+					exchange(tape.Message{RPC: tape.InstallSnapshot, Index: 4}, false)
+				}
+				exchange(tape.Message{RPC: tape.AppendEntries, Index: c.prevLogIndex}, false)
+				r.post(0, entriesUpTo(2, 9)) // it confirms the reading of nextIndex
+			}
+			if c.catchesUp {
+				exchange(entriesUpTo(1, 9), true)
+			}
 
-		got := r.evidence()
-		for _, text := range c.want {
-			if !strings.Contains(got, text) {
-				t.Errorf("%s: got the evidence\n%s\nwant %q in it", name, got, text)
+			got := r.evidence()
+			expect.Contains(t, "the evidence", got, c.want...)
+			for _, text := range c.unwanted {
+				if strings.Contains(got, text) {
+					t.Errorf("the evidence: want no %q in it, got:\n%s", text, got)
+				}
 			}
-		}
-		for _, text := range c.unwanted {
-			if strings.Contains(got, text) {
-				t.Errorf("%s: got the evidence\n%s\nwant no %q in it", name, got, text)
-			}
-		}
+		})
 	}
 }

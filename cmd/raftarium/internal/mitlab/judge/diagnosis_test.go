@@ -87,17 +87,19 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 			func(s *session) { s.restore(); s.putIf("b", 1, 1, tape.WrongVersion) }, "", []string{") and becomes entry 1", ") and becomes entry 2", "from a snapshot up to index 2"},
 		},
 	} {
-		s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}
-		s.putIf("a", 0, 2, tape.OK)
-		c.rest(s)
-		v := Check(s.events, false, nil)
-		v.CheckService(s.events)
-		if v.Failure == nil {
-			t.Fatalf("%s: no failure, want one with the cause %q", name, c.cause)
-		}
-		lines := strings.Join(job.Texts(v.Failure.Finding.Lines), "\n")
-		expect.Equal(t, name+": cause", v.Cause, c.cause)
-		expect.Contains(t, name+": evidence", lines, c.evidence...)
+		t.Run(name, func(t *testing.T) {
+			s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}
+			s.putIf("a", 0, 2, tape.OK)
+			c.rest(s)
+			v := Check(s.events, false, nil)
+			v.CheckService(s.events)
+			if v.Failure == nil {
+				t.Fatalf("the judge accepts the history, want a failure with the cause %q", c.cause)
+			}
+			lines := strings.Join(job.Texts(v.Failure.Finding.Lines), "\n")
+			expect.Equal(t, "the diagnosed cause", v.Cause, c.cause)
+			expect.Contains(t, "the evidence", lines, c.evidence...)
+		})
 	}
 }
 
@@ -111,18 +113,20 @@ func TestALostWriteIsNamedAsTheCauseOnlyWithEvidence(t *testing.T) {
 		"many Appends are lost":        {2 * maxRecentWrites, 0, "[0]", NoEffect},
 		"the handler misses its apply": {1, time.Second, "", ""},
 	} {
-		s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}
-		for i := range c.appends {
-			s.end(s.begin(tape.Append, fmt.Sprintf("[%d]", i)), "")
-		}
-		get := s.begin(tape.Get, "")
-		s.now += c.wait
-		s.end(get, c.value)
-		v := Check(s.events, false, nil)
-		v.CheckService(s.events)
-		if v.Failure == nil || v.Failure.Finding.Rule != Linearizability {
-			t.Errorf("%v: got the finding %+v, want the rule %q", name, findingIn(v.Failure), Linearizability)
-		}
-		expect.Equal(t, name+": cause", v.Cause, c.cause)
+		t.Run(name, func(t *testing.T) {
+			s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}
+			for i := range c.appends {
+				s.end(s.begin(tape.Append, fmt.Sprintf("[%d]", i)), "")
+			}
+			get := s.begin(tape.Get, "")
+			s.now += c.wait
+			s.end(get, c.value)
+			v := Check(s.events, false, nil)
+			v.CheckService(s.events)
+			if v.Failure == nil || v.Failure.Finding.Rule != Linearizability {
+				t.Errorf("got the finding %+v, want the rule %q", findingIn(v.Failure), Linearizability)
+			}
+			expect.Equal(t, "the diagnosed cause", v.Cause, c.cause)
+		})
 	}
 }

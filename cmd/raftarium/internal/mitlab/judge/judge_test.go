@@ -74,13 +74,13 @@ func TestOnlyConfirmedFactsCauseAFailure(t *testing.T) {
 		"commands in a misread log":  {led(5).state(1, tape.Follower, "b"), ""},
 		"a leader truncates":         {led(0).state(0, tape.Leader, ""), AppendOnly},
 	} {
-		got := ""
-		if v := Check(c.run.events, true, nil); v.Failure != nil {
-			got = v.Failure.Finding.Rule
-		}
-		if got != c.rule {
-			t.Errorf("%s: got the broken rule %q, want %q (empty for none)", name, got, c.rule)
-		}
+		t.Run(name, func(t *testing.T) {
+			got := ""
+			if v := Check(c.run.events, true, nil); v.Failure != nil {
+				got = v.Failure.Finding.Rule
+			}
+			expect.Equal(t, "the broken rule (empty for none)", got, c.rule)
+		})
 	}
 }
 
@@ -124,7 +124,7 @@ func TestAnUnreadableLogGetsAReasonOnlyIfARequestShowsOne(t *testing.T) {
 		1:            "S1 sends entries that start at index 1 of its log, but with prevLogIndex 1",
 	} {
 		if got := Check(newRun().state(0, tape.Leader, "a").replicate(0, prevLogIndex).events, true, nil).UnreadLog; got != want {
-			t.Errorf("prevLogIndex %d: got the reason for an unread log %q, want %q", prevLogIndex, got, want)
+			t.Errorf("prevLogIndex %d: the judge's reason why the log is unreadable is %q, want %q", prevLogIndex, got, want)
 		}
 	}
 }
@@ -134,7 +134,7 @@ func TestAConflictThatRestsOnTheOffsetIsNotBlamedOnTheRaft(t *testing.T) {
 	unread.events[3].State.Base = tape.Unknown
 	unread.state(0, tape.Leader, "a").replicate(0, 17)
 	if got := Check(unread.events, true, nil).UnreadLog; got != "" {
-		t.Errorf("with an unread offset: got the reason for an unread log %q, want none", got)
+		t.Errorf("with an unread offset: the judge's reason why the log is unreadable is %q, want none", got)
 	}
 
 	guessed := newRun().state(0, tape.Leader, "a").replicate(0, 17)
@@ -143,7 +143,7 @@ func TestAConflictThatRestsOnTheOffsetIsNotBlamedOnTheRaft(t *testing.T) {
 		"  `lab` assumes that your snapshot ends at index 3; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n" +
 		"  `lab` also assumes that your log either always starts with a dummy entry, or never does."
 	if got := Check(guessed.events, true, nil).UnreadLog; got != want {
-		t.Errorf("with a guessed offset: got the reason for an unread log %q, want %q", got, want)
+		t.Errorf("with a guessed offset: the judge's reason why the log is unreadable is %q, want %q", got, want)
 	}
 }
 
@@ -157,11 +157,11 @@ func TestTheChecksContinueAfterAToleratedFinding(t *testing.T) {
 		t.Errorf("tolerating %q: got the finding %+v, want the rule %q", OneVote, findingIn(v.Failure), LogMatching)
 	}
 	if len(v.Warnings) != 1 || v.Warnings[0].Rule != OneVote {
-		t.Errorf("got the warnings %v, want only %q", v.Warnings, OneVote)
+		t.Errorf("tolerating %q: got the warnings %v, want just one, for that rule", OneVote, v.Warnings)
 	}
-	if v := Check(twoBugs(), true, nil, OneVote, LogMatching); v.Failure != nil || len(v.Warnings) != 2 {
-		t.Errorf("tolerating both rules: got the finding %+v and the warnings %v; want only two warnings", findingIn(v.Failure), v.Warnings)
-	}
+	v = Check(twoBugs(), true, nil, OneVote, LogMatching)
+	expect.Equal(t, "tolerating both broken rules: the failure", findingIn(v.Failure), nil)
+	expect.Len(t, "tolerating both broken rules: the warnings", v.Warnings, 2)
 }
 
 func TestACommitIndexMayFallOnlyAtARestart(t *testing.T) {
@@ -196,12 +196,14 @@ func TestAnUnrecordedVoteIsAWarningOnlyIfTheFieldIsConfirmed(t *testing.T) {
 		"a field that is not used": {newRun().voteWith(tape.None, 2, 0, 1).voteWith(tape.None, 2, 1, 2), false, false},
 		"servers numbered from 1":  {newRun().voteWith(1, 1, 0, 1).voteWith(tape.None, 1, 2, 2), false, false},
 	} {
-		v := Check(c.run.events, true, nil)
-		read := !slices.Contains(v.Unread, "votedFor")
-		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == "unrecorded vote" })
-		expect.Equal(t, name+": the failure", findingIn(v.Failure), nil)
-		expect.Equal(t, name+": votedFor is read", read, c.read)
-		expect.Equal(t, name+": warns of an unrecorded vote", warned, c.warned)
+		t.Run(name, func(t *testing.T) {
+			v := Check(c.run.events, true, nil)
+			read := !slices.Contains(v.Unread, "votedFor")
+			warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == "unrecorded vote" })
+			expect.Equal(t, "the failure", findingIn(v.Failure), nil)
+			expect.Equal(t, "the judge trusts its reading of votedFor", read, c.read)
+			expect.Equal(t, "warns of an unrecorded vote", warned, c.warned)
+		})
 	}
 }
 
@@ -210,8 +212,8 @@ func TestASecondVoteNamesTheUnrecordedFirstOne(t *testing.T) {
 	if v.Failure == nil || v.Failure.Finding.Rule != OneVote {
 		t.Fatalf("got the finding %+v, want the rule %q", findingIn(v.Failure), OneVote)
 	}
-	if lines := v.Failure.Finding.Lines; len(lines) != 3 || lines[1].Text != "S3 has an empty votedFor after this vote" {
-		t.Errorf("the lines are %v, want three, with S3's empty votedFor in the second", lines)
+	if lines := v.Failure.Finding.Lines; expect.Len(t, "the lines of evidence", lines, 3) {
+		expect.Equal(t, "the second line of evidence", lines[1].Text, "S3 has an empty votedFor after this vote")
 	}
 }
 
@@ -228,32 +230,34 @@ func TestTheLastVoteOfAnUnelectedLeaderIsOneFact(t *testing.T) {
 }
 
 func TestALateVoteIsNamedInAnyOrderOfArrival(t *testing.T) {
-	// S1 of five campaigns in term 0 and then in term 1. In an order, o is the arrival of the old vote, r is the new
-	// request, and n is the new vote.
-	for order, isLate := range map[string]bool{"ron": true, "rno": true, "ro": true, "orn": false, "rn": false} {
+	// S1 of five campaigns in term 0 and then in term 1.
+	for order, isLate := range map[string]bool{
+		"new request,old vote,new vote": true, "new request,new vote,old vote": true, "new request,old vote": true,
+		"old vote,new request,new vote": false, "new request,new vote": false,
+	} {
 		r := new(run)
 		for i := range 5 {
 			r.events = append(r.events, tape.Event{Kind: tape.Boot, Server: i, N: 5})
 		}
 		r.send(0, tape.Message{RPC: tape.RequestVote, To: 1, Request: tape.None})
-		for _, step := range order {
+		for step := range strings.SplitSeq(order, ",") {
 			switch step {
-			case 'o':
+			case "old vote":
 				r.send(1, tape.Message{RPC: tape.RequestVote, Request: 0, OK: true})
-			case 'r':
+			case "new request":
 				r.send(0, tape.Message{RPC: tape.RequestVote, To: 3, Request: tape.None, Term: 1})
-			case 'n':
+			case "new vote":
 				r.vote(tape.RequestVote, 2, 0, 1)
 			}
 		}
 
 		failure := Check(r.replicate(0, 0).events, true, nil).Failure
 		if failure == nil {
-			t.Fatalf("order %s (o: old vote, r: new request, n: new vote): got no failure, want %q", order, VoteMajority)
+			t.Fatalf("order %q: got no failure, want %q", order, VoteMajority)
 		}
 		lines := strings.Join(job.Texts(failure.Finding.Lines), "\n")
 		if strings.Contains(lines, "S2 votes for S1 in term 0") != isLate {
-			t.Errorf("order %s (o: old vote, r: new request, n: new vote): got the evidence %q, want the old vote in it: %v", order, lines, isLate)
+			t.Errorf("order %q: the evidence names S2's old vote of term 0: got %v, want %v:\n%s", order, !isLate, isLate, lines)
 		}
 	}
 }
@@ -286,28 +290,32 @@ func TestALeaderWithoutVotesShowsTheLineThatRaisedItsTerm(t *testing.T) {
 		"an unknown line": {elected().change(0, tape.Leader, 2, ""), raise},
 	} {
 		failure := Check(c.run.heartbeat(0, 2).events, true, nil).Failure
-		if failure == nil || !slices.ContainsFunc(failure.Finding.Lines, func(l job.Line) bool { return l.Untimed() == c.want }) {
-			t.Errorf("%s: got the finding %+v, want the fact %q", name, findingIn(failure), c.want)
+		if failure == nil {
+			t.Errorf("%s: got no failure, want one because S1 leads term 2 without votes", name)
+		} else if !slices.ContainsFunc(failure.Finding.Lines, func(l job.Line) bool { return l.Untimed() == c.want }) {
+			t.Errorf("%s: got the evidence %q, want the line %q", name, job.Texts(failure.Finding.Lines), c.want)
 		}
 	}
 }
 
 func TestOnlyAServerThatStillRefusesEveryVoteShowsItsVotedFor(t *testing.T) {
 	for _, relents := range []bool{false, true} {
-		r := newRun()
-		for term := 1; term <= manyRefusals; term++ {
-			r.change(2, tape.Follower, term, "").vote(tape.RequestVote, 2, 1, term)
-			r.events[len(r.events)-2].Message.OK = false
-		}
-		if relents {
-			r.vote(tape.RequestVote, 2, 0, manyRefusals)
-		}
-		r.events = append(r.events, tape.Event{Kind: tape.Found, Server: tape.None, Finding: new(tape.Finding)})
+		t.Run(fmt.Sprint("S3 finally grants a vote=", relents), func(t *testing.T) {
+			r := newRun()
+			for term := 1; term <= manyRefusals; term++ {
+				r.change(2, tape.Follower, term, "").vote(tape.RequestVote, 2, 1, term)
+				r.events[len(r.events)-2].Message.OK = false
+			}
+			if relents {
+				r.vote(tape.RequestVote, 2, 0, manyRefusals)
+			}
+			r.events = append(r.events, tape.Event{Kind: tape.Found, Server: tape.None, Finding: new(tape.Finding)})
 
-		lines := job.Texts(Check(r.events, true, &job.Finding{Rule: job.Progress}).Failure.Finding.Lines)
-		const fact = "0.000s S3 has refused 4 vote requests in a row. The latest request came from S2 in term 4. S3's votedFor is 0 (S1) in term 4"
-		if got := slices.Contains(lines, fact); got == relents {
-			t.Errorf("S3 grants a vote in the end=%v: got the evidence %q, want %q in it only if S3 grants none", relents, lines, fact)
-		}
+			lines := job.Texts(Check(r.events, true, &job.Finding{Rule: job.Progress}).Failure.Finding.Lines)
+			const fact = "0.000s S3 has refused 4 vote requests in a row. The latest request came from S2 in term 4. S3's votedFor is 0 (S1) in term 4"
+			if got := slices.Contains(lines, fact); got == relents {
+				t.Errorf("the evidence contains %q: got %v, want %v:\n%s", fact, got, !relents, strings.Join(lines, "\n"))
+			}
+		})
 	}
 }

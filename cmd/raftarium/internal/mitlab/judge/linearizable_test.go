@@ -71,7 +71,10 @@ func TestTheSearchAgreesWithTryingAllOrders(t *testing.T) {
 		}
 		want := anyOrder(tape.Operation{}, list)
 		if verdicts[want]++; (checkLinearizable(list) == porcupine.Ok) != want {
-			t.Fatalf("seed %d: the search finds %s in %+v, want linearizable: %v", seed, checkLinearizable(list), list, want)
+			for _, a := range list {
+				t.Logf("from event %d to %d: call %+v, result %+v", a.callPos, a.returnPos, a.call, a.result)
+			}
+			t.Fatalf("seed %d: checkLinearizable = %s for the history above, but trying all orders gives linearizable = %v", seed, checkLinearizable(list), want)
 		}
 	}
 	if min(verdicts[true], verdicts[false]) < 200 {
@@ -85,10 +88,10 @@ func TestManyConcurrentAppendsAreDecided(t *testing.T) {
 	for _, a := range list {
 		get.result, _ = execute(get.result, a.call)
 	}
-	expect.Equal(t, "the verdict on the correct value", checkLinearizable(append(list, get)), porcupine.Ok)
+	expect.Equal(t, "the verdict on 200 Appends and a correct Get", checkLinearizable(append(list, get)), porcupine.Ok)
 	get.result.Value += "x"
-	expect.Equal(t, "the verdict on a wrong value", checkLinearizable(append(list, get)), porcupine.Illegal)
+	expect.Equal(t, "the verdict on 200 Appends and a Get with an extra x", checkLinearizable(append(list, get)), porcupine.Illegal)
 	// A Put that can take effect at any time lets all orders of the Appends seem possible.
 	put := access{op: new(operation), call: tape.Operation{Method: tape.Put}, returnPos: never}
-	expect.Equal(t, "the verdict beyond the search's limit", checkLinearizable(append(list, get, put)), porcupine.Unknown)
+	expect.Equal(t, "the verdict when an unfinished Put takes the search beyond its limit", checkLinearizable(append(list, get, put)), porcupine.Unknown)
 }

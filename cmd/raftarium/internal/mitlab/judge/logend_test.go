@@ -42,27 +42,30 @@ func verdictOf(r *run) (rule string, logUnread bool) {
 
 func TestLeftoverElementsAreBlamedOnlyIfARequestCountsThem(t *testing.T) {
 	for seed := range uint64(200) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		r, terms := withLeader(3 + random.IntN(8))
-		end := 1 + random.IntN(len(terms)-1)
-		terms[end-1] = 2
-		r.slice(0, tape.Follower, 2, end-1, terms)
-		if random.IntN(2) == 0 {
-			r.add(tape.Event{Kind: tape.Boot, N: 3}).slice(0, tape.Follower, 2, 0, terms)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			r, terms := withLeader(3 + random.IntN(8))
+			end := 1 + random.IntN(len(terms)-1)
+			terms[end-1] = 2
+			r.slice(0, tape.Follower, 2, end-1, terms)
+			if random.IntN(2) == 0 {
+				r.add(tape.Event{Kind: tape.Boot, N: 3}).slice(0, tape.Follower, 2, 0, terms)
+			}
 
-		announced := []int{0, end, len(terms)}[random.IntN(3)] // 0 means that it doesn't campaign
-		if announced > 0 {
-			r.slice(0, tape.Candidate, 3, len(terms), terms).campaign(0, 3, terms[:announced])
-		}
+			announced := []int{0, end, len(terms)}[random.IntN(3)] // 0 means that it doesn't campaign
+			if announced > 0 {
+				r.slice(0, tape.Candidate, 3, len(terms), terms).campaign(0, 3, terms[:announced])
+			}
 
-		wantRule := ""
-		if announced > end {
-			wantRule = LogMatching
-		}
-		if rule, unread := verdictOf(r); rule != wantRule || unread != (wantRule == "") {
-			t.Errorf("seed %v, slice %v, lastLogIndex %v: got the rule %q and an unread log %v, want %q and %v", seed, terms, announced, rule, unread, wantRule, wantRule == "")
-		}
+			wantRule := ""
+			if announced > end {
+				wantRule = LogMatching
+			}
+			rule, unread := verdictOf(r)
+			input := fmt.Sprintf("terms %v with leftovers after index %d, lastLogIndex %d (0: no RequestVote)", terms, end, announced)
+			expect.Equal(t, input+": broken rule", rule, wantRule)
+			expect.Equal(t, input+": the log is reported as unreadable", unread, wantRule == "")
+		})
 	}
 }
 
@@ -73,8 +76,8 @@ func TestALeaderMayReplaceOnlyElementsAfterItsLastLogIndex(t *testing.T) {
 		r.slice(0, tape.Leader, 2, 3, terms).heartbeat(0, 2)
 		r.slice(0, tape.Leader, 2, 2, []int{1, 1, 2})
 		rule, unread := verdictOf(r)
-		expect.Equal(t, fmt.Sprintf("lastLogIndex %v: broken rule", announced), rule, wantRule)
-		expect.Equal(t, fmt.Sprintf("lastLogIndex %v: the log is unread", announced), unread, wantRule == "")
+		expect.Equal(t, fmt.Sprintf("replacing index 3 after announcing lastLogIndex %v: broken rule", announced), rule, wantRule)
+		expect.Equal(t, fmt.Sprintf("replacing index 3 after announcing lastLogIndex %v: the log is reported as unreadable", announced), unread, wantRule == "")
 	}
 }
 

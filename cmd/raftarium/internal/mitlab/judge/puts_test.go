@@ -85,21 +85,25 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		}, ClerkSuccess, "had replied ErrWrongGroup"},
 		"no group has checked a version": {true, func(s *session) { s.startGroup(1, 7); s.put("d", tape.OK, putAttempt{1, "OK"}) }, "", "had version 2"},
 	} {
-		s := new(session)
-		if c.sharded {
-			s.remark(job.ShardedRemark, 0)
-		}
-		s.startGroup(0, 4)
-		s.put("a", tape.OK, putAttempt{0, "OK"})
-		s.put("b", tape.OK, putAttempt{1, "OK"})
-		c.rest(s)
-		v, text := Verdict{EventsUntilFailure: len(s.events)}, ""
-		v.CheckService(s.events)
-		if v.Failure != nil {
-			text = fmt.Sprint(v.Failure.Finding.Text, v.Failure.Finding.Lines)
-		}
-		expect.Equal(t, fmt.Sprintf("%s: the judge reports a failure (finding: %q)", name, text), text != "", c.text != "")
-		expect.Equal(t, name+": cause", v.Cause, c.cause)
-		expect.Contains(t, name+": finding", text, c.text)
+		t.Run(name, func(t *testing.T) {
+			s := new(session)
+			if c.sharded {
+				s.remark(job.ShardedRemark, 0)
+			}
+			s.startGroup(0, 4)
+			s.put("a", tape.OK, putAttempt{0, "OK"})
+			s.put("b", tape.OK, putAttempt{1, "OK"})
+			c.rest(s)
+			v, text := Verdict{EventsUntilFailure: len(s.events)}, ""
+			v.CheckService(s.events)
+			if v.Failure != nil {
+				text = fmt.Sprint(v.Failure.Finding.Text, v.Failure.Finding.Lines)
+			}
+			expect.Equal(t, "the diagnosed cause", v.Cause, c.cause)
+			if c.text == "" && text != "" {
+				t.Errorf("got the finding %q, want none, because the history is legal", text)
+			}
+			expect.Contains(t, "the finding", text, c.text)
+		})
 	}
 }

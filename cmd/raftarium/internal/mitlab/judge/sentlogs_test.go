@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -31,20 +30,22 @@ func TestRequestsShowBrokenLogsOnlyIfTheirIndexesAreConfirmed(t *testing.T) {
 		"another previous entry":      {request(1, 4, 1, "c", 2, 3), LogMatching},
 		"a leader replaces its entry": {request(0, 3, 1, "x", 3), AppendOnly},
 	} {
-		for _, index := range []int{1, 0} { // of the apply; the second Raft counts differently in its messages
-			events := []tape.Event{{Kind: tape.Boot, N: 3}, {Kind: tape.Boot, Server: 1, N: 3}, {Kind: tape.Apply, Server: 2, N: index, Text: "a"}}
-			for _, more := range [][]tape.Event{request(0, 3, 0, "a", 1), request(0, 3, 1, "c", 1, 3), c.second} {
-				events = append(events, more...)
-			}
-			got := ""
-			if v := Check(events, false, nil); v.Failure != nil {
-				got = v.Failure.Finding.Rule
-			}
-			want := c.rule
-			if index == 0 {
-				want = ""
-			}
-			expect.Equal(t, fmt.Sprintf("%v, first command applied at index %v: broken rule", name, index), got, want)
+		for index, indexes := range map[int]string{1: "confirmed", 0: "contradicted"} { // of the apply; the second Raft counts differently in its messages
+			t.Run(name+"/indexes "+indexes+" by applyCh", func(t *testing.T) {
+				events := []tape.Event{{Kind: tape.Boot, N: 3}, {Kind: tape.Boot, Server: 1, N: 3}, {Kind: tape.Apply, Server: 2, N: index, Text: "a"}}
+				for _, more := range [][]tape.Event{request(0, 3, 0, "a", 1), request(0, 3, 1, "c", 1, 3), c.second} {
+					events = append(events, more...)
+				}
+				got := ""
+				if v := Check(events, false, nil); v.Failure != nil {
+					got = v.Failure.Finding.Rule
+				}
+				want := c.rule
+				if index == 0 {
+					want = ""
+				}
+				expect.Equal(t, "the broken rule (empty for none)", got, want)
+			})
 		}
 	}
 }

@@ -3,7 +3,6 @@
 package probe
 
 import (
-	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -50,21 +49,25 @@ func TestAChangedApplyMsgIsNeverMisread(t *testing.T) {
 
 	for how, change := range changes {
 		for name := range message(true) {
-			fields := message(true)
-			change(fields, name)
-			m := readApply(messageWith(fields))
-			isRead := m.isCommand && m.index == 3 && m.command == "7"
-			namesField := len(m.lacks) == 1 && strings.HasPrefix(m.lacks[0], name+" ") && !m.isCommand
-			if !isRead && !namesField {
-				t.Errorf("a command whose field %s is %s: got %+v, want the command or the name of that field", name, how, m)
-			}
+			t.Run(name+" is "+how, func(t *testing.T) {
+				fields := message(true)
+				change(fields, name)
+				m := readApply(messageWith(fields))
+				isRead := m.isCommand && m.index == 3 && m.command == "7"
+				namesField := len(m.lacks) == 1 && strings.HasPrefix(m.lacks[0], name+" ") && !m.isCommand
+				if !isRead && !namesField {
+					t.Errorf("a command is read as %+v, want either command 7 at index 3, or no command and only %s reported as lacking", m, name)
+				}
 
-			fields = message(false)
-			change(fields, name)
-			m = readApply(messageWith(fields))
-			if m.isCommand || (m.isSnapshot && (m.index != 10 || string(m.snapshot) != "data")) {
-				t.Errorf("a snapshot whose field %s is %s: got %+v, want the snapshot or nothing", name, how, m)
-			}
+				fields = message(false)
+				change(fields, name)
+				m = readApply(messageWith(fields))
+				expect.Equal(t, "a snapshot is read as a command", m.isCommand, false)
+				if m.isSnapshot {
+					expect.Equal(t, "the snapshot's index", m.index, 10)
+					expect.Equal(t, "the snapshot's data", string(m.snapshot), "data")
+				}
+			})
 		}
 	}
 }
@@ -80,22 +83,22 @@ func TestAnApplyMsgFromBefore2018IsRead(t *testing.T) {
 		Command any
 		Image   []byte
 	}
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		message   any
 		isCommand bool
 		lacks     []string
 	}{
-		{withFlag{Index: 3, Command: 7}, true, nil},
-		{withFlag{Command: []byte("data"), IsSnapshot: true}, false, nil},
-		{withData{Index: 3}, true, nil},
-		{withData{Image: []byte("data")}, false, nil},
-		{struct{ Index, Value int }{3, 7}, false, []string{"Command interface{}"}},
-		{7, false, []string{"CommandValid bool", "CommandIndex int", "Command interface{}"}},
+		"a command with IsSnapshot unset": {withFlag{Index: 3, Command: 7}, true, nil},
+		"a snapshot with IsSnapshot set":  {withFlag{Command: []byte("data"), IsSnapshot: true}, false, nil},
+		"a command without snapshot data": {withData{Index: 3}, true, nil},
+		"a snapshot with data":            {withData{Image: []byte("data")}, false, nil},
+		"no Command field":                {struct{ Index, Value int }{3, 7}, false, []string{"Command interface{}"}},
+		"not a struct":                    {7, false, []string{"CommandValid bool", "CommandIndex int", "Command interface{}"}},
 	} {
 		m := readApply(reflect.ValueOf(c.message))
-		expect.Equal(t, fmt.Sprintf("%+v is a command", c.message), m.isCommand, c.isCommand)
+		expect.Equal(t, name+": read as a command", m.isCommand, c.isCommand)
 		if !slices.Equal(m.lacks, c.lacks) {
-			t.Errorf("%+v: got the missing fields %q, want %q", c.message, m.lacks, c.lacks)
+			t.Errorf("%s: got the missing fields %q, want %q", name, m.lacks, c.lacks)
 		}
 	}
 }

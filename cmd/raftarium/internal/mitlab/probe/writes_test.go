@@ -3,10 +3,12 @@
 package probe
 
 import (
+	"fmt"
 	"reflect"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -59,10 +61,8 @@ func TestAnAnonymousStructHidesNoOtherField(t *testing.T) {
 		Election   struct{ Last choice }
 	}
 	l := layoutOf(reflect.TypeFor[server]())
-	got := [][]int{l[job.Term], l[job.Vote]}
-	if want := [][]int{{1, 0}, {2, 0, 0}}; !reflect.DeepEqual(got, want) {
-		t.Errorf("got the field indexes %v for the term and the vote, want %v (Disk.Term and Election.Last.VotedFor)", got, want)
-	}
+	expect.DeepEqual(t, "the term's field index path, which should lead to Disk.Term", l[job.Term], []int{1, 0})
+	expect.DeepEqual(t, "the vote's field index path, which should lead to Election.Last.VotedFor", l[job.Vote], []int{2, 0, 0})
 }
 
 func TestPeersAreNotMistakenForTheLog(t *testing.T) {
@@ -103,13 +103,13 @@ func TestARequestThatCannotBeReadMayHaveAnyCommand(t *testing.T) {
 		"a snapshot":     {tape.InstallSnapshot, packed{}, last},
 		"an unknown RPC": {tape.Other, plain{}, last},
 	} {
-		args := reflect.ValueOf(c.args)
-		m := tape.Message{RPC: c.rpc}
-		readEntries(&m, layoutOf(args.Type()).get(args, job.Log))
-		table := commandTable{last: last}
-		table.noteRequest(&m, args)
-		if table.highestSent != c.want {
-			t.Errorf("%s: the highest command that may have been sent is %d, want %d", name, table.highestSent, c.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			args := reflect.ValueOf(c.args)
+			m := tape.Message{RPC: c.rpc}
+			readEntries(&m, layoutOf(args.Type()).get(args, job.Log))
+			table := commandTable{last: last}
+			table.noteRequest(&m, args)
+			expect.Equal(t, fmt.Sprintf("the highest of the commands %d to %d that may have been sent (0 for none)", firstCommand, last), table.highestSent, c.want)
+		})
 	}
 }

@@ -181,17 +181,19 @@ func TestFollowerStallCountsFromItsLastCatchUpStep(t *testing.T) {
 	}
 	expect.Equal(t, "the stalled server", violations[0].Server, 3)
 	if wait := violations[0].At.Sub(lastStep); wait < check.DefaultBound {
-		t.Errorf("the stall is reported %v after the last step, want at least %v", wait, check.DefaultBound)
+		t.Errorf("the stall is reported %v after S3's last catch-up step, want at least %v", wait, check.DefaultBound)
 	}
 }
 
 // On slow links, a candidate often wins or follows a leader after its last request, and its log then grows.
 func TestACorrectVoteRequestIsNotContrastedWithALaterLog(t *testing.T) {
 	for seed := range 20 {
-		sc := fmt.Sprintf("servers 3\nlatency 200ms\nfor 5s\nseed %d\n", seed)
-		if got := play(t, noBug, sc, check.Violation{Property: check.Progress}).text(); strings.Contains(got, "but its log ends") {
-			t.Errorf("seed %d: got\n%swant no \"but its log ends\", because the request was correct when it was sent", seed, got)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			sc := fmt.Sprintf("servers 3\nlatency 200ms\nfor 5s\nseed %d\n", seed)
+			if got := play(t, noBug, sc, check.Violation{Property: check.Progress}).text(); strings.Contains(got, "but its log ends") {
+				t.Errorf("got the description\n%swant no \"but its log ends\", because the request was correct when it was sent", got)
+			}
+		})
 	}
 }
 
@@ -216,10 +218,12 @@ func TestFailureOfATestIsAStallOnlyIfNoFaultAccountsForIt(t *testing.T) {
 		"no result":                 {withoutResults, "at 100ms put c1 x a\n", true},
 		"a follower does not reply": {ignoringMessages(3, raft.KindAppendEntries), "", true},
 	} {
-		r := play(t, c.bug, scenario(c.scenario), check.Violation{})
-		if got := len(r.sections) > 0; got != c.isStall {
-			t.Errorf("%s: described as a stall: got %t, want %t\n%s", name, got, c.isStall, r.text())
-		}
+		t.Run(name, func(t *testing.T) {
+			r := play(t, c.bug, scenario(c.scenario), check.Violation{})
+			if got := len(r.sections) > 0; got != c.isStall {
+				t.Errorf("the actions %q are described as a stall: got %t, want %t\n%s", c.scenario, got, c.isStall, r.text())
+			}
+		})
 	}
 }
 
@@ -231,8 +235,8 @@ func TestCountsBeginWhereTheHistoryIsComplete(t *testing.T) {
 	}
 	a := evidence{History: &h, view: &cluster.View{Now: events}}
 	from := a.countFrom(0)
-	expect.Equal(t, fmt.Sprintf("timeouts since %d", from), h.timeouts(1, from-1), int(events-from))
+	expect.Equal(t, fmt.Sprintf("timeouts counted from %d ns to %d ns, at one per nanosecond", from, events), h.timeouts(1, from-1), int(events-from))
 	if len(h.records) > maxRecords {
-		t.Errorf("the history holds %v records, want at most %v", len(h.records), maxRecords)
+		t.Errorf("after %v events, the history holds %v records, want at most %v", events, len(h.records), maxRecords)
 	}
 }

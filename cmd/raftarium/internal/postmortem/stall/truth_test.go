@@ -24,20 +24,25 @@ import (
 func TestEachSentenceIsTrueOfItsRun(t *testing.T) {
 	used := map[string]bool{}
 	for seed := range uint64(slow.Count(100, 600)) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		b, text := randomBug(random), randomScenario(random)
-		r := play(t, b, text, check.Violation{Property: check.Progress, Server: pick[raft.ID](random, raft.None, raft.None, 2)})
-		if len(r.sections) == 0 {
-			t.Errorf("seed %v: got no description, want one for:\n%v", seed, text)
-		}
-		for _, section := range r.sections {
-			if untrue := r.untrueClause(section, used); untrue != "" {
-				t.Fatalf("seed %v: %v\n\ndescription:\n%v\nscenario:\n%v", seed, untrue, r.text(), text)
+		passed := t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			b, text := randomBug(random), randomScenario(random)
+			r := play(t, b, text, check.Violation{Property: check.Progress, Server: pick[raft.ID](random, raft.None, raft.None, 2)})
+			if len(r.sections) == 0 {
+				t.Errorf("got no description, want one for:\n%v", text)
 			}
+			for _, section := range r.sections {
+				if untrue := r.untrueClause(section, used); untrue != "" {
+					t.Fatalf("%v\n\ndescription:\n%v\nscenario:\n%v", untrue, r.text(), text)
+				}
+			}
+		})
+		if !passed {
+			return
 		}
 	}
 	if want := len(claims) / 2; len(used) < want {
-		t.Errorf("the runs cover %d of the %d sentence patterns in claims, want at least %d", len(used), len(claims), want)
+		t.Errorf("the runs cover %d of the %d sentence patterns in claims_test.go, want at least %d", len(used), len(claims), want)
 	}
 }
 
@@ -143,14 +148,14 @@ func (c *reading) read(section Section, used map[string]bool) string {
 			}
 			used[claims[i].pattern] = true
 			if !claims[i].holds(c, claims[i].expression().FindStringSubmatch(clause)[1:]) {
-				return fmt.Sprintf("the clause %q (row of %v) contradicts the run's log, according to the check for %#q", clause, c.row, claims[i].pattern)
+				return fmt.Sprintf("the clause %q is false for this run, counting from %v (checked by %#q in claims_test.go)", clause, Time(c.from), claims[i].pattern)
 			}
 		}
 		return ""
 	}
 
 	if problem := untrue(section.Heading, ". "); problem != "" {
-		return problem
+		return "in a heading, " + problem
 	}
 	for _, row := range section.Rows {
 		if row.Label == "" {
@@ -160,7 +165,7 @@ func (c *reading) read(section Section, used map[string]bool) string {
 		}
 		for _, c.row = range serversIn(row.Label) {
 			if problem := untrue(strings.Replace(row.Text, ", and never replied", "; never replied", 1), "; "); problem != "" {
-				return problem
+				return fmt.Sprintf("in the row of S%d, %s", c.row, problem)
 			}
 		}
 	}
