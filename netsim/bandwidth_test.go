@@ -1,6 +1,7 @@
 package netsim
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -35,9 +36,9 @@ func TestMessagesQueueUpOnTheirOwnLink(t *testing.T) {
 		s.SendSized(2, 1, 2, 2, 1000, 0)
 		s.SendSized(1, 3, 3, 3, 2000, 0)
 		got, _ := arrivals(s)
-		expect.DeepEqual(t, name+": arrival times", got, []time.Duration{6 * ms, 7 * ms, 15 * ms, 16 * ms})
+		expect.DeepEqual(t, name+": arrival times (1 kB on 2->1, 2 kB on 1->3, 10 kB and 1 kB on 1->2)", got, []time.Duration{6 * ms, 7 * ms, 15 * ms, 16 * ms})
 	}
-	expect.Equal(t, "MaxLatency()", s.MaxLatency(), 15*ms)
+	expect.Equal(t, "MaxLatency() with 5ms of latency and 10ms to transmit 10 kB", s.MaxLatency(), 15*ms)
 }
 
 func TestLinkWithABandwidthKeepsTheOrder(t *testing.T) {
@@ -45,7 +46,9 @@ func TestLinkWithABandwidthKeepsTheOrder(t *testing.T) {
 	for i := range 100 {
 		s.SendSized(1, 2, i, uint64(i), 10, 0)
 	}
-	if _, got := arrivals(s); len(got) != 100 || !slices.IsSorted(got) {
+	_, got := arrivals(s)
+	expect.Equal(t, "delivered messages", len(got), 100)
+	if !slices.IsSorted(got) {
 		t.Errorf("the messages arrived in the order %v, want 0 to 99", got)
 	}
 }
@@ -58,7 +61,7 @@ func TestCutEmptiesTheQueue(t *testing.T) {
 	s.MendAll()
 	s.SendSized(1, 2, 2, 2, 1000, 0)
 	got, _ := arrivals(s)
-	expect.DeepEqual(t, "arrival times after the link was mended", got, []time.Duration{time.Second})
+	expect.DeepEqual(t, "arrival times, with 1 kB sent at 1 kB/s after the link was mended", got, []time.Duration{time.Second})
 }
 
 func TestParseBandwidthAcceptsOnlyValidRates(t *testing.T) {
@@ -66,7 +69,7 @@ func TestParseBandwidthAcceptsOnlyValidRates(t *testing.T) {
 		if got, err := ParseBandwidth(text); got != want || err != nil {
 			t.Errorf("ParseBandwidth(%q) = %d, %v; want %d", text, got, err, want)
 		}
-		expect.Equal(t, "formatted bandwidth", want.String(), text)
+		expect.Equal(t, fmt.Sprintf("Bandwidth(%d).String()", want), want.String(), text)
 	}
 	for _, text := range []string{"", "10", "10MB", "0Mbit", "-1Mbit", "+1Mbit", ".5Mbit", "0.9kbit", "999bit", "9600.5bit", "1.0001kbit", "1001Gbit", "99999999999999999999Gbit"} {
 		if got, err := ParseBandwidth(text); err == nil {

@@ -29,7 +29,7 @@ func TestLookingAtChoicesChangesNothing(t *testing.T) {
 		t.Fatalf("got %d events after a call of Choices, want 2: %+v", len(b), b)
 	}
 	if a[0].Node != b[0].Node {
-		t.Errorf("the first event is on node %d, but on node %d after a call of Choices; want the same", a[0].Node, b[0].Node)
+		t.Errorf("of two simultaneous timers, node %d's fires first after a call of Choices, want node %d's, as without the call", b[0].Node, a[0].Node)
 	}
 }
 
@@ -38,8 +38,8 @@ func TestTheDiskOfAPausedNodeIsAmongTheChoices(t *testing.T) {
 	s.Write(1, 1, 0)
 	s.Send(2, 1, nil, 77, 0)
 	s.Pause(1)
-	if c := s.Choices(nil); len(c) != 1 || c[0].Kind != Written {
-		t.Errorf("got the choices %+v, want only the write", c)
+	if c := s.Choices(nil); expect.Len(t, "choices of a paused node with a write and an incoming message", c, 1) {
+		expect.Equal(t, "the only choice's kind", c[0].Kind, Written)
 	}
 }
 
@@ -63,7 +63,7 @@ func TestStateEncodingCoversRelevantFields(t *testing.T) {
 		prepare(s)
 		b := string(s.AppendState(nil))
 		if other, ok := seen[b]; ok {
-			t.Errorf("%q and %q have the same encoding, want different ones", name, other)
+			t.Errorf("the states %q and %q have the same encoding, want different ones", name, other)
 		}
 		seen[b] = name
 		// The state does not include the time, and whether a message for a paused node is
@@ -110,7 +110,9 @@ func TestClonesAreIndependentAndDeterministic(t *testing.T) {
 		t.Fatal("running the clone changed the original's state, want it unchanged")
 	}
 	c, d := s.Clone(), s.Clone()
-	expect.Equal(t, "hash of a clone's events, compared with a second clone's", play(c, 2000), play(d, 2000))
+	if play(c, 2000) != play(d, 2000) {
+		t.Errorf("two clones of one state ran different events (ending at %v and %v), want identical runs", c.Now(), d.Now())
+	}
 	if play(s, 2000) == 0 {
 		t.Error("the original has no more events after it was cloned, want it to keep running")
 	}
@@ -132,7 +134,7 @@ func TestTakeExecutesAnyChoiceWithoutAdvancingTime(t *testing.T) {
 		s.Take(choices[len(choices)-1], &ev)
 		seen[ev.Kind]++
 		if s.Now() != 0 {
-			t.Fatalf("Take moved the time to %v, want 0", s.Now())
+			t.Fatalf("taking a %v event moved the time to %v, want 0s", ev.Kind, s.Now())
 		}
 		choices = s.Choices(nil)
 	}

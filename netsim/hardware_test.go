@@ -1,19 +1,20 @@
 package netsim
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	"raftarium/internal/testutil/expect"
 )
 
-func TestDriftRoundTrips(t *testing.T) {
+func TestParseDriftRoundTripsAndRefusesInvalidText(t *testing.T) {
 	for text, want := range map[string]Drift{
 		"+10%": 100_000, "-0.5%": -5000, "0%": 0, "0": 0, "25%": 250_000, "-90%": MinDrift, "+900%": MaxDrift, "+0.0001%": 1,
 	} {
 		d, err := ParseDrift(text)
 		if err != nil || d != want {
-			t.Errorf("ParseDrift(%q) = %d, %v; want %d", text, d, err, want)
+			t.Errorf("ParseDrift(%q) = %d ppm, %v; want %d ppm", text, d, err, want)
 			continue
 		}
 		if again, err := ParseDrift(d.String()); err != nil || again != d {
@@ -55,29 +56,27 @@ func TestTimersRunByTheClockOfTheirNode(t *testing.T) {
 		s.SetTimer(n, 0, Exactly(100*time.Millisecond), 0)
 	}
 	c := s.Clone()
-	expect.DeepEqual(t, "timeouts at double speed", fired(s, 1), []Time{Time(50 * time.Millisecond)})
-	expect.DeepEqual(t, "timeouts without drift", fired(c, 2), []Time{Time(100 * time.Millisecond)})
+	expect.DeepEqual(t, "expiry of a 100ms timer at double speed", fired(s, 1), []Time{Time(50 * time.Millisecond)})
+	expect.DeepEqual(t, "expiry of a 100ms timer without drift", fired(c, 2), []Time{Time(100 * time.Millisecond)})
 }
 
 func TestSetClockRescalesRunningTimers(t *testing.T) {
 	for drift, want := range map[Drift]time.Duration{
 		1_000_000: 70 * time.Millisecond, -500_000: 160 * time.Millisecond,
 	} {
-		s := New(1, 1, Network{})
-		s.SetTimer(1, 0, Exactly(100*time.Millisecond), 0)
-		s.AdvanceTo(Time(40 * time.Millisecond))
-		s.SetClock(1, drift)
-		if left, _, ok := s.TimerLeft(1, 0); !ok || left != want-40*time.Millisecond {
-			t.Errorf("drift %v: TimerLeft = %v, running = %t; want %v, true", drift, left, ok, want-40*time.Millisecond)
-		}
-		if got := fired(s.Clone(), 1); len(got) != 1 || got[0] != Time(want) {
-			t.Errorf("with a drift of %v from 40ms on, a 100ms timer fired at %v, want once at %v", drift, got, want)
-		}
-		// After another change back, the timer is the same as without any change.
-		s.SetClock(1, 0)
-		if got := fired(s, 1); len(got) != 1 || got[0] != Time(100*time.Millisecond) {
-			t.Errorf("after a drift of %v was undone, the timer fired at %v, want once at 100ms", drift, got)
-		}
+		t.Run(fmt.Sprintf("100ms timer, drift %v from 40ms on", drift), func(t *testing.T) {
+			s := New(1, 1, Network{})
+			s.SetTimer(1, 0, Exactly(100*time.Millisecond), 0)
+			s.AdvanceTo(Time(40 * time.Millisecond))
+			s.SetClock(1, drift)
+			left, _, running := s.TimerLeft(1, 0)
+			expect.Equal(t, "the timer is running", running, true)
+			expect.Equal(t, "time left", left, want-40*time.Millisecond)
+			expect.DeepEqual(t, "expiry times", fired(s.Clone(), 1), []Time{Time(want)})
+			// After another change back, the timer is the same as without any change.
+			s.SetClock(1, 0)
+			expect.DeepEqual(t, "expiry times after undoing the drift", fired(s, 1), []Time{Time(100 * time.Millisecond)})
+		})
 	}
 }
 
@@ -85,8 +84,8 @@ func TestSetDiskAffectsOneDiskUntilReset(t *testing.T) {
 	s := New(1, 2, Network{Disk: time.Millisecond})
 	s.SetDisk(1, 20*time.Millisecond)
 	s.Crash(1) // does not change the disk
-	expect.Equal(t, "DiskTime(1)", s.DiskTime(1), 20*time.Millisecond)
-	expect.Equal(t, "DiskTime(2)", s.DiskTime(2), time.Millisecond)
+	expect.Equal(t, "DiskTime(1) after SetDisk and a crash", s.DiskTime(1), 20*time.Millisecond)
+	expect.Equal(t, "DiskTime of the untouched node 2", s.DiskTime(2), time.Millisecond)
 	expect.Equal(t, "MaxDisk()", s.MaxDisk(), 20*time.Millisecond)
 	s.Write(1, 1, 0)
 	var ev Event
@@ -103,9 +102,10 @@ func TestOnAFullDiskWritesWaitInOrder(t *testing.T) {
 	s.Write(1, 1, 0)
 	s.SetFull(1, true)
 	s.Write(1, 2, 0)
-	if !s.Next(Time(time.Second), &ev) || ev.Key != 1 {
-		t.Fatalf("got %+v, want write 1, which began before the disk was full", ev)
+	if !s.Next(Time(time.Second), &ev) {
+		t.Fatal("no write finished, want write 1, which began before the disk was full")
 	}
+	expect.Equal(t, "number of the write that finished on the full disk", ev.Key, 1)
 	s.Write(1, 3, 0)
 	if s.Next(Time(time.Second), &ev) {
 		t.Fatalf("got the event %+v while the disk is full, want none", ev)
@@ -116,11 +116,11 @@ func TestOnAFullDiskWritesWaitInOrder(t *testing.T) {
 	if string(full) == string(s.AppendState(nil)) {
 		t.Error("the encoded state is the same with a full and a free disk, want them to differ")
 	}
-	if seq, busy := s.Writing(1); seq != 3 || !busy {
-		t.Errorf("with free space, Writing(1) = %d, %t; want 3, true", seq, busy)
-	}
+	seq, busy := s.Writing(1)
+	expect.Equal(t, "the disk is writing once there is space", busy, true)
+	expect.Equal(t, "number of the write in progress (2 and 3 are batched)", seq, 3)
 	expect.Equal(t, "a write finishes once there is space", s.Next(Time(2*time.Second), &ev), true)
-	expect.Equal(t, "the finished write", ev.Key, 3)
+	expect.Equal(t, "number of the finished write", ev.Key, 3)
 	expect.Equal(t, "time of the write", s.Now(), Time(1010*time.Millisecond))
 
 	// A crash discards the waiting writes, but frees no space.
@@ -131,7 +131,7 @@ func TestOnAFullDiskWritesWaitInOrder(t *testing.T) {
 	expect.Equal(t, "the disk is full after a crash", s.Full(1), true)
 	expect.Equal(t, "a write finishes on the full disk", s.Next(Time(time.Hour), &ev), false)
 	s.SetFull(1, false)
-	if !s.Next(Time(time.Hour), &ev) || ev.Key != 1 {
-		t.Errorf("after a crash and with free space: got the event %+v, want write 1", ev)
+	if expect.Equal(t, "a write finishes after a crash, once there is space", s.Next(Time(time.Hour), &ev), true) {
+		expect.Equal(t, "number of the write that finished after the crash", ev.Key, 1)
 	}
 }

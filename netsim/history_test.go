@@ -1,6 +1,7 @@
 package netsim
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -42,24 +43,26 @@ func (l *modelledLink) send(m int, sized bool) {
 
 func TestResendRepeatsTheLastDistinctMessagesOfEachClone(t *testing.T) {
 	for seed := range uint64(slow.Count(6, 30)) {
-		r := rand.New(rand.NewPCG(seed, 0))
-		net := Network{Latency: Range{time.Millisecond, 9 * time.Millisecond}, Loss: Percent(30), Duplicate: Percent(20), Reorder: Percent(20)}
-		links := []*modelledLink{{sim: New(seed, 2, net)}}
-		kinds := 1 + r.IntN(3*ResendLimit)
-		for range 40 {
-			l := links[r.IntN(len(links))]
-			for range r.IntN(2*maxHistoryLength) >> r.IntN(10) {
-				l.send(r.IntN(kinds), seed%2 == 0)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 0))
+			net := Network{Latency: Range{time.Millisecond, 9 * time.Millisecond}, Loss: Percent(30), Duplicate: Percent(20), Reorder: Percent(20)}
+			links := []*modelledLink{{sim: New(seed, 2, net)}}
+			kinds := 1 + r.IntN(3*ResendLimit)
+			for round := range 40 {
+				l := links[r.IntN(len(links))]
+				for range r.IntN(2*maxHistoryLength) >> r.IntN(10) {
+					l.send(r.IntN(kinds), seed%2 == 0)
+				}
+				l.sim.Cut(1, 2, r.IntN(2) == 0)
+				if r.IntN(3) == 0 {
+					links = append(links, &modelledLink{l.sim.Clone(), slices.Clone(l.want)})
+				}
+				l = links[r.IntN(len(links))]
+				if got := resent(l.sim, 1, 2); !slices.Equal(got, l.want) {
+					t.Fatalf("round %d: payloads that Resend(1, 2) delivered, oldest first:\n got %v\nwant %v", round, got, l.want)
+				}
 			}
-			l.sim.Cut(1, 2, r.IntN(2) == 0)
-			if r.IntN(3) == 0 {
-				links = append(links, &modelledLink{l.sim.Clone(), slices.Clone(l.want)})
-			}
-			l = links[r.IntN(len(links))]
-			if got := resent(l.sim, 1, 2); !slices.Equal(got, l.want) {
-				t.Fatalf("seed %d: resent the messages %v, want %v", seed, got, l.want)
-			}
-		}
+		})
 	}
 }
 
@@ -72,10 +75,10 @@ func TestResendRepeatsAtMost64Messages(t *testing.T) {
 	if len(got) != 64 {
 		t.Fatalf("got %d resent messages, want 64: %+v", len(got), got)
 	}
-	expect.Equal(t, "first resent message", got[0], 36)
+	expect.Equal(t, "first resent message (the last 64 of 0 to 99)", got[0], 36)
 	if !slices.IsSorted(got) {
 		t.Errorf("resent %v, want ascending order", got)
 	}
-	expect.Equal(t, "HasSent on the reverse link", s.HasSent(2, 1), false)
-	expect.Equal(t, "messages resent on the reverse link", s.Resend(2, 1, 0), 0)
+	expect.Equal(t, "HasSent on the unused reverse link", s.HasSent(2, 1), false)
+	expect.Equal(t, "messages resent on the unused reverse link", s.Resend(2, 1, 0), 0)
 }

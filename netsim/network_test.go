@@ -1,6 +1,7 @@
 package netsim
 
 import (
+	"fmt"
 	"maps"
 	"math/rand/v2"
 	"slices"
@@ -58,13 +59,16 @@ func TestCutsListsUnmendedLinks(t *testing.T) {
 
 		sorted := slices.SortedFunc(maps.Values(want), func(a, b Cut) int { return int(a.From-b.From)*1000 + int(a.To-b.To) })
 		if !slices.Equal(s.Cuts(), sorted) {
-			t.Fatalf("step %d: the cuts are %v, want %v", step, s.Cuts(), sorted)
+			t.Fatalf("step %d: Cuts():\n got %+v\nwant %+v", step, s.Cuts(), sorted)
 		}
 		for _, to := range nodes {
 			_, isCut := want[link{l.from, to}]
 			s.Send(l.from, to, nil, 1, 0)
-			if lost := timeline(s)[0].Kind == Lost; lost != isCut || s.IsCut(l.from, to) != isCut {
-				t.Fatalf("step %d, from %d to %d: message lost = %v, IsCut = %v; want %v for both", step, l.from, to, lost, s.IsCut(l.from, to), isCut)
+			if lost := timeline(s)[0].Kind == Lost; lost != isCut {
+				t.Fatalf("step %d: message from %d to %d lost = %v, but link cut = %v; want them equal", step, l.from, to, lost, isCut)
+			}
+			if got := s.IsCut(l.from, to); got != isCut {
+				t.Fatalf("step %d: IsCut(%d, %d) = %v, want %v", step, l.from, to, got, isCut)
 			}
 		}
 	}
@@ -84,10 +88,9 @@ func TestLinkLatencyLastsUntilNetworkLatencyChanges(t *testing.T) {
 		{"a faster link", func() { s.SetLatency(2, 1, Exactly(ms)) }, 2 * ms, ms, 2 * ms},
 	} {
 		step.change()
-		got := []time.Duration{delayOf(s, 1, 2), delayOf(s, 2, 1), s.MaxLatency()}
-		if want := []time.Duration{step.there, step.back, step.worst}; !slices.Equal(got, want) {
-			t.Errorf("%s: the delays from 1 to 2 and from 2 to 1, and MaxLatency(), are %v, want %v", step.name, got, want)
-		}
+		expect.Equal(t, "delay from 1 to 2 after setting "+step.name, delayOf(s, 1, 2), step.there)
+		expect.Equal(t, "delay from 2 to 1 after setting "+step.name, delayOf(s, 2, 1), step.back)
+		expect.Equal(t, "MaxLatency() after setting "+step.name, s.MaxLatency(), step.worst)
 	}
 
 	s.SetLatency(3, 1, Exactly(time.Second))
@@ -109,19 +112,22 @@ func TestFaultsHappenWithinTheirRangeOfTime(t *testing.T) {
 		{"reordering adds one to four latencies", Network{Latency: latency, Reorder: Always}, false, Range{20 * ms, 50 * ms}},
 		{"reordering adds at least a millisecond", Network{Reorder: Always}, false, Range{ms, 4 * ms}},
 	} {
-		s := New(1, 2, c.net)
-		s.Cut(1, 2, c.cut)
-		for i := range uint64(200) {
-			s.Send(1, 2, nil, i, 0)
-		}
-		all := timeline(s)
-		got := Range{all[0].at, all[len(all)-1].at}
-		margin := (c.want.Max - c.want.Min) / 10
-		inside := got.Min >= c.want.Min && got.Max <= c.want.Max
-		spread := got.Min <= c.want.Min+margin && got.Max >= c.want.Max-margin
-		if !inside || !spread {
-			t.Errorf("%s: the events span %v, want them to span nearly all of %v, and no more", c.name, got, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			s := New(1, 2, c.net)
+			s.Cut(1, 2, c.cut)
+			for i := range uint64(200) {
+				s.Send(1, 2, nil, i, 0)
+			}
+			all := timeline(s)
+			got := Range{all[0].at, all[len(all)-1].at}
+			margin := (c.want.Max - c.want.Min) / 10
+			if got.Min < c.want.Min || got.Min > c.want.Min+margin {
+				t.Errorf("the first event of 200 messages is at %v, want %v", got.Min, Range{c.want.Min, c.want.Min + margin})
+			}
+			if got.Max < c.want.Max-margin || got.Max > c.want.Max {
+				t.Errorf("the last event of 200 messages is at %v, want %v", got.Max, Range{c.want.Max - margin, c.want.Max})
+			}
+		})
 	}
 }
 
@@ -129,8 +135,8 @@ func TestADuplicateHasItsOwnLatency(t *testing.T) {
 	s := New(1, 2, Network{Latency: Range{ms, time.Second}, Duplicate: Always})
 	s.Send(1, 2, "m", 1, 0)
 	all := timeline(s)
-	if len(all) != 2 || all[0].at == all[1].at {
-		t.Fatalf("the events are %+v, want two at different times", all)
+	if expect.Len(t, "events of a duplicated message", all, 2) && all[0].at == all[1].at {
+		t.Errorf("the message and its copy both arrive at %v, want different times", all[0].at)
 	}
 	for _, ev := range all {
 		if due := ev.Flight().Due.Duration(); ev.at != due {
@@ -174,17 +180,16 @@ func TestDropOnTheWayLosesAllMessagesWithThePayload(t *testing.T) {
 	s.Send(1, 3, dropped, 1, 0)
 	s.Send(1, 2, other, 2, 0)
 	s.AdvanceTo(Time(2 * ms))
-	if first, again := s.DropOnTheWay(dropped), s.DropOnTheWay(dropped); !first || again {
-		t.Errorf("two calls of DropOnTheWay return %v and %v, want true and false", first, again)
-	}
+	expect.Equal(t, "the first DropOnTheWay finds a message", s.DropOnTheWay(dropped), true)
+	expect.Equal(t, "the second DropOnTheWay finds a message", s.DropOnTheWay(dropped), false)
 	all := timeline(s)
-	if len(all) != 3 || all[2].Kind != Delivery {
+	if len(all) != 3 {
 		t.Fatalf("the events are %+v, want two losses and a delivery", all)
 	}
+	expect.Equal(t, "event of the message with another payload", all[2].Kind, Delivery)
 	for _, ev := range all[:2] {
-		if ev.Why() != LostDropped || ev.at != 6*ms {
-			t.Errorf("message %d was lost as %q at %v, want it dropped at 6ms", ev.Number, ev.Why(), ev.at)
-		}
+		expect.Equal(t, fmt.Sprint("reason for the loss of message ", ev.Number), ev.Why(), LostDropped)
+		expect.Equal(t, fmt.Sprint("time of the loss of message ", ev.Number), ev.at, 6*ms)
 	}
 }
 
@@ -227,18 +232,16 @@ func TestARecordingDecidesTheFateOfItsMessages(t *testing.T) {
 	s.SendRecorded(1, 2, "cut", 3, 0, 7*ms, 3*ms)
 
 	type fate struct {
-		payload any
-		why     Loss
-		at      time.Duration
+		Payload any
+		Loss    Loss
+		At      time.Duration
 	}
 	var got []fate
 	for _, ev := range timeline(s) {
 		got = append(got, fate{ev.Payload, ev.Why(), ev.at})
 	}
 	want := []fate{{"lost", LostRandomly, 2 * ms}, {"cut", LostCut, 3 * ms}, {"arrives", NotLost, 7 * ms}}
-	if !slices.Equal(got, want) {
-		t.Errorf("the messages' {payload, loss, time} are %v, want %v", got, want)
-	}
+	expect.DeepEqual(t, "fates of the recorded messages", got, want)
 }
 
 func TestLoseTurnsADeliveryIntoALoss(t *testing.T) {
@@ -257,8 +260,7 @@ func TestBacklogIsTheTimeToTransmitTheQueue(t *testing.T) {
 	s.SendSized(1, 2, nil, 1, 10, 0)
 	s.SendSized(1, 2, nil, 2, 20, 0)
 	s.AdvanceTo(Time(4 * ms))
-	got := []time.Duration{s.Backlog(1, 2), s.Backlog(2, 1), s.Backlog(1, 3)}
-	if want := []time.Duration{26 * ms, 0, 0}; !slices.Equal(got, want) {
-		t.Errorf("the backlogs of the links 1->2, 2->1 and 1->3 are %v, want %v", got, want)
-	}
+	expect.Equal(t, "Backlog(1, 2), 4ms after queueing 30ms of data", s.Backlog(1, 2), 26*ms)
+	expect.Equal(t, "backlog of the unused link 2->1", s.Backlog(2, 1), 0)
+	expect.Equal(t, "backlog of the unused link 1->3", s.Backlog(1, 3), 0)
 }

@@ -1,7 +1,6 @@
 package netsim
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -34,8 +33,11 @@ func TestNextOverwritesAnEventOfAnotherKind(t *testing.T) {
 	s.Send(1, 2, "m", 7, 0)
 	s.Write(1, 9, 0)
 	all := timeline(s) // with one Event for all three
+	if len(all) < 3 {
+		t.Fatalf("got the events %+v, want a timer, a delivery and a write", all)
+	}
 
-	expect.Equal(t, "the delivery's Key", all[1].Key, 0)
+	expect.Equal(t, "the delivery's Key, after a timer with Key 5", all[1].Key, 0)
 	expect.Equal(t, "the delivery's Sent", all[1].Sent, 1)
 	expect.Equal(t, "the delivery's Number", all[1].Number, 1)
 	ev := all[2]
@@ -58,11 +60,11 @@ func TestEachSettingOfATimerDrawsItsOwnDuration(t *testing.T) {
 	}
 
 	drain(s, far)
-	for key := range 2 { // one has expired, and the other was never set
+	for key, name := range []string{"the expired timer", "a timer that was never set"} {
 		left, total, running := s.TimerLeft(1, key)
-		expect.Equal(t, fmt.Sprintf("timer %d: running", key), running, false)
-		expect.Equal(t, fmt.Sprintf("timer %d: time left", key), left, 0)
-		expect.Equal(t, fmt.Sprintf("timer %d: total time", key), total, 0)
+		expect.Equal(t, name+": running", running, false)
+		expect.Equal(t, name+": time left", left, 0)
+		expect.Equal(t, name+": total time", total, 0)
 	}
 }
 
@@ -74,12 +76,12 @@ func TestATimerReportsTheTimeThatItWaitedUnderChangingClocks(t *testing.T) {
 	s.SetClock(1, Drift(Always)) // twice as fast
 	s.SetClock(2, MinDrift)
 
-	if slowest, fastest := s.Clocks(); slowest != MinDrift || fastest != Drift(Always) {
-		t.Errorf("the clocks range from %v to %v, want -90%% to +100%%", slowest, fastest)
-	}
+	slowest, fastest := s.Clocks()
+	expect.Equal(t, "slowest clock's drift", slowest, MinDrift)
+	expect.Equal(t, "fastest clock's drift", fastest, Drift(Always))
 	all := drain(s, never)
-	if len(all) != 1 || all[0].Waited != 7*ms {
-		t.Errorf("the events are %+v, want one timer that waited 7ms, and none beyond the end of time", all)
+	if expect.Len(t, "expired timers (the slowed 100-year timer must never fire)", all, 1) {
+		expect.Equal(t, "wait of a 10ms timer whose clock doubled its speed at 4ms", all[0].Waited, 7*ms)
 	}
 }
 
@@ -106,14 +108,14 @@ func TestASteadyRunNeedsNoMoreMemory(t *testing.T) {
 			}
 		}
 	}
-	size := func() []int {
-		return []int{cap(s.queue.slab), cap(s.queue.heap), cap(s.queue.lanes[1].refs), len(s.draws.counts.slots)}
+	size := func() map[string]int {
+		return map[string]int{"slab": cap(s.queue.slab), "heap": cap(s.queue.heap), "lane": cap(s.queue.lanes[1].refs), "draw counts": len(s.draws.counts.slots)}
 	}
 	run()
 	before := size()
 	run()
 	run()
-	expect.DeepEqual(t, "capacities of the slab, heap, lane and draw counts after two more rounds", size(), before)
+	expect.DeepEqual(t, "capacities after three equal runs, compared with after the first", size(), before)
 	if s.Pending() > 20 {
 		t.Errorf("pending events: got %v, want at most 20", s.Pending())
 	}
@@ -122,6 +124,6 @@ func TestASteadyRunNeedsNoMoreMemory(t *testing.T) {
 func TestNewCapsTheNodesAtMaxNodes(t *testing.T) {
 	most := New(1, MaxNodes, Network{}).AppendState(nil)
 	if got := New(1, 1000, Network{}).AppendState(nil); !slices.Equal(got, most) {
-		t.Errorf("a network of 1000 nodes has a state of %d bytes, want the %d of MaxNodes", len(got), len(most))
+		t.Errorf("a network of 1000 nodes (%d bytes of state) differs from one of MaxNodes (%d bytes), want equal states", len(got), len(most))
 	}
 }

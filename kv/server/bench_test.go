@@ -89,7 +89,7 @@ func BenchmarkServe(b *testing.B) {
 					out.Reset()
 					s.Step(&applied, out)
 					if len(out.Replies) != clients {
-						b.Fatalf("got %v replies, want %v", len(out.Replies), clients)
+						b.Fatalf("got %v replies to the applied entries, want %v, one per client", len(out.Replies), clients)
 					}
 				}
 			}

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"bytes"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -29,43 +28,44 @@ func commands(r *rand.Rand, from raft.Index, n int) []raft.Entry {
 // also applies if their logs differ later, and while others append to the same values.
 func TestResumingFromACheckpointEqualsApplyingTheLog(t *testing.T) {
 	for seed := range uint64(60) {
-		r := rand.New(rand.NewPCG(seed, 1))
-		log := commands(r, 1, 300)
-		donor, at := newRig(t), 1+r.IntN(len(log)-1)
-		donor.apply(log[:at]...)
-		c := donor.s.(*machine).Checkpoint()
-		clone := donor.s.Clone()
-		rigs := []*rig{donor, {t: t, s: clone}}
-		for range 3 {
-			again := newRig(t)
-			if !again.s.(*machine).Resume(c) {
-				t.Fatalf("seed %v: Resume on a new server = false, want true", seed)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 1))
+			log := commands(r, 1, 300)
+			donor, at := newRig(t), 1+r.IntN(len(log)-1)
+			donor.apply(log[:at]...)
+			c := donor.s.(*machine).Checkpoint()
+			clone := donor.s.Clone()
+			rigs := []*rig{donor, {t: t, s: clone}}
+			for range 3 {
+				again := newRig(t)
+				if !again.s.(*machine).Resume(c) {
+					t.Fatal("Resume on a new server = false, want true")
+				}
+				rigs = append(rigs, again)
 			}
-			rigs = append(rigs, again)
-		}
-		// The logs differ from some index on, which only an incorrect Raft allows.
-		part := at + r.IntN(len(log)-at)
-		logs := make([][]raft.Entry, len(rigs))
-		for i := range rigs {
-			logs[i] = log
-			if i%2 == 1 {
-				logs[i] = append(log[:part:part], commands(r, raft.Index(part+1), 100)...)
-			}
-		}
-		for k := at; k < len(log)+100; k += 7 {
-			for i, x := range rigs {
-				if k < len(logs[i]) {
-					x.apply(logs[i][k:min(k+7, len(logs[i]))]...)
+			// The logs differ from some index on, which only an incorrect Raft allows.
+			part := at + r.IntN(len(log)-at)
+			logs := make([][]raft.Entry, len(rigs))
+			for i := range rigs {
+				logs[i] = log
+				if i%2 == 1 {
+					logs[i] = append(log[:part:part], commands(r, raft.Index(part+1), 100)...)
 				}
 			}
-		}
-		for i, x := range rigs {
-			all := newRig(t)
-			all.apply(logs[i]...)
-			if !bytes.Equal(x.s.AppendState(nil), all.s.AppendState(nil)) {
-				t.Fatalf("seed %v: server %v has the status\n%+v\nwant the state after applying its whole log:\n%+v", seed, i, x.status(), all.status())
+			for k := at; k < len(log)+100; k += 7 {
+				for i, x := range rigs {
+					if k < len(logs[i]) {
+						x.apply(logs[i][k:min(k+7, len(logs[i]))]...)
+					}
+				}
 			}
-		}
+			for i, x := range rigs {
+				all := newRig(t)
+				all.apply(logs[i]...)
+				name := []string{"the checkpoint's source", "its clone", "resumed server 1", "resumed server 2", "resumed server 3"}[i]
+				x.wantState(fmt.Sprintf("%s (checkpoint at index %d), compared with applying its whole log", name, at), all.state())
+			}
+		})
 	}
 }
 
@@ -90,10 +90,12 @@ func TestResumeRefusesAnIncompatibleCheckpoint(t *testing.T) {
 		}(),
 		"an unanswered proposal": func() *rig { r := newRig(t); r.propose(command(1, 2, app("a", "2"))); return r }(),
 	} {
-		before := r.s.AppendState(nil)
-		where := name + ": "
-		expect.Equal(t, where+"Resume succeeds", r.s.(*machine).Resume(c), false)
-		expect.Equal(t, where+"state is unchanged", bytes.Equal(r.s.AppendState(nil), before), true)
+		t.Run(name, func(t *testing.T) {
+			r.t = t
+			before := r.state()
+			expect.Equal(t, "Resume succeeds", r.s.(*machine).Resume(c), false)
+			r.wantState("after the refused Resume", before)
+		})
 	}
 	donor.step(&kv.SetRules{Without: []string{"session-table"}})
 	donor.step(&kv.SetRules{Without: []string{"session-table"}}) // changes nothing more
@@ -122,11 +124,11 @@ func TestNoCheckpointAfterARequestChangedTheSessions(t *testing.T) {
 		r := newSessionRig(t, 2, rule)
 		r.apply(entry(1, 1, registers(1, 1)))
 		if r.s.(*machine).Checkpoint() == nil {
-			t.Fatalf("without %s, there is no checkpoint before the request, want one", rule)
+			t.Fatalf("with the rule %s off, there is no checkpoint before the request, want one", rule)
 		}
 		r.request(request)
 		if r.s.(*machine).Checkpoint() != nil {
-			t.Errorf("without %s, there is a checkpoint after the request, want none", rule)
+			t.Errorf("with the rule %s off, got a checkpoint after a %v request, want none: the sessions no longer follow from the log", rule, request.Op.Kind)
 		}
 	}
 }

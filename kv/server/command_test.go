@@ -39,7 +39,7 @@ func FuzzDecodedCommand(f *testing.F) {
 		got := kv.Command{Client: c.client, Seq: c.seq, Op: kv.Op{Kind: c.kind, Key: string(c.key), Value: string(c.value)}}
 		got.Session, got.Lowest, got.Op.Old = c.session, c.lowest, string(c.old)
 		if got != want {
-			t.Errorf("%x: read %+v, want %+v", b, got, want)
+			t.Errorf("decodeCommand(%x) differs from kv.DecodeCommand:\n got %#v\nwant %#v", b, got, want)
 		}
 	})
 }

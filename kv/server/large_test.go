@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"sync"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func userKey(n int) []byte { return fmt.Appendf(nil, "/users/%d/profile/settings", n) }
@@ -20,7 +22,7 @@ func TestSnapshotOfACloneIgnoresLaterWrites(t *testing.T) {
 		key, value := userKey(random.IntN(3000)), fmt.Sprint(i)
 		got := s.store.Get(key)
 		if string(got) != model[string(key)] {
-			t.Fatalf("step %v: %s is %q, want %q", i, key, got, model[string(key)])
+			t.Fatalf("step %v: Get(%q) = %q, want %q", i, key, got, model[string(key)])
 		}
 		if ValueSize(s, string(key)) != len(got) {
 			t.Fatalf("step %v: ValueSize(%s) = %v, want %v", i, key, ValueSize(s, string(key)), len(got))
@@ -42,9 +44,14 @@ func TestSnapshotOfACloneIgnoresLaterWrites(t *testing.T) {
 				}
 				if err != nil {
 					t.Errorf("step %v: reading the snapshot: %v", i, err)
+					return
 				}
-				if !maps.Equal(got, want) {
-					t.Errorf("step %v: the snapshot (%v keys) differs from the store when it was cloned (%v keys)", i, len(got), len(want))
+				expect.Equal(t, fmt.Sprintf("step %d: keys in the snapshot", i), len(got), len(want))
+				for key, value := range want {
+					if got[key] != value {
+						t.Errorf("step %d: %s is %q in the snapshot, want %q, as when the store was cloned", i, key, got[key], value)
+						return
+					}
 				}
 			})
 		}

@@ -34,9 +34,9 @@ func TestWithoutSessionTableARetryTakesEffectTwice(t *testing.T) {
 			r.propose(c)
 		} else {
 			r.wantValue("x", "a")
-			r.wantReplies("retry", replies(r.request(c)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true})
+			r.wantReplies("retry of the applied Append", replies(r.request(c)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true})
 		}
-		expect.Equal(t, "second entry is a duplicate", out.Performed[1].Duplicate, !off)
+		expect.Equal(t, "the Append's second entry is a duplicate", r.performed(out, 1).Duplicate, !off)
 	})
 }
 
@@ -50,7 +50,7 @@ func TestWithoutDedupAtApplyTwoEntriesTakeEffectTwice(t *testing.T) {
 			r.wantValue("x", "a")
 		}
 		// The session table still applies to requests.
-		r.wantReplies("retry", replies(r.request(c)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true})
+		r.wantReplies("retry of the applied Append", replies(r.request(c)), kv.Reply{Client: 1, Seq: 1, Index: 1, Duplicate: true})
 	})
 }
 
@@ -79,9 +79,10 @@ func TestWithoutReadsThroughLogAGetIsAnsweredFromOldState(t *testing.T) {
 		r.apply(entry(1, 1, command(2, 1, put("x", "old"))))
 		out := r.request(command(1, 1, get("x")))
 		if off {
-			r.wantReplies("get", replies(out), kv.Reply{Client: 1, Seq: 1, Value: []byte("old")})
-		} else if len(out.Replies) != 0 || len(out.Proposals) != 1 {
-			t.Errorf("a get led to %+v, want a proposal", out)
+			r.wantReplies("Get that bypasses the log", replies(out), kv.Reply{Client: 1, Seq: 1, Value: []byte("old")})
+		} else {
+			r.wantReplies("Get before its entry is applied", replies(out))
+			expect.Len(t, "proposals for the Get", out.Proposals, 1)
 		}
 		r.propose(command(3, 1, put("x", "writes still go through the log")))
 	})
@@ -97,10 +98,10 @@ func TestWithoutCheckAppliedEntryALostOperationIsAcknowledged(t *testing.T) {
 		out := replies(r.apply(entry(1, 2, command(3, 1, put("y", "other"))), entry(2, 2, command(3, 2, get("y")))))
 		if off {
 			r.wantReplies("leadership lost", lost)
-			r.wantReplies("once the entry is applied", out, kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2, Value: []byte("other")})
+			r.wantReplies("after c3's entries replaced the proposed ones", out, kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2, Value: []byte("other")})
 		} else {
 			r.wantReplies("leadership lost", lost, kv.Reply{Client: 1, Seq: 1, Status: kv.Lost})
-			r.wantReplies("once the entry is applied", out, kv.Reply{Client: 2, Seq: 1, Status: kv.Lost})
+			r.wantReplies("after c3's entries replaced the proposed ones", out, kv.Reply{Client: 2, Seq: 1, Status: kv.Lost})
 		}
 		r.wantValue("x", "")
 	})
@@ -113,7 +114,7 @@ func TestWithoutAnswerAfterCommitASwapComparesTheCurrentValue(t *testing.T) {
 		seq := uint64(i + 1)
 		p := r.propose(command(1, seq, swap("x", old, "c")))
 		got := r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 2, Term: 1})
-		r.wantReplies("swap from "+old, got, kv.Reply{Client: 1, Seq: seq, Index: 2, Swapped: old == "a"})
+		r.wantReplies("swap that expects "+old+" while x is a", got, kv.Reply{Client: 1, Seq: seq, Index: 2, Swapped: old == "a"})
 	}
 }
 
@@ -136,15 +137,15 @@ func TestWithoutRegisterThroughLogOneServerOpensTheSession(t *testing.T) {
 	out := r.request(registers(1, 1))
 	r.wantReplies("the registration", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 1})
 	if len(out.Proposals) != 0 {
-		t.Errorf("the server proposes %+v, want nothing", out.Proposals)
+		t.Errorf("the server proposes %+v, want the registration to bypass the log", out.Proposals)
 	}
 }
 
 func TestWithoutExpireThroughLogAnEntryDoesNotRefreshItsSession(t *testing.T) {
 	r := newSessionRig(t, 2, "expire-through-log")
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, in(1, command(1, 2, get("x")))))
-	if got := r.status().Sessions[0].Used; got != 1 {
-		t.Errorf("the session was last used at index %d, want 1", got)
+	if sessions := r.status().Sessions; expect.Len(t, "sessions", sessions, 1) {
+		expect.Equal(t, "index of the session's last use, after registering at 1 and a Get at 2", sessions[0].Used, 1)
 	}
 }
 

@@ -68,44 +68,51 @@ func trail(s kv.Server, events []kv.ServerEvent) []byte {
 
 func TestServerAndClonesAgreeOnRandomEvents(t *testing.T) {
 	for seed := range uint64(300) {
-		r := rand.New(rand.NewPCG(seed, 2))
-		next := raft.Index(1)
-		a := New()
-		a.Step(&kv.ServerStart{ID: 1}, new(kv.ServerEffects))
-		for range 10 {
-			var events, others []kv.ServerEvent
-			for range 20 {
-				events = append(events, randomEvent(r, &next))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 2))
+			next := raft.Index(1)
+			a := New()
+			a.Step(&kv.ServerStart{ID: 1}, new(kv.ServerEffects))
+			for range 10 {
+				var events, others []kv.ServerEvent
+				for range 20 {
+					events = append(events, randomEvent(r, &next))
+				}
+				b, c := a.Clone(), a.Clone()
+				for range 20 {
+					others = append(others, randomEvent(r, &next))
+				}
+				trail(c, others) // different events for a clone must not affect the others
+				if want, got := trail(a, events), trail(b, events); !bytes.Equal(got, want) {
+					same := 0
+					for same < min(len(got), len(want)) && got[same] == want[same] {
+						same++
+					}
+					line := bytes.LastIndexByte(got[:same], '\n') + 1
+					t.Fatalf("after the same events, a clone's effects or encoded state differ, starting here:\n   clone %.200q\noriginal %.200q", got[line:], want[line:])
+				}
+				for _, m := range []kv.Server{a, b, c} {
+					checkWaiters(t, m.(*machine))
+				}
 			}
-			b, c := a.Clone(), a.Clone()
-			for range 20 {
-				others = append(others, randomEvent(r, &next))
-			}
-			trail(c, others) // different events for a clone must not affect the others
-			if !bytes.Equal(trail(a, events), trail(b, events)) {
-				t.Fatalf("seed %v: after the same events, a clone's effects or state differ from its original's", seed)
-			}
-			for _, m := range []kv.Server{a, b, c} {
-				checkWaiters(t, seed, m.(*machine))
-			}
-		}
+		})
 	}
 }
 
 // checkWaiters checks the documented invariants of the machine's lists.
-func checkWaiters(t *testing.T, seed uint64, s *machine) {
+func checkWaiters(t *testing.T, s *machine) {
 	t.Helper()
 	clients := map[kv.ClientID]bool{}
 	for i, w := range append(s.proposed[:len(s.proposed):len(s.proposed)], s.waiting...) {
 		if clients[w.client] {
-			t.Fatalf("seed %d: %v has two requests waiting, want at most one", seed, w.client)
+			t.Fatalf("%v has two requests waiting, want at most one", w.client)
 		}
 		clients[w.client] = true
 		if i > 0 && i < len(s.proposed) && s.proposed[i-1].handle >= w.handle {
-			t.Fatalf("seed %d: proposed = %+v, want increasing handles", seed, s.proposed)
+			t.Fatalf("the proposal with handle %d follows handle %d, want increasing handles", w.handle, s.proposed[i-1].handle)
 		}
 		if at := i - len(s.proposed); at > 0 && s.waiting[at-1].index > w.index {
-			t.Fatalf("seed %d: waiting = %+v, want it sorted by index", seed, s.waiting)
+			t.Fatalf("the waiter for index %d follows index %d, want them sorted", w.index, s.waiting[at-1].index)
 		}
 	}
 }

@@ -22,7 +22,7 @@ func (r *rig) ask(c kv.Command) raft.Read {
 	r.t.Helper()
 	out := r.request(c)
 	if len(out.Reads) != 1 || len(out.Proposals)+len(out.Replies) != 0 {
-		r.t.Fatalf("request %v led to %+v, want one read", c, *out)
+		r.t.Fatalf("request %+v led to %s, want only one read", c, effects(out))
 	}
 	return out.Reads[0]
 }
@@ -33,21 +33,23 @@ func done(h raft.Handle, index raft.Index, lease bool) raft.Answer {
 
 func TestAGetAsksTheNodeAndWaitsUntilItsIndexIsApplied(t *testing.T) {
 	for _, by := range []kv.Reads{kv.ReadsByIndex, kv.ReadsByLease} {
-		r := readingRig(t, by)
-		r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
-		q := r.ask(command(1, 1, get("x")))
-		expect.Equal(t, by.String()+": Read.Lease", q.Lease, by == kv.ReadsByLease)
-		expect.Equal(t, fmt.Sprintf("%v: read mode", by), r.status().Reads, by)
-		expect.DeepEqual(t, by.String()+": readers", r.status().Reading, []kv.Reader{{Client: 1, Seq: 1, Key: "x"}})
+		t.Run(fmt.Sprint("reads by ", by), func(t *testing.T) {
+			r := readingRig(t, by)
+			r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
+			q := r.ask(command(1, 1, get("x")))
+			expect.Equal(t, "the read may use a lease", q.Lease, by == kv.ReadsByLease)
+			expect.Equal(t, "read mode", r.status().Reads, by)
+			expect.DeepEqual(t, "readers", r.status().Reading, []kv.Reader{{Client: 1, Seq: 1, Key: "x"}})
 
-		r.wantReplies(by.String()+": confirmed at index 3", r.answer(done(q.Handle, 3, q.Lease)))
-		expect.DeepEqual(t, by.String()+": confirmed readers", r.status().Reading, []kv.Reader{{Client: 1, Seq: 1, Key: "x", Confirmed: true, Index: 3}})
-		r.wantReplies(by.String()+": index 2 applied", replies(r.apply(entry(2, 1, command(2, 2, app("x", "b"))))))
+			r.wantReplies("confirmed at index 3", r.answer(done(q.Handle, 3, q.Lease)))
+			expect.DeepEqual(t, "confirmed readers", r.status().Reading, []kv.Reader{{Client: 1, Seq: 1, Key: "x", Confirmed: true, Index: 3}})
+			r.wantReplies("index 2 applied", replies(r.apply(entry(2, 1, command(2, 2, app("x", "b"))))))
 
-		// Entry 4 was applied in the same step: a newer state is correct too.
-		got := replies(r.apply(entry(3, 1, command(2, 3, app("x", "c"))), entry(4, 1, command(2, 4, app("x", "d")))))
-		r.wantReplies(by.String()+": index 4 applied", got, kv.Reply{Client: 1, Seq: 1, Index: 4, Value: []byte("abcd"), By: by})
-		expect.Len(t, by.String()+": readers after the reply", r.status().Reading, 0)
+			// Entry 4 was applied in the same step: a newer state is correct too.
+			got := replies(r.apply(entry(3, 1, command(2, 3, app("x", "c"))), entry(4, 1, command(2, 4, app("x", "d")))))
+			r.wantReplies("index 4 applied", got, kv.Reply{Client: 1, Seq: 1, Index: 4, Value: []byte("abcd"), By: by})
+			expect.Len(t, "readers after the reply", r.status().Reading, 0)
+		})
 	}
 }
 
@@ -61,11 +63,13 @@ func TestGetAtAnAppliedIndexIsAnsweredAtOnce(t *testing.T) {
 
 func TestARefusedReadSendsTheClientElsewhere(t *testing.T) {
 	for _, outcome := range []raft.Outcome{raft.NotLeader, raft.Lost, raft.Busy, raft.Invalid} {
-		r := readingRig(t, kv.ReadsByIndex)
-		q := r.ask(command(1, 1, get("x")))
-		got := r.answer(raft.Answer{Handle: q.Handle, Outcome: outcome, Leader: 3})
-		r.wantReplies(outcome.String(), got, kv.Reply{Client: 1, Seq: 1, Status: kv.NotLeader, Leader: 3})
-		r.ask(command(1, 1, get("x"))) // a retry is accepted
+		t.Run(outcome.String(), func(t *testing.T) {
+			r := readingRig(t, kv.ReadsByIndex)
+			q := r.ask(command(1, 1, get("x")))
+			got := r.answer(raft.Answer{Handle: q.Handle, Outcome: outcome, Leader: 3})
+			r.wantReplies("Raft refuses the read and names s3 as leader", got, kv.Reply{Client: 1, Seq: 1, Status: kv.NotLeader, Leader: 3})
+			r.ask(command(1, 1, get("x"))) // a retry is accepted
+		})
 	}
 }
 
@@ -74,37 +78,39 @@ func TestPendingGetIgnoresRetriesAndYieldsToANewerRequest(t *testing.T) {
 	q := r.ask(command(1, 2, get("x")))
 	for _, c := range []kv.Command{command(1, 2, get("x")), command(1, 1, get("y")), command(1, 1, put("y", ""))} {
 		if out := r.request(c); len(out.Reads)+len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("%v led to %+v, want it ignored", c, *out)
+			t.Errorf("while Get number 2 is pending, request %d (%v) led to %s, want it ignored", c.Seq, c.Op, effects(out))
 		}
 	}
 	r.propose(command(1, 3, put("x", "a")))
 	r.wantReplies("answer to the replaced Get", r.answer(done(q.Handle, 0, false)))
 	if out := r.request(command(1, 2, get("x"))); len(out.Reads)+len(out.Replies) != 0 {
-		t.Errorf("a late copy led to %+v, want it ignored", *out)
+		t.Errorf("a late copy of the replaced Get led to %s, want it ignored", effects(out))
 	}
 }
 
 // The index from the node was the last one in its log. It may since have lost its
 // leadership and that entry.
 func TestRetryOfAConfirmedGetRequestsANewReadIndex(t *testing.T) {
-	for _, lowest := range []uint64{0, 2} {
-		again := func(seq uint64) kv.Command {
-			c := command(1, seq, get("x"))
-			c.Lowest = lowest
-			return c
-		}
-		r := readingRig(t, kv.ReadsByIndex)
-		r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
-		first := r.ask(again(2))
-		if got := r.answer(done(first.Handle, 9, false)); len(got) != 0 {
-			t.Fatalf("Lowest=%v: answered %+v before entry 9 was applied, want no reply yet", lowest, got)
-		}
-		second := r.ask(again(2))
-		expect.DeepEqual(t, fmt.Sprintf("Lowest=%v: readers after the retry", lowest), r.status().Reading, []kv.Reader{{Client: 1, Seq: 2, Key: "x"}})
-		got := r.answer(raft.Answer{Handle: second.Handle, Outcome: raft.NotLeader, Leader: 3})
-		r.wantReplies(fmt.Sprintf("Lowest=%v: retry at a deposed leader", lowest), got, kv.Reply{Client: 1, Seq: 2, Status: kv.NotLeader, Leader: 3})
-		third := r.ask(again(2))
-		r.wantReplies(fmt.Sprintf("Lowest=%v: retry after it leads again", lowest), r.answer(done(third.Handle, 1, false)), kv.Reply{Client: 1, Seq: 2, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
+	for name, lowest := range map[string]uint64{"without a window": 0, "with a window": 2} {
+		t.Run(name, func(t *testing.T) {
+			again := func(seq uint64) kv.Command {
+				c := command(1, seq, get("x"))
+				c.Lowest = lowest
+				return c
+			}
+			r := readingRig(t, kv.ReadsByIndex)
+			r.apply(entry(1, 1, command(2, 1, put("x", "a"))))
+			first := r.ask(again(2))
+			if got := r.answer(done(first.Handle, 9, false)); len(got) != 0 {
+				t.Fatalf("replied %s before the read index 9 was applied, want no reply yet", describe(got))
+			}
+			second := r.ask(again(2))
+			expect.DeepEqual(t, "readers after the retry", r.status().Reading, []kv.Reader{{Client: 1, Seq: 2, Key: "x"}})
+			got := r.answer(raft.Answer{Handle: second.Handle, Outcome: raft.NotLeader, Leader: 3})
+			r.wantReplies("retry at a deposed leader", got, kv.Reply{Client: 1, Seq: 2, Status: kv.NotLeader, Leader: 3})
+			third := r.ask(again(2))
+			r.wantReplies("retry after it leads again", r.answer(done(third.Handle, 1, false)), kv.Reply{Client: 1, Seq: 2, Index: 1, Value: []byte("a"), By: kv.ReadsByIndex})
+		})
 	}
 }
 
@@ -113,7 +119,7 @@ func TestStaleGetIsIgnoredInEveryReadMode(t *testing.T) {
 		r := readingRig(t, by)
 		r.apply(entry(1, 1, command(1, 5, put("x", "a"))))
 		if out := r.request(command(1, 4, get("x"))); len(out.Reads)+len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("read mode %v: a stale Get led to %+v, want it ignored", by, *out)
+			t.Errorf("read mode %v: Get number 4 after operation 5 led to %s, want it ignored", by, effects(out))
 		}
 	}
 }
@@ -142,7 +148,7 @@ func TestReadModeChangesAtRunTime(t *testing.T) {
 	p := r.propose(command(1, 1, get("x")))
 	r.step(&kv.SetReads{Reads: kv.ReadsByIndex})
 	if out := r.request(command(1, 1, get("x"))); len(out.Reads)+len(out.Proposals) != 0 {
-		t.Errorf("a get that is in the log already led to %+v, want it ignored", *out)
+		t.Errorf("after switching to reads by index, a retry of a proposed Get led to %s, want it ignored", effects(out))
 	}
 	q := r.ask(command(2, 1, get("x")))
 	if q.Handle == p.Handle {
@@ -159,7 +165,7 @@ func TestReadModeChangesAtRunTime(t *testing.T) {
 func TestGetWithoutTheIndexWaitReadsTheCurrentStore(t *testing.T) {
 	r := readingRig(t, kv.ReadsByIndex, "wait-for-read-index")
 	q := r.ask(command(1, 1, get("x")))
-	r.wantReplies("get", r.answer(done(q.Handle, 7, false)), kv.Reply{Client: 1, Seq: 1, By: kv.ReadsByIndex})
+	r.wantReplies("Get confirmed at the unapplied index 7", r.answer(done(q.Handle, 7, false)), kv.Reply{Client: 1, Seq: 1, By: kv.ReadsByIndex})
 }
 
 func TestPendingReadsAreClonedAndEncoded(t *testing.T) {
@@ -182,14 +188,16 @@ func TestPendingReadsAreClonedAndEncoded(t *testing.T) {
 	r.step(&kv.SetReads{Reads: kv.ReadsByIndex})
 	seen("the change of read mode")
 	st := other.status()
-	expect.Equal(t, "clone's read is confirmed", st.Reading[0].Confirmed, false)
+	if expect.Len(t, "clone's pending reads", st.Reading, 1) {
+		expect.Equal(t, "confirming the original's read also confirmed the clone's", st.Reading[0].Confirmed, false)
+	}
 	expect.Equal(t, "clone's read mode", st.Reads, kv.ReadsByLease)
 	other.answer(done(q.Handle, 5, true))
 	if bytes.Equal(other.s.AppendState(nil), r.s.AppendState(nil)) {
 		t.Error("servers that read in different ways have the same state, want different encodings")
 	}
 	other.step(&kv.SetReads{Reads: kv.ReadsByIndex})
-	expect.DeepEqual(t, "clone's state after the same steps", other.s.AppendState(nil), r.s.AppendState(nil))
+	other.wantState("the clone after the same steps as the original", r.state())
 }
 
 func TestAReplySaysThatALeaseJustifiedIt(t *testing.T) {

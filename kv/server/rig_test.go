@@ -1,9 +1,12 @@
 package server
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/litter"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -39,7 +42,7 @@ func (r *rig) propose(c kv.Command) raft.Proposal {
 	r.t.Helper()
 	out := r.request(c)
 	if len(out.Proposals) != 1 || len(out.Replies) != 0 {
-		r.t.Fatalf("request %v led to the proposals %+v and the replies %+v, want only one proposal", c, out.Proposals, replies(out))
+		r.t.Fatalf("request %+v led to %s, want only one proposal", c, effects(out))
 	}
 	return out.Proposals[0]
 }
@@ -51,7 +54,7 @@ func (r *rig) accept(c kv.Command, index raft.Index, term raft.Term) raft.Entry 
 	r.t.Helper()
 	p := r.propose(c)
 	if got := r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: index, Term: term}); len(got) != 0 {
-		r.t.Fatalf("answered %+v before the entry was applied, want no reply yet", got)
+		r.t.Fatalf("replied %s before entry %d was applied, want no reply yet", describe(got), index)
 	}
 	return raft.Entry{Term: term, Index: index, Data: p.Data}
 }
@@ -105,7 +108,45 @@ func (r *rig) wantReplies(what string, got []kv.Reply, want ...kv.Reply) {
 		a.Value, b.Value = nil, nil
 		return same && string(a.AppendTo(nil)) == string(b.AppendTo(nil))
 	}) {
-		r.t.Errorf("%s: replies:\n got %+v\nwant %+v", what, got, want)
+		r.t.Errorf("%s: replies:\n got %s\nwant %s", what, describe(got), describe(want))
+	}
+}
+
+// describe formats replies with their values as text.
+func describe(list []kv.Reply) string {
+	var texts []string
+	for _, r := range list {
+		texts = append(texts, strings.Replace(fmt.Sprintf("%+v", r), fmt.Sprint("Value:", r.Value), fmt.Sprintf("Value:%q", r.Value), 1))
+	}
+	return fmt.Sprint(texts)
+}
+
+func effects(out *kv.ServerEffects) string {
+	return fmt.Sprintf("%d proposals, %d reads and the replies %s", len(out.Proposals), len(out.Reads), describe(replies(out)))
+}
+
+// performed returns out.Performed[i], which must exist.
+func (r *rig) performed(out *kv.ServerEffects, i int) kv.Performed {
+	r.t.Helper()
+	if i >= len(out.Performed) {
+		r.t.Fatalf("performed the operations %+v, want at least %d", out.Performed, i+1)
+	}
+	return out.Performed[i]
+}
+
+// serverState is a server's encoded state, with its status to explain a difference.
+type serverState struct {
+	encoded string
+	status  kv.ServerStatus
+}
+
+func (r *rig) state() serverState { return serverState{string(r.s.AppendState(nil)), r.status()} }
+
+func (r *rig) wantState(what string, want serverState) {
+	r.t.Helper()
+	if got := r.state(); got.encoded != want.encoded {
+		r.t.Errorf("%s: the state differs (status fields %v):\n got %+v\nwant %+v\nencoded:\n got %q\nwant %q",
+			what, litter.Differences(got.status, want.status), got.status, want.status, got.encoded, want.encoded)
 	}
 }
 

@@ -22,14 +22,14 @@ func TestOperationsAreAnsweredWhenTheirEntriesAreApplied(t *testing.T) {
 	if want := []kv.Performed{{Index: 1, Client: 1, Seq: 1, Kind: kv.Put}, {Index: 2, Client: 2, Seq: 1, Kind: kv.Append}}; !slices.Equal(out.Performed, want) {
 		t.Errorf("performed %+v, want %+v", out.Performed, want)
 	}
-	r.wantReplies("get", replies(r.apply(c)), kv.Reply{Client: 3, Seq: 1, Index: 3, Value: []byte("ab")})
+	r.wantReplies("after applying the Get", replies(r.apply(c)), kv.Reply{Client: 3, Seq: 1, Index: 3, Value: []byte("ab")})
 	expect.Len(t, "waiters after all replies", r.status().Waiting, 0)
 }
 
 func TestGetOfAMissingKeyIsEmptyAndCreatesNoKey(t *testing.T) {
 	r := newRig(t)
 	e := r.accept(command(1, 1, get("x")), 1, 1)
-	r.wantReplies("get", replies(r.apply(e)), kv.Reply{Client: 1, Seq: 1, Index: 1})
+	r.wantReplies("after applying a Get of the missing x", replies(r.apply(e)), kv.Reply{Client: 1, Seq: 1, Index: 1})
 	expect.Len(t, "keys after the Get", r.status().Keys, 0)
 }
 
@@ -54,7 +54,7 @@ func TestRetryOfAnAppliedOperationGetsTheOriginalIndex(t *testing.T) {
 	r.apply(entry(1, 1, command(2, 1, put("y", ""))), entry(2, 1, c))
 	out := r.request(c)
 	expect.Len(t, "proposals for the retry", out.Proposals, 0)
-	r.wantReplies("retry", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 2, Duplicate: true})
+	r.wantReplies("retry of the Append applied at index 2", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 2, Duplicate: true})
 }
 
 func TestARetriedGetReadsAgain(t *testing.T) {
@@ -62,8 +62,8 @@ func TestARetriedGetReadsAgain(t *testing.T) {
 	c := command(1, 1, get("x"))
 	r.apply(entry(1, 1, c), entry(2, 1, command(2, 1, put("x", "new"))))
 	out := r.apply(r.accept(c, 3, 1))
-	r.wantReplies("retry", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 3, Value: []byte("new")})
-	expect.Equal(t, "retried Get is a duplicate", out.Performed[0].Duplicate, false)
+	r.wantReplies("retry of a Get after x changed", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 3, Value: []byte("new")})
+	expect.Equal(t, "retried Get is a duplicate", r.performed(out, 0).Duplicate, false)
 }
 
 func TestRetryOfAPendingRequestIsNotProposedAgain(t *testing.T) {
@@ -72,7 +72,7 @@ func TestRetryOfAPendingRequestIsNotProposedAgain(t *testing.T) {
 	p := r.propose(c)
 	for _, when := range []string{"before", "after"} {
 		if out := r.request(c); len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("%s acceptance: a retry led to %+v, want it ignored", when, out)
+			t.Errorf("%s acceptance: a retry led to %s, want it ignored", when, effects(out))
 		}
 		r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
 	}
@@ -84,7 +84,7 @@ func TestStaleRequestIsIgnored(t *testing.T) {
 	r.apply(entry(1, 1, command(1, 5, put("x", "a"))))
 	for _, op := range []kv.Op{put("x", "old"), app("x", "old"), get("x")} {
 		if out := r.request(command(1, 4, op)); len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("a stale %s led to %+v, want it ignored", op.Kind, out)
+			t.Errorf("%s number 4 after operation 5 led to %s, want it ignored", op.Kind, effects(out))
 		}
 	}
 }
@@ -95,30 +95,31 @@ func TestAStaleEntryChangesNothing(t *testing.T) {
 	out := r.apply(entry(1, 1, command(1, 5, put("x", "a"))), late, entry(3, 1, command(1, 3, get("x"))))
 	r.wantReplies("after applying the stale entries", replies(out))
 	r.wantValue("x", "a")
-	got := out.Performed
-	expect.Equal(t, "newest Put is a duplicate", got[0].Duplicate, false)
-	expect.Equal(t, "stale Put is a duplicate", got[1].Duplicate, true)
-	expect.Equal(t, "stale Get is a duplicate", got[2].Duplicate, true)
+	expect.Equal(t, "newest Put is a duplicate", r.performed(out, 0).Duplicate, false)
+	expect.Equal(t, "stale Put is a duplicate", r.performed(out, 1).Duplicate, true)
+	expect.Equal(t, "stale Get is a duplicate", r.performed(out, 2).Duplicate, true)
 	expect.Len(t, "waiters", r.status().Waiting, 0)
 	expect.DeepEqual(t, "sessions", r.status().Sessions, []kv.Session{{Client: 1, Seq: 5}})
 }
 
 func TestNewerRequestReplacesTheClientsOlderOne(t *testing.T) {
 	for _, accepted := range []bool{false, true} {
-		r := newRig(t)
-		old := r.propose(command(1, 1, put("x", "a")))
-		if accepted {
-			r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
-		}
-		r.propose(command(1, 2, put("x", "b")))
-		if out := r.request(command(1, 1, put("x", "a"))); len(out.Proposals)+len(out.Replies) != 0 {
-			t.Errorf("accepted %v: a late copy of the older request led to %+v, want it ignored", accepted, out)
-		}
-		if !accepted {
-			r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
-		}
-		r.wantReplies(fmt.Sprintf("accepted=%v: older request applied", accepted), replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: old.Data})))
-		r.wantReplies(fmt.Sprintf("accepted=%v: older request lost", accepted), r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Lost}))
+		t.Run(fmt.Sprint("older request accepted=", accepted), func(t *testing.T) {
+			r := newRig(t)
+			old := r.propose(command(1, 1, put("x", "a")))
+			if accepted {
+				r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
+			}
+			r.propose(command(1, 2, put("x", "b")))
+			if out := r.request(command(1, 1, put("x", "a"))); len(out.Proposals)+len(out.Replies) != 0 {
+				t.Errorf("a late copy of the older request led to %s, want it ignored", effects(out))
+			}
+			if !accepted {
+				r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
+			}
+			r.wantReplies("older request applied", replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: old.Data})))
+			r.wantReplies("older request lost", r.answer(raft.Answer{Handle: old.Handle, Outcome: raft.Lost}))
+		})
 	}
 }
 
@@ -177,7 +178,7 @@ func TestAcceptedOutOfOrderIsAnsweredInOrder(t *testing.T) {
 	r.answer(raft.Answer{Handle: a.Handle, Outcome: raft.Accepted, Index: 1, Term: 1})
 	want := []kv.Waiter{{Client: 1, Seq: 1, Index: 1, Term: 1}, {Client: 2, Seq: 1, Index: 2, Term: 1}}
 	if got := r.status().Waiting; !slices.Equal(got, want) {
-		t.Errorf("waiting: got %+v, want %+v", got, want)
+		t.Errorf("waiters after accepting index 2, then 1: got %+v, want %+v", got, want)
 	}
 	r.wantReplies("once the entry is applied", replies(r.apply(raft.Entry{Term: 1, Index: 1, Data: a.Data}, raft.Entry{Term: 1, Index: 2, Data: b.Data})),
 		kv.Reply{Client: 1, Seq: 1, Index: 1}, kv.Reply{Client: 2, Seq: 1, Index: 2})
@@ -207,10 +208,10 @@ func TestARestartReplaysToTheSameState(t *testing.T) {
 	for i := range log {
 		r.apply(log[i])
 	}
-	before := r.s.AppendState(nil)
+	before := r.state()
 	r.step(&kv.ServerStart{ID: 1})
 	r.apply(log...)
-	expect.DeepEqual(t, "state after the replay", r.s.AppendState(nil), before)
+	r.wantState("after restarting and replaying the log", before)
 }
 
 func TestInspectIsSortedAndReusesItsSlices(t *testing.T) {
@@ -226,7 +227,7 @@ func TestInspectIsSortedAndReusesItsSlices(t *testing.T) {
 	expect.Equal(t, "second key", st.Keys[1].Key, "m")
 	expect.Equal(t, "third key", st.Keys[2].Key, "z")
 	if want := []kv.Session{{Client: 3, Seq: 7}, {Client: 5, Seq: 1}, {Client: 9, Seq: 1}}; fmt.Sprint(st.Sessions) != fmt.Sprint(want) {
-		t.Errorf("sessions: got %v, want %v", st.Sessions, want)
+		t.Errorf("sessions, sorted by client: got %+v, want %+v", st.Sessions, want)
 	}
 	if n := testing.AllocsPerRun(10, func() { r.s.Inspect(&st) }); n != 0 {
 		t.Errorf("inspecting again allocates %v times, want 0", n)
@@ -251,10 +252,10 @@ func TestProposedBytesAreNeverWrittenAgain(t *testing.T) {
 	}
 	for _, p := range all {
 		if cap(p.data) != len(p.data) {
-			t.Fatalf("a proposal has %v bytes of spare capacity, want 0", cap(p.data)-len(p.data))
+			t.Fatalf("%v's proposal has %d bytes of spare capacity, want 0, so that an append can't write into shared memory", p.c.Client, cap(p.data)-len(p.data))
 		}
 		if got, err := kv.DecodeCommand(p.data); err != nil || got != p.c {
-			t.Fatalf("the proposal now decodes as %+v with error %v, want %+v", got, err, p.c)
+			t.Fatalf("after later proposals, an earlier one decodes as %+v with error %v, want %+v", got, err, p.c)
 		}
 	}
 }
@@ -264,16 +265,16 @@ func TestCloneSharesNothingThatEitherWrites(t *testing.T) {
 	e := r.accept(command(1, 1, app("x", "a")), 3, 1)
 	r.apply(entry(1, 1, command(2, 1, put("x", "p"))), entry(2, 1, command(2, 2, app("x", "q"))))
 	c := &rig{t: t, s: r.s.Clone()}
-	expect.DeepEqual(t, "clone's state", c.s.AppendState(nil), r.s.AppendState(nil))
-	before := c.s.AppendState(nil)
+	c.wantState("a fresh clone, compared with its original", r.state())
+	before := c.state()
 	r.apply(e, entry(4, 1, command(3, 1, put("y", "new"))), entry(5, 1, command(2, 3, app("x", "original"))))
 	r.propose(command(4, 1, put("original", "original")))
-	expect.DeepEqual(t, "clone's state after the original's steps", c.s.AppendState(nil), before)
-	after := r.s.AppendState(nil)
+	c.wantState("the clone, which the original's steps must not change", before)
+	after := r.state()
 	c.wantReplies("after the clone applied the pending entry", replies(c.apply(e)), kv.Reply{Client: 1, Seq: 1, Index: 3})
 	c.apply(entry(4, 1, command(2, 3, app("x", "clone"))))
 	c.propose(command(4, 1, put("clone", "clone")))
 	c.wantValue("x", "pqaclone")
 	r.wantValue("x", "pqaoriginal")
-	expect.DeepEqual(t, "original's state after the clone's steps", r.s.AppendState(nil), after)
+	r.wantState("the original, which the clone's steps must not change", after)
 }

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"bytes"
 	"fmt"
 	"testing"
 
@@ -36,9 +35,9 @@ func from(lowest uint64, c kv.Command) kv.Command {
 func TestSessionIDIsTheIndexOfItsRegistration(t *testing.T) {
 	r := newSessionRig(t, 2)
 	out := r.apply(r.accept(registers(1, 1), 1, 1))
-	r.wantReplies("register", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 1})
+	r.wantReplies("registration at index 1", replies(out), kv.Reply{Client: 1, Seq: 1, Index: 1})
 	put := in(1, command(1, 2, put("x", "a")))
-	r.wantReplies("put", replies(r.apply(r.accept(put, 2, 1))), kv.Reply{Client: 1, Seq: 2, Index: 2})
+	r.wantReplies("Put in session 1", replies(r.apply(r.accept(put, 2, 1))), kv.Reply{Client: 1, Seq: 2, Index: 2})
 	r.wantReplies("retry of an applied write", replies(r.request(put)), kv.Reply{Client: 1, Seq: 2, Index: 2, Duplicate: true})
 	expect.DeepEqual(t, "sessions", r.status().Sessions, []kv.Session{{Client: 1, Seq: 2, ID: 1, Used: 2}})
 	expect.Equal(t, "session limit", r.status().SessionLimit, 2)
@@ -48,20 +47,20 @@ func TestLeastRecentlyUsedSessionIsEvicted(t *testing.T) {
 	r := newSessionRig(t, 2)
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)), entry(3, 1, in(1, command(1, 2, get("x")))))
 	out := r.apply(entry(4, 1, registers(3, 1)))
-	p := out.Performed[0]
+	p := r.performed(out, 0)
 	expect.Equal(t, "evicted session", p.Ended, 2)
 	expect.Equal(t, "evicted session's client", p.EndedOf, 2)
 	late := r.accept(in(2, command(2, 2, put("x", "late"))), 5, 1)
 	out = r.apply(late, entry(6, 1, in(1, command(1, 3, put("x", "kept")))))
 	r.wantReplies("Put in the evicted session", replies(out), kv.Reply{Client: 2, Seq: 2, Status: kv.Expired})
-	expect.Equal(t, "c2's Put expired", out.Performed[0].Expired, true)
-	expect.Equal(t, "c1's Put expired", out.Performed[1].Expired, false)
+	expect.Equal(t, "c2's Put expired", r.performed(out, 0).Expired, true)
+	expect.Equal(t, "c1's Put expired", r.performed(out, 1).Expired, false)
 	r.wantValue("x", "kept")
 }
 
 func TestUnregisteredClientHasNoSession(t *testing.T) {
 	r := newSessionRig(t, 2)
-	r.wantReplies("put", replies(r.apply(r.accept(command(1, 1, put("x", "a")), 1, 1))), kv.Reply{Client: 1, Seq: 1, Status: kv.Expired})
+	r.wantReplies("Put without a registration", replies(r.apply(r.accept(command(1, 1, put("x", "a")), 1, 1))), kv.Reply{Client: 1, Seq: 1, Status: kv.Expired})
 	r.wantValue("x", "")
 }
 
@@ -76,7 +75,7 @@ func TestRequestsDoNotKeepASessionAlive(t *testing.T) {
 		r.request(in(1, command(1, 3, get("x"))))
 		ended := r.apply(entry(4, 1, registers(3, 1))).Performed[0].EndedOf
 		if want := kv.ClientID(1 + len(off)); ended != want {
-			t.Errorf("with the rules %v off, %v's session was evicted, want %v's", off, ended, want)
+			t.Errorf("with the rules %v off, after uncommitted requests of c1, %v's session was evicted, want %v's", off, ended, want)
 		}
 	}
 }
@@ -93,17 +92,17 @@ func TestSessionKeepsUnacknowledgedResults(t *testing.T) {
 	r.wantValue("x", "bda")
 	r.wantReplies("retry of an applied write", replies(r.request(from(1, command(1, 2, app("x", "b"))))), kv.Reply{Client: 1, Seq: 2, Index: 1, Duplicate: true})
 	s := r.status().Sessions[0]
-	expect.Equal(t, "session's Seq", s.Seq, 4)
-	expect.Equal(t, "session's Lowest", s.Lowest, 1)
-	expect.Equal(t, "kept results", fmt.Sprint(s.Kept), "[1 2]")
+	expect.Equal(t, "session's highest sequence number", s.Seq, 4)
+	expect.Equal(t, "lowest unacknowledged sequence number", s.Lowest, 1)
+	expect.Equal(t, "sequence numbers of the kept results", fmt.Sprint(s.Kept), "[1 2]")
 	// Number 3 takes effect; 1 and 2 are acknowledged.
 	r.apply(entry(6, 1, from(3, command(1, 3, app("x", "c")))), entry(7, 1, from(1, command(1, 1, app("x", "a")))))
 	r.wantValue("x", "bdac")
 	s = r.status().Sessions[0]
-	expect.Equal(t, "after the acknowledgement: session's Lowest", s.Lowest, 3)
-	expect.Equal(t, "after the acknowledgement: kept results", fmt.Sprint(s.Kept), "[3]")
+	expect.Equal(t, "after acknowledging 1 and 2: lowest unacknowledged sequence number", s.Lowest, 3)
+	expect.Equal(t, "after acknowledging 1 and 2: sequence numbers of the kept results", fmt.Sprint(s.Kept), "[3]")
 	if out := r.request(from(1, command(1, 1, app("x", "a")))); len(out.Replies)+len(out.Proposals) != 0 {
-		t.Errorf("a retry of an acknowledged request led to %+v, want it ignored", out)
+		t.Errorf("a retry of an acknowledged request led to %s, want it ignored", effects(out))
 	}
 }
 
@@ -118,38 +117,34 @@ func TestClientCanHaveSeveralPendingOperations(t *testing.T) {
 
 func TestSnapshotsHoldSessionsAndAnswers(t *testing.T) {
 	for _, limit := range []int{0, 3} {
-		a := newSessionRig(t, limit)
-		if limit > 0 {
-			a.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)))
-		}
-		for i, seq := range []uint64{3, 5, 2, 9} {
-			a.apply(entry(raft.Index(3+i), 1, in(1, from(2, command(1, seq, app("x", "a"))))))
-		}
-		state := a.s.(*machine).appendSnapshot(nil)
-		b := newSessionRig(t, limit)
-		if out := b.step(&kv.Restored{Index: 6, State: state}); out.Refused != "" {
-			t.Fatalf("limit %v: the server refused a valid snapshot: %v", limit, out.Refused)
-		}
-		if !bytes.Equal(a.s.AppendState(nil), b.s.AppendState(nil)) {
-			t.Errorf("limit %v: the restored server is %+v, want %+v", limit, b.status(), a.status())
-		}
-		again := entry(7, 1, in(1, from(2, command(1, 3, app("x", "a")))))
-		if out := b.apply(again); !out.Performed[0].Duplicate {
-			t.Errorf("limit %v: the restored server performed %+v, want a duplicate", limit, out.Performed)
-		}
+		t.Run(fmt.Sprint("session limit ", limit), func(t *testing.T) {
+			a := newSessionRig(t, limit)
+			if limit > 0 {
+				a.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)))
+			}
+			for i, seq := range []uint64{3, 5, 2, 9} {
+				a.apply(entry(raft.Index(3+i), 1, in(1, from(2, command(1, seq, app("x", "a"))))))
+			}
+			state := a.s.(*machine).appendSnapshot(nil)
+			b := newSessionRig(t, limit)
+			b.restore(6, state)
+			b.wantState("the restored server, compared with the original", a.state())
+			again := entry(7, 1, in(1, from(2, command(1, 3, app("x", "a")))))
+			expect.Equal(t, "a repeated Append is a duplicate after the restore", b.performed(b.apply(again), 0).Duplicate, true)
+		})
 	}
 }
 
 func TestACloneKeepsItsOwnAnswers(t *testing.T) {
 	r := newRig(t)
 	r.apply(entry(1, 1, from(1, command(1, 1, app("x", "a")))), entry(2, 1, from(1, command(1, 3, app("x", "c")))))
-	c := r.s.Clone()
-	before := c.AppendState(nil)
+	c := &rig{t: t, s: r.s.Clone()}
+	before := c.state()
 	r.apply(entry(3, 1, from(1, command(1, 2, app("x", "b")))), entry(4, 1, from(3, command(1, 4, app("x", "d")))))
-	expect.DeepEqual(t, "clone's state after the original's steps", c.AppendState(nil), before)
+	c.wantState("the clone, which the original's steps must not change", before)
 }
 
-func TestFullLeaderRepliesBusy(t *testing.T) {
+func TestBusyLeaderRepliesBusyOrNamesItsTransferTarget(t *testing.T) {
 	r := newRig(t)
 	p := r.propose(command(1, 1, put("x", "a")))
 	r.wantReplies("Raft refuses with Busy", r.answer(raft.Answer{Handle: p.Handle, Outcome: raft.Busy}), kv.Reply{Client: 1, Seq: 1, Status: kv.Busy})
@@ -168,16 +163,15 @@ func TestExpireEntryEndsOnlyItsSession(t *testing.T) {
 	r := newSessionRig(t, 3)
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)), entry(3, 1, in(1, command(1, 2, put("x", "a")))))
 	out := r.apply(entry(4, 1, expire(1, 1)), entry(5, 1, expire(1, 1)))
-	p := out.Performed
-	expect.Equal(t, "session ended by the first Expire", p[0].Ended, 1)
-	expect.Equal(t, "client of the ended session", p[0].EndedOf, 1)
-	expect.Equal(t, "session ended by the second Expire", p[1].Ended, 0)
+	expect.Equal(t, "session ended by the first Expire", r.performed(out, 0).Ended, 1)
+	expect.Equal(t, "client of the ended session", r.performed(out, 0).EndedOf, 1)
+	expect.Equal(t, "session ended by the second Expire (0 for none)", r.performed(out, 1).Ended, 0)
 	r.wantReplies("retry in the ended session", replies(r.apply(r.accept(in(1, command(1, 2, put("x", "again"))), 6, 1))), kv.Reply{Client: 1, Seq: 2, Status: kv.Expired})
 	r.wantReplies("Put in c2's session", replies(r.apply(r.accept(in(2, command(2, 2, put("y", "b"))), 7, 1))), kv.Reply{Client: 2, Seq: 2, Index: 7})
 	r.wantValue("x", "a")
 	st := r.status()
 	if len(st.Sessions) != 1 {
-		t.Fatalf("sessions: got %+v, want exactly 1", st.Sessions)
+		t.Fatalf("sessions after c1's Expire: got %+v, want only c2's", st.Sessions)
 	}
 	expect.Equal(t, "remaining session's client", st.Sessions[0].Client, 2)
 
@@ -202,19 +196,19 @@ func TestRepeatedRegistrationOpensOneSession(t *testing.T) {
 		{"another client with the ID", "a", "b", false, 4},
 		{"reused ID without a nonce", "", "", true, 4},
 	} {
-		register := func(nonce string) kv.Command { return command(2, 1, kv.Op{Kind: kv.Register, Value: nonce}) }
-		third := in(1, command(1, 2, get("x")))
-		if c.used {
-			third = in(2, command(2, 2, get("x")))
-		}
-		r := newSessionRig(t, 2)
-		r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, register(c.first)), entry(3, 1, third))
-		if out := r.step(&kv.Restored{Index: 3, State: r.s.(*machine).appendSnapshot(nil)}); out.Refused != "" {
-			t.Fatalf("%v: the server refused a valid snapshot: %v", c.name, out.Refused)
-		}
-		out := r.apply(r.accept(register(c.second), 4, 1))
-		r.wantReplies(c.name, replies(out), kv.Reply{Client: 2, Seq: 1, Index: c.want})
-		expect.Equal(t, c.name+": a session was evicted", out.Performed[0].Ended != 0, c.want != 2)
+		t.Run(c.name, func(t *testing.T) {
+			register := func(nonce string) kv.Command { return command(2, 1, kv.Op{Kind: kv.Register, Value: nonce}) }
+			third := in(1, command(1, 2, get("x")))
+			if c.used {
+				third = in(2, command(2, 2, get("x")))
+			}
+			r := newSessionRig(t, 2)
+			r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, register(c.first)), entry(3, 1, third))
+			r.restore(3, r.s.(*machine).appendSnapshot(nil))
+			out := r.apply(r.accept(register(c.second), 4, 1))
+			r.wantReplies("second registration (Index is the session's ID)", replies(out), kv.Reply{Client: 2, Seq: 1, Index: c.want})
+			expect.Equal(t, "a session was evicted", r.performed(out, 0).Ended != 0, c.want != 2)
+		})
 	}
 }
 
@@ -222,7 +216,7 @@ func TestSessionOfAnotherClientIsRefused(t *testing.T) {
 	r := newSessionRig(t, 2)
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, in(1, command(1, 2, put("x", "a")))))
 	out := r.apply(r.accept(in(1, command(2, 2, put("x", "b"))), 3, 1))
-	r.wantReplies("put", replies(out), kv.Reply{Client: 2, Seq: 2, Status: kv.Expired})
+	r.wantReplies("c2's Put in c1's session", replies(out), kv.Reply{Client: 2, Seq: 2, Status: kv.Expired})
 	r.wantValue("x", "a")
 }
 
@@ -230,7 +224,7 @@ func TestARepeatedRegistrationRefreshesItsSession(t *testing.T) {
 	r := newSessionRig(t, 2)
 	r.apply(entry(1, 1, registers(1, 1)), entry(2, 1, registers(2, 1)), entry(3, 1, registers(1, 1)))
 	if got := r.apply(entry(4, 1, registers(3, 1))).Performed[0]; got.Ended != 2 {
-		t.Errorf("session %d was evicted, want 2", got.Ended)
+		t.Errorf("session %d was evicted, want 2, because session 1 registered again since", got.Ended)
 	}
 }
 
@@ -242,7 +236,7 @@ func TestARequestDropsTheWaitersBelowItsWindow(t *testing.T) {
 	r.propose(from(3, command(1, 4, put("x", "a"))))
 	got := r.status().Waiting
 	if len(got) != 1 {
-		t.Fatalf("waiters: got %+v, want exactly 1", got)
+		t.Fatalf("waiters after acknowledging 1 and 2: got %+v, want only number 3", got)
 	}
 	expect.Equal(t, "remaining waiter's Seq", got[0].Seq, 3)
 }

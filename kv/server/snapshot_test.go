@@ -39,7 +39,7 @@ func TestTheLogIsCompactedAtItsLimit(t *testing.T) {
 	got := r.fill(1, 40)
 	every := (100 + each - 1) / each
 	if len(got) != 40/every {
-		t.Fatalf("%d compactions of 40 entries of %d bytes, want %d", len(got), each, 40/every)
+		t.Fatalf("%d compactions of 40 entries of %d bytes with a 100-byte limit, want %d", len(got), each, 40/every)
 	}
 	for k, c := range got {
 		if c.Index != raft.Index((k+1)*every) {
@@ -48,7 +48,7 @@ func TestTheLogIsCompactedAtItsLimit(t *testing.T) {
 	}
 	st := r.status()
 	expect.Equal(t, "log limit", st.LogLimit, 100)
-	expect.Equal(t, "log bytes", st.LogBytes, each*(40%every))
+	expect.Equal(t, "log bytes since the last compaction", st.LogBytes, each*(40%every))
 	if got := newLimitedRig(t, each).fill(1, 1); len(got) != 1 {
 		t.Errorf("%d compactions exactly at the limit, want 1", len(got))
 	}
@@ -60,6 +60,9 @@ func TestTheLogIsCompactedAtItsLimit(t *testing.T) {
 func TestRestoredServerBehavesLikeTheOriginal(t *testing.T) {
 	a := newLimitedRig(t, 100)
 	c := a.fill(1, 30)
+	if len(c) == 0 {
+		t.Fatal("30 entries caused no compaction with a 100-byte limit, want at least one")
+	}
 	last := c[len(c)-1]
 	b := newLimitedRig(t, 100)
 	b.fill(1, 3)
@@ -85,7 +88,7 @@ func TestRestoredServerBehavesLikeTheOriginal(t *testing.T) {
 	}
 	expect.DeepEqual(t, "restored server's later compactions", y, x)
 	expect.DeepEqual(t, "snapshot's bytes after later writes", last.State, before)
-	expect.DeepEqual(t, "restored server's state", b.s.AppendState(nil), a.s.AppendState(nil))
+	b.wantState("the restored server after the same entries as the original", a.state())
 }
 
 func TestDeduplicationSurvivesASnapshot(t *testing.T) {
@@ -111,7 +114,7 @@ func TestWaiterCoveredByASnapshotGetsALostReply(t *testing.T) {
 	b.wantReplies("after the snapshot", got, kv.Reply{Client: 2, Seq: 1, Status: kv.Lost})
 	st := b.status()
 	if len(st.Waiting) != 1 {
-		t.Fatalf("waiters: got %+v, want exactly 1", st.Waiting)
+		t.Fatalf("waiters after a snapshot at index 6: got %+v, want only the one for index 9", st.Waiting)
 	}
 	expect.Equal(t, "remaining waiter's index", st.Waiting[0].Index, 9)
 }
@@ -164,19 +167,20 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 		{"large client", "\x01\x00\x01\x80\x80\x80\x80\x10\x01\x01", "32 bits"},
 		{"trailing byte", "\x01\x00\x00\x00", "unread bytes: 1"},
 	} {
-		if _, _, err := readSnapshot(sealed(tc.body)); err == nil || !strings.Contains(err.Error(), tc.want) {
-			t.Errorf("%s: got %v, want an error that says %q", tc.name, err, tc.want)
-		}
+		t.Run(tc.name, func(t *testing.T) {
+			_, _, err := readSnapshot(sealed(tc.body))
+			expect.Contains(t, fmt.Sprintf("error from reading the snapshot %q", tc.body), fmt.Sprint(err), tc.want)
+		})
 	}
 	b := newLimitedRig(t, 100)
 	b.fill(1, 3)
-	before := b.s.AppendState(nil)
+	before := b.state()
 	out := b.step(&kv.Restored{Index: 9, State: good[1:]})
 	if out.Refused == "" {
 		t.Error("the server restored a damaged snapshot, want a refusal")
 	}
-	expect.Len(t, "replies after the refusal", out.Replies, 0)
-	expect.DeepEqual(t, "state after the refusal", b.s.AppendState(nil), before)
+	b.wantReplies("after refusing a damaged snapshot", replies(out))
+	b.wantState("after refusing a damaged snapshot", before)
 }
 
 // FuzzSnapshot checks that the server refuses all input except the canonical encoding of
@@ -211,33 +215,35 @@ func FuzzSnapshot(f *testing.F) {
 		// Only keys with empty values, which released servers wrote, may be missing.
 		keys, _ := binary.Uvarint(b[1:])
 		if int(keys) == len(st.Inspect(nil)) && !bytes.Equal(got, b) {
-			t.Errorf("%x is written as %x, want the same bytes", b, got)
+			t.Errorf("the snapshot %x is re-encoded as %x, want the same bytes", b, got)
 		}
 		if _, _, err := readSnapshot(got); err != nil {
-			t.Errorf("%x is written as %x, which can't be read: %v", b, got, err)
+			t.Errorf("the snapshot %x is re-encoded as %x, which can't be read: %v", b, got, err)
 		}
 	})
 }
 
 func TestSessionEncodingKeepsEachFieldOnItsOwn(t *testing.T) {
-	for _, want := range []session{
-		{key: 1<<32 - 1, client: 1<<32 - 1},
-		{key: 2, client: 1},
-		{key: 1, client: 1, lastUsed: 3},
-		{key: 1, client: 1, window: window{lowest: 3}},
-		{key: 1, client: 1, nonce: "n"},
-		{key: 1, client: 1, last: savedResult{seq: 1, swapped: true}},
+	for name, want := range map[string]session{
+		"largest client ID":         {key: 1<<32 - 1, client: 1<<32 - 1},
+		"key other than the client": {key: 2, client: 1},
+		"last use":                  {key: 1, client: 1, lastUsed: 3},
+		"window":                    {key: 1, client: 1, window: window{lowest: 3}},
+		"nonce":                     {key: 1, client: 1, nonce: "n"},
+		"swap result":               {key: 1, client: 1, last: savedResult{seq: 1, swapped: true}},
 	} {
-		original := sessions{list: []session{want}}
-		b := original.appendState(nil)
-		got, _, err := readSessions(b, original.format())
-		if err != nil || !reflect.DeepEqual(got, original) {
-			t.Errorf("decoded sessions: got %+v with error %v, want %+v", got, err, original)
-		}
-		for n := range b {
-			if _, _, err := readSessions(b[:n], original.format()); err == nil {
-				t.Errorf("the first %d bytes of %x are accepted, want an error", n, b)
+		t.Run(name, func(t *testing.T) {
+			original := sessions{list: []session{want}}
+			b := original.appendState(nil)
+			got, _, err := readSessions(b, original.format())
+			if err != nil || !reflect.DeepEqual(got, original) {
+				t.Errorf("decoded sessions: got %+v with error %v, want %+v", got, err, original)
 			}
-		}
+			for n := range b {
+				if _, _, err := readSessions(b[:n], original.format()); err == nil {
+					t.Errorf("readSessions accepted the first %d of %d bytes, want an error", n, len(b))
+				}
+			}
+		})
 	}
 }

@@ -54,7 +54,7 @@ func TestInspectOverwritesAllOfAStatus(t *testing.T) {
 	litter.Fill(&got)
 	r.s.Inspect(&got)
 	if wrong := litter.Differences(got, want); len(wrong) > 0 {
-		t.Errorf("%v differ in the status\n%+v, want\n%+v", wrong, got, want)
+		t.Errorf("Inspect into a status full of old data left the fields %v wrong:\n got %+v\nwant %+v", wrong, got, want)
 	}
 	if allocations := testing.AllocsPerRun(3, func() { r.s.Inspect(&got) }); allocations > 0 {
 		t.Errorf("Inspect makes %v allocations for a used status, want 0, because each frame calls it", allocations)
@@ -74,7 +74,7 @@ func TestStateEncodingTellsSparseStatesApart(t *testing.T) {
 	} {
 		encoded := string(s.AppendState(nil))
 		if other, ok := seen[encoded]; ok {
-			t.Errorf("%q and %q are both encoded as %x, want different bytes", name, other, encoded)
+			t.Errorf("the server states %q and %q are both encoded as %x, want different bytes", name, other, encoded)
 		}
 		seen[encoded] = name
 	}

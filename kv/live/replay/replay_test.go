@@ -53,48 +53,50 @@ func (s *simulation) staged() (run *Run, end *cluster.Session, feed string) {
 func expectCleanRun(t *testing.T, where string, run *Run) {
 	t.Helper()
 	if !run.Verdict.OK() {
-		t.Errorf("%sthe verdict is %+v, want OK", where, run.Verdict)
+		t.Errorf("%sthe verdict is %+v, want no violation", where, run.Verdict)
 	}
-	expect.DeepEqual(t, where+"gaps", run.Gaps, nil)
+	expect.DeepEqual(t, where+"gaps in the replay", run.Gaps, nil)
 }
 
 func TestPlaybackEndsInTheServersFinalState(t *testing.T) {
 	state := func(r *raft.Status, s *kv.ServerStatus) string {
-		return fmt.Sprintf("%v %s", []any{r.Role, r.Term, r.Vote, r.Leader, r.Commit, r.Snapshot.Index, r.Last(), s.Applied, len(s.Sessions)}, s.Keys)
+		return fmt.Sprintf("%v, term %d, vote %v, leader %v, commit %d, snapshot %d, last index %d, applied %d, %d sessions, keys %s",
+			r.Role, r.Term, r.Vote, r.Leader, r.Commit, r.Snapshot.Index, r.Last(), s.Applied, len(s.Sessions), s.Keys)
 	}
 	for seed := range *seeds {
-		s := simulate(t, seed, record.FileLimit).run(3)
-		run, end, _ := s.staged()
-		where := fmt.Sprintf("seed %d: ", seed)
-		expectCleanRun(t, where, run)
-		expect.Equal(t, where+"linearizable", run.Verdict.Linearizable, check.Yes)
-		expect.DeepEqual(t, where+"notes", run.Notes, nil)
-		expect.Equal(t, where+"processes", run.Processes, 6)
-		if run.Operations < 50 {
-			t.Fatalf("seed %d: got %d operations, want at least 50", seed, run.Operations)
-		}
-		var v cluster.View
-		end.View(&v)
-		expect.Equal(t, where+"servers in the playback", len(v.Servers), len(s.hosts))
-		for i, got := range v.Servers {
-			var want cluster.ServerView
-			s.hosts[i].node.Inspect(&want.Raft)
-			s.hosts[i].service.Inspect(&want.KV)
-			if got, want := state(&got.Raft, &got.KV), state(&want.Raft, &want.KV); got != want {
-				t.Fatalf("seed %v: s%v's [role term vote leader commit snapshot last applied sessions] and keys after the playback:\n got %v\nwant %v", seed, i+1, got, want)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			s := simulate(t, seed, record.FileLimit).run(3)
+			run, end, _ := s.staged()
+			expectCleanRun(t, "", run)
+			expect.Equal(t, "linearizable", run.Verdict.Linearizable, check.Yes)
+			expect.DeepEqual(t, "notes", run.Notes, nil)
+			expect.Equal(t, "processes (three starts and three restarts)", run.Processes, 6)
+			if run.Operations < 50 {
+				t.Fatalf("got %d operations, want at least 50", run.Operations)
 			}
-		}
-		h := end.Judge().KeyHistory("x")
-		expect.Equal(t, where+"the check of x finished", h.Work(1<<24), true)
-		expect.Equal(t, where+"x is linearizable "+h.Reason, h.Linearizable, check.Yes)
-		expect.Equal(t, where+"operations in the playback", end.Judge().Operations(), run.Operations)
+			var v cluster.View
+			end.View(&v)
+			expect.Equal(t, "servers in the playback", len(v.Servers), len(s.hosts))
+			for i, got := range v.Servers {
+				var want cluster.ServerView
+				s.hosts[i].node.Inspect(&want.Raft)
+				s.hosts[i].service.Inspect(&want.KV)
+				if got, want := state(&got.Raft, &got.KV), state(&want.Raft, &want.KV); got != want {
+					t.Fatalf("s%v's state after the playback:\n got %v\nwant %v", i+1, got, want)
+				}
+			}
+			h := end.Judge().KeyHistory("x")
+			expect.Equal(t, "the check of x finished", h.Work(1<<24), true)
+			expect.Equal(t, fmt.Sprintf("x is linearizable (reason %q)", h.Reason), h.Linearizable, check.Yes)
+			expect.Equal(t, "operations in the playback", end.Judge().Operations(), run.Operations)
+		})
 	}
 }
 
 func TestAServiceWithoutItsSessionTableIsCaught(t *testing.T) {
 	run, end, _ := simulate(t, 1, record.FileLimit, "session-table").run(1).staged()
 	shown := end.Judge().Violations()
-	expect.Equal(t, "Verdict.ExactlyOnce", run.Verdict.ExactlyOnce, false)
+	expect.Equal(t, "the verdict says that each write took effect only once", run.Verdict.ExactlyOnce, false)
 	if len(shown) != 1 {
 		t.Fatalf("violations in the playback: got %+v, want exactly 1", shown)
 	}
@@ -140,26 +142,27 @@ func TestGapsAreReportedWithoutAViolation(t *testing.T) {
 			return nil
 		},
 	} {
-		s := simulate(t, 2, record.FileLimit).run(1)
-		if err := damage(s); err != nil {
-			t.Fatalf("damaging the records to cause %q: %v", want, err)
-		}
-		run, end, feed := s.staged()
-		expect.Contains(t, "gaps reported for the damaged records", fmt.Sprint(run.Gaps), want)
-		if !run.Verdict.OK() {
-			t.Errorf("%v: the verdict is %+v, want OK", want, run.Verdict)
-		}
-		if run.Checked >= run.Length {
-			t.Errorf("%v: checked %v of %v, want the checks to end at the gap", want, run.Checked, run.Length)
-		}
-		h := end.Judge().KeyHistory("x")
-		where := want + ": "
-		expect.Equal(t, where+"the check of x finished", h.Work(1<<20), true)
-		expect.Equal(t, where+"x is linearizable", h.Linearizable, check.Unknown)
-		expect.Equal(t, where+"properties judged in the playback", len(end.Judge().Quick().Judged), 0)
-		if strings.Contains(want, "of S1") && !strings.Contains(feed, "S1 is not recorded") {
-			t.Errorf("%v: the event log lacks \"S1 is not recorded\", so the gap looks like a crash", want)
-		}
+		t.Run(want, func(t *testing.T) {
+			s := simulate(t, 2, record.FileLimit).run(1)
+			if err := damage(s); err != nil {
+				t.Fatalf("damaging the records: %v", err)
+			}
+			run, end, feed := s.staged()
+			expect.Contains(t, "gaps reported for the damaged records", fmt.Sprint(run.Gaps), want)
+			if !run.Verdict.OK() {
+				t.Errorf("the verdict is %+v, want no violation", run.Verdict)
+			}
+			if run.Checked >= run.Length {
+				t.Errorf("checked %v of the run's %v, want the checks to end earlier, at the gap", run.Checked, run.Length)
+			}
+			h := end.Judge().KeyHistory("x")
+			expect.Equal(t, "the check of x finished", h.Work(1<<20), true)
+			expect.Equal(t, "x is linearizable", h.Linearizable, check.Unknown)
+			expect.Len(t, "properties judged in the playback", end.Judge().Quick().Judged, 0)
+			if strings.Contains(want, "of S1") && !strings.Contains(feed, "S1 is not recorded") {
+				t.Error("the event log lacks \"S1 is not recorded\", so the gap looks like a crash")
+			}
+		})
 	}
 }
 
@@ -171,7 +174,7 @@ func TestDaysWithoutAStepAreShortened(t *testing.T) {
 		t.Fatalf("got the notes %+v, want one about the shortened idle time", run.Notes)
 	}
 	if run.Length > time.Minute {
-		t.Errorf("the replay lasts %v, want at most a minute", run.Length)
+		t.Errorf("the replay of a run with 72 idle hours lasts %v, want at most a minute", run.Length)
 	}
 	if len(run.Gaps) > 0 {
 		t.Errorf("got the gaps %q, want none", run.Gaps)
@@ -181,20 +184,21 @@ func TestDaysWithoutAStepAreShortened(t *testing.T) {
 func TestDifferentClocksKeepTheElapsedTimes(t *testing.T) {
 	clocks := [][3]time.Duration{{0, 30 * time.Second, 72 * time.Hour}, {5 * time.Minute, 0, 0}}
 	for _, ahead := range clocks {
-		s := (&simulation{t: t, limit: record.FileLimit, ahead: ahead}).begin(1)
-		for i := range s.hosts { // each is down for longer than the random skew
+		t.Run(fmt.Sprint("clocks ahead by ", ahead), func(t *testing.T) {
+			s := (&simulation{t: t, limit: record.FileLimit, ahead: ahead}).begin(1)
+			for i := range s.hosts { // each is down for longer than the random skew
+				s.pass(500, nil)
+				s.pass(2100, &s.hosts[i])
+				s.hosts[i].start(true)
+			}
 			s.pass(500, nil)
-			s.pass(2100, &s.hosts[i])
-			s.hosts[i].start(true)
-		}
-		s.pass(500, nil)
-		run := must(Merge(t.Context(), s.folder))
-		where := fmt.Sprintf("clocks %v ahead: ", ahead)
-		if (run.Length - s.now).Abs() > time.Duration(maxLatency) {
-			t.Errorf("%sthe replay lasts %v, want about %v", where, run.Length, s.now)
-		}
-		expectCleanRun(t, where, run)
-		expect.DeepEqual(t, where+"notes", run.Notes, nil)
+			run := must(Merge(t.Context(), s.folder))
+			if (run.Length - s.now).Abs() > time.Duration(maxLatency) {
+				t.Errorf("the replay lasts %v, want %v ± %v", run.Length, s.now, time.Duration(maxLatency))
+			}
+			expectCleanRun(t, "", run)
+			expect.DeepEqual(t, "notes", run.Notes, nil)
+		})
 	}
 }
 

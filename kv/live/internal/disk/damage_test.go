@@ -11,7 +11,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"raftarium/kv/live/internal/livetest"
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -21,7 +21,7 @@ func openFilled(t *testing.T) (*Disk, *os.File) {
 	noError(t, "opening an empty folder", err)
 	noError(t, "writing 500 entries", d.Write([]raft.Save{{From: 1, Entries: entries(1, 500, 1)}}))
 	file, err := os.OpenFile(filepath.Join(d.dir, dbName), os.O_WRONLY, 0)
-	must(t, err)
+	noError(t, "opening the database file", err)
 	t.Cleanup(func() { file.Close() })
 	return d, file
 }
@@ -30,8 +30,8 @@ func TestTruncationFailsTheNextWriteAndCloseReturns(t *testing.T) {
 	for size := int64(0); size < 8*pageSize; size += pageSize - 1 {
 		t.Run(fmt.Sprintf("truncated to %d bytes", size), func(t *testing.T) {
 			d, file := openFilled(t)
-			must(t, file.Truncate(size))
-			livetest.WantError(t, d.Write([]raft.Save{{From: 501, Entries: entries(501, 1, 1)}}), "raft.db was truncated")
+			noError(t, "truncating the database", file.Truncate(size))
+			expect.Contains(t, "error from the next Write", fmt.Sprint(d.Write([]raft.Save{{From: 501, Entries: entries(501, 1, 1)}})), "raft.db was truncated")
 			d.Close()
 		})
 	}
@@ -42,7 +42,7 @@ func TestCloseReturnsAfterAPanicInBbolt(t *testing.T) {
 	for pages := range int64(4) {
 		t.Run(fmt.Sprintf("truncated to %d pages", pages), func(t *testing.T) {
 			d, file := openFilled(t)
-			livetest.WantError(t, d.update(func(*bbolt.Bucket) error { return file.Truncate(pages * pageSize) }), advice)
+			expect.Contains(t, "error from an update that truncates the database", fmt.Sprint(d.update(func(*bbolt.Bucket) error { return file.Truncate(pages * pageSize) })), advice)
 			d.Close()
 		})
 	}
@@ -50,12 +50,12 @@ func TestCloseReturnsAfterAPanicInBbolt(t *testing.T) {
 	// Without valid meta pages, bbolt panics before it returns a transaction to roll back.
 	d, file := openFilled(t)
 	_, err := file.Write(make([]byte, 2*pageSize))
-	must(t, err)
-	livetest.WantError(t, d.Write(nil), advice)
+	noError(t, "zeroing the meta pages", err)
+	expect.Contains(t, "error from a Write with zeroed meta pages", fmt.Sprint(d.Write(nil)), advice)
 	d.Close()
 }
 
 func TestFailedMmapErrorNamesTheMemoryLimit(t *testing.T) {
 	fromBbolt := fmt.Errorf("mmap allocate error: %s", syscall.ENOMEM)
-	livetest.WantError(t, new(Disk).writeError(fromBbolt), "virtual memory limit")
+	expect.Contains(t, "error for bbolt's mmap failing with ENOMEM", fmt.Sprint(new(Disk).writeError(fromBbolt)), "virtual memory limit")
 }

@@ -16,6 +16,8 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/litter"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/livetest"
@@ -38,6 +40,14 @@ func snapshot(index raft.Index) *raft.Snapshot {
 	return &raft.Snapshot{Index: index, Term: 1, Config: raft.Config{Voters: []raft.ID{1}}, Data: indexKey(index)}
 }
 
+// summary describes a disk's contents without their data.
+func summary(c Contents) string {
+	var index raft.Index
+	if c.Snapshot != nil {
+		index = c.Snapshot.Index
+	}
+	return fmt.Sprintf("state %+v, snapshot index %d, %d entries", c.State, index, len(c.Log))
+}
 func TestRandomSavesSurviveARestart(t *testing.T) {
 	dir, random := t.TempDir(), rand.New(rand.NewPCG(1, 2))
 	var want Contents
@@ -46,7 +56,7 @@ func TestRandomSavesSurviveARestart(t *testing.T) {
 		d, got, err := Open(dir)
 		noError(t, fmt.Sprintf("round %d: opening the folder", round), err)
 		if want.Log = append([]raft.Entry(nil), want.Log...); !reflect.DeepEqual(*got, want) {
-			t.Fatalf("round %d: after a restart, the disk holds %+v, want %+v", round, got, want)
+			t.Fatalf("round %d: a restart changed the fields %v:\n got %s\nwant %s", round, litter.Differences(*got, want), summary(*got), summary(want))
 		}
 		saves := make([]raft.Save, 4)
 		for i := range saves {
@@ -83,17 +93,13 @@ func TestSnapshotsBoundTheFolder(t *testing.T) {
 	}
 	d.Close()
 	files, err := os.ReadDir(d.dir)
-	must(t, err)
+	noError(t, "listing the folder", err)
 	info, err := os.Stat(filepath.Join(d.dir, dbName))
-	if err != nil {
-		t.Fatal(err)
-	}
+	noError(t, "reading the database's size", err)
 	if info.Size() > 2<<20 {
-		t.Errorf("the database has %v bytes, want at most 2 MiB", info.Size())
+		t.Errorf("after 20,000 entries and ten snapshots, the database has %d KiB, want at most 2048 KiB", info.Size()>>10)
 	}
-	if len(files) != 3 {
-		t.Fatalf("files in the folder: got %+v, want exactly 3", files)
-	}
+	expect.Len(t, "files (the database, the lock and the last snapshot)", files, 3)
 }
 
 func TestReservedZerosOverwriteNoEntry(t *testing.T) {
@@ -111,8 +117,12 @@ func TestReservedZerosOverwriteNoEntry(t *testing.T) {
 	if err != nil {
 		t.Fatalf("loading the written entries: %v", err)
 	}
-	if !reflect.DeepEqual(got.Log, want) {
-		t.Errorf("the %v loaded entries differ from the %v written ones", len(got.Log), len(want))
+	if expect.Equal(t, "number of loaded entries", len(got.Log), len(want)) {
+		for i := range want {
+			if !reflect.DeepEqual(got.Log[i], want[i]) {
+				t.Fatalf("loaded entry %d:\n got %+v\nwant %+v", i+1, got.Log[i], want[i])
+			}
+		}
 	}
 	if d.reserved == 0 {
 		t.Error("the disk reserved no space, want some")
@@ -133,9 +143,9 @@ func TestFlippedBitIsReportedOrHarmless(t *testing.T) {
 	noError(t, "loading the undamaged folder", err)
 	for _, name := range []string{dbName, d.head.Snapshot.Name} {
 		original, err := os.ReadFile(filepath.Join(d.dir, name))
-		must(t, err)
+		noError(t, "reading the undamaged file", err)
 		file, err := os.OpenFile(filepath.Join(d.dir, name), os.O_WRONLY, 0)
-		must(t, err)
+		noError(t, "opening the file to damage it", err)
 		defer file.Close()
 		tried, reported := 0, 0
 		for bit := range 8 * len(original) {
@@ -145,7 +155,7 @@ func TestFlippedBitIsReportedOrHarmless(t *testing.T) {
 				continue
 			}
 			_, err := file.WriteAt([]byte{original[at] ^ 1<<(bit%8)}, int64(at))
-			must(t, err)
+			noError(t, "flipping a bit", err)
 			tried++
 			if got, err := (&loader{dir: d.dir}).load(); err != nil {
 				if !strings.Contains(err.Error(), "is damaged") {
@@ -156,7 +166,7 @@ func TestFlippedBitIsReportedOrHarmless(t *testing.T) {
 				t.Errorf("bit %d of byte %d of %s silently changes the contents when flipped, want an error or no change", bit%8, at, name)
 			}
 			_, err = file.WriteAt(original[at:at+1], int64(at))
-			must(t, err)
+			noError(t, "restoring the flipped bit", err)
 		}
 		if t.Logf("%s: %d of %d bits reported", name, reported, tried); reported == 0 {
 			t.Errorf("%s: no flipped bit was reported as damage, want at least one", name)
@@ -180,6 +190,6 @@ func TestOpenExplainsWhyAFolderIsUnusable(t *testing.T) {
 		noError(t, fmt.Sprintf("damaging the folder to cause %q", message), spoil(d))
 		d.Close()
 		_, _, err = Open(d.dir)
-		livetest.WantError(t, err, message)
+		expect.Contains(t, "error from opening the damaged folder", fmt.Sprint(err), message)
 	}
 }

@@ -21,7 +21,7 @@ func TestTheSlicesOfAnArenaDoNotOverlap(t *testing.T) {
 		}
 		for i, b := range taken {
 			if bytes.Count(b, []byte{byte(i)}) != len(b) {
-				t.Fatalf("round %d: slice %d is %v, want only the byte %d", round, i, b, i)
+				t.Fatalf("round %d: slice %d is %v, want only its own byte %d; another slice overwrote it", round, i, b, i)
 			}
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
-	"raftarium/kv/live/internal/livetest"
+	"raftarium/internal/testutil/litter"
 	"raftarium/raft"
 )
 
@@ -32,16 +32,16 @@ type cache struct {
 
 func (c *cache) synced(path string) {
 	info, err := os.Stat(path)
-	if must(c.t, err); !info.IsDir() {
+	if noError(c.t, "inspecting a synced path", err); !info.IsDir() {
 		c.sizes[info.Name()] = info.Size()
 		return
 	}
 	c.names = c.t.TempDir()
 	files, err := os.ReadDir(c.dir)
-	must(c.t, err)
+	noError(c.t, "listing the synced folder", err)
 	for _, f := range files {
 		if err := os.Link(filepath.Join(c.dir, f.Name()), filepath.Join(c.names, f.Name())); !errors.Is(err, fs.ErrNotExist) {
-			must(c.t, err)
+			noError(c.t, "linking a synced file", err)
 		}
 	}
 }
@@ -49,12 +49,12 @@ func (c *cache) synced(path string) {
 // failPower requires that the folder would have one of some contents.
 func (c *cache) failPower(when string, allowed ...Contents) {
 	image := c.t.TempDir()
-	must(c.t, os.CopyFS(image, os.DirFS(c.names)))
+	noError(c.t, "copying the synced files", os.CopyFS(image, os.DirFS(c.names)))
 	snapshots, _ := filepath.Glob(filepath.Join(image, snapshotPrefix+"*"))
 	for _, path := range snapshots {
-		must(c.t, os.Truncate(path, c.sizes[filepath.Base(path)]))
+		noError(c.t, "dropping a snapshot's unsynced bytes", os.Truncate(path, c.sizes[filepath.Base(path)]))
 		if _, err := os.Stat(filepath.Join(c.dir, filepath.Base(path))); err != nil {
-			must(c.t, os.Remove(path))
+			noError(c.t, "dropping a deleted snapshot", os.Remove(path))
 		}
 	}
 	got, err := (&loader{dir: image}).load()
@@ -62,7 +62,11 @@ func (c *cache) failPower(when string, allowed ...Contents) {
 		c.t.Fatalf("loading after a power failure %v: %v", when, err)
 	}
 	if !slices.ContainsFunc(allowed, func(want Contents) bool { return reflect.DeepEqual(*got, want) }) {
-		c.t.Fatalf("a power failure %v leaves term %v and %v entries, want the exact contents of a complete write", when, got.State.Term, len(got.Log))
+		var want []string
+		for _, contents := range allowed {
+			want = append(want, summary(contents))
+		}
+		c.t.Fatalf("a power failure %s leaves %q, want exactly the data of one of %q", when, summary(*got), want)
 	}
 }
 
@@ -89,14 +93,14 @@ func TestPowerFailureLeavesTheOldOrTheNewContents(t *testing.T) {
 		noError(t, fmt.Sprintf("writing a snapshot of %d bytes", size), d.Write([]raft.Save{{State: after.State, Snapshot: s, From: s.Index + 1, Entries: after.Log}}))
 		before = after
 		d.Close()
-		c.failPower("after a write", after)
+		c.failPower(fmt.Sprintf("after writing a %d-byte snapshot", size), after)
 	}
 }
 
 func copyOfFormat1(t *testing.T) string {
 	dir := t.TempDir()
-	must(t, os.CopyFS(dir, os.DirFS("../driver/testdata/format1")))
-	must(t, os.RemoveAll(filepath.Join(dir, "records")))
+	noError(t, "copying the format 1 sample", os.CopyFS(dir, os.DirFS("../driver/testdata/format1")))
+	noError(t, "removing the sample's records", os.RemoveAll(filepath.Join(dir, "records")))
 	return dir
 }
 
@@ -111,7 +115,9 @@ func TestMigrationSurvivesACrashAtEachStep(t *testing.T) {
 		noError(t, when+": opening the folder", err)
 		d.Close()
 		expect.Equal(t, when+": Open migrated the folder", d.Migrated, migrates)
-		expect.DeepEqual(t, when+": contents", got, want)
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: the migration changed the fields %v:\n got %s\nwant %s", when, litter.Differences(*got, *want), summary(*got), summary(*want))
+		}
 	}
 	c.synced(filepath.Join(c.dir, old.head.Snapshot.Name))
 	c.synced(c.dir)
@@ -128,10 +134,10 @@ func TestMigrationSurvivesACrashAtEachStep(t *testing.T) {
 
 	// Before the rename, a crash leaves any part of the new database.
 	db, err := os.ReadFile(filepath.Join(c.dir, dbName))
-	must(t, err)
+	noError(t, "reading the migrated database", err)
 	for _, size := range []int{0, 512, pageSize, 2 * pageSize, 4 * pageSize, len(db) - 1, len(db)} {
 		dir := copyOfFormat1(t)
-		must(t, os.WriteFile(filepath.Join(dir, tempName), db[:size], 0o600))
+		noError(t, "writing a partial database", os.WriteFile(filepath.Join(dir, tempName), db[:size], 0o600))
 		restart(fmt.Sprintf("start with %d bytes of the new database", size), dir, true)
 		restart(fmt.Sprintf("second start after a crash at %d bytes", size), dir, false)
 	}
@@ -146,14 +152,15 @@ func TestWriteFailsWithoutItsFiles(t *testing.T) {
 			return errors.Join(os.Rename(d.dir, moved), os.CopyFS(d.dir, os.DirFS(moved)))
 		},
 	} {
-		d, _, err := Open(t.TempDir())
-		noError(t, "opening an empty folder", err)
-		noError(t, "writing a snapshot", d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
-		noError(t, name+": setup", spoil(d))
-		if err := d.Write([]raft.Save{{From: 2, Entries: entries(2, 1, 1)}}); err == nil || !strings.Contains(err.Error(), "deleted, moved or replaced") {
-			t.Errorf("%v: Write returned %v, want an error with \"deleted, moved or replaced\"", name, err)
-		}
-		d.Close()
+		t.Run(name, func(t *testing.T) {
+			d, _, err := Open(t.TempDir())
+			noError(t, "opening an empty folder", err)
+			noError(t, "writing a snapshot", d.Write([]raft.Save{{Snapshot: snapshot(1)}}))
+			noError(t, "damaging the folder", spoil(d))
+			err = d.Write([]raft.Save{{From: 2, Entries: entries(2, 1, 1)}})
+			expect.Contains(t, "error from the next Write", fmt.Sprint(err), "deleted, moved or replaced")
+			d.Close()
+		})
 	}
 }
 
@@ -161,9 +168,9 @@ func TestDeletedLockAdmitsNoSecondServer(t *testing.T) {
 	d, _, err := Open(t.TempDir())
 	noError(t, "opening an empty folder", err)
 	defer d.Close()
-	must(t, os.Remove(filepath.Join(d.dir, lockName)))
+	noError(t, "deleting the lock file", os.Remove(filepath.Join(d.dir, lockName)))
 	_, _, err = Open(d.dir)
-	livetest.WantError(t, err, "another server is using")
+	expect.Contains(t, "error from a second Open", fmt.Sprint(err), "another server is using")
 }
 
 func TestOpenDeletesAnUnusedSnapshotBeforeWriting(t *testing.T) {
@@ -172,7 +179,7 @@ func TestOpenDeletesAnUnusedSnapshotBeforeWriting(t *testing.T) {
 	noError(t, "preparing a snapshot", d.Prepare([]byte("unused")))
 	d.Close()
 	unused, err := filepath.Glob(filepath.Join(d.dir, snapshotPrefix+"*"))
-	must(t, err)
+	noError(t, "listing the snapshots", err)
 	expect.Len(t, "snapshot files before reopening", unused, 1)
 	defer func(old func(string)) { afterSync = old }(afterSync)
 	afterSync = func(string) { unused, _ = filepath.Glob(filepath.Join(d.dir, snapshotPrefix+"*")) }
@@ -185,19 +192,20 @@ func TestOpenDeletesAnUnusedSnapshotBeforeWriting(t *testing.T) {
 
 func TestTooManyOpenFilesIsNotReportedAsDamage(t *testing.T) {
 	d, cause := new(Disk), &fs.PathError{Op: "open", Err: syscall.EMFILE}
-	livetest.WantError(t, d.writeError(cause), "Raise the limits")
+	expect.Contains(t, "error for a write that fails with EMFILE", fmt.Sprint(d.writeError(cause)), "Raise the limits")
 	if err := new(loader).readError(cause); strings.Contains(err.Error(), "damaged") {
 		t.Errorf("the error for EMFILE is %q, want no \"damaged\" in it", err)
 	}
 }
 
-func TestFolderThatCannotBeSyncedNeedsAnotherFileSystem(t *testing.T) {
+func TestFolderSyncErrorGivesAdviceForItsCause(t *testing.T) {
 	for code, advice := range map[syscall.Errno]string{
 		syscall.EINVAL:  "Use a folder on a local disk",
 		syscall.ENOTSUP: "Use a folder on a local disk",
 		syscall.ENOSPC:  "Free some space",
 	} {
 		d := &Disk{dir: "demo"}
-		livetest.WantError(t, d.writeError(errors.Join(nil, &fs.PathError{Op: "sync", Path: "demo", Err: code})), advice)
+		err := d.writeError(errors.Join(nil, &fs.PathError{Op: "sync", Path: "demo", Err: code}))
+		expect.Contains(t, fmt.Sprintf("error for a sync that fails with %q", code), fmt.Sprint(err), advice)
 	}
 }

@@ -43,7 +43,7 @@ func TestIdleClientSurvivesTheEndOfItsSession(t *testing.T) {
 	c.register()
 	c.register()
 	_, err := c.Call(c.ctx, wire.Request{Session: first, Seq: 1, Op: appendOp("x", "!")})
-	wantError(t, err, "session has ended")
+	expect.Contains(t, "error from an Append in an evicted session", fmt.Sprint(err), "session has ended")
 	noError(t, "appending after the client's session was evicted", c.append("x", "b"))
 	c.want("x", "ab")
 }
@@ -79,7 +79,7 @@ func TestOneShotClientsLeakNoMemoryOrSessions(t *testing.T) {
 	workers.Wait()
 	growth := heap() - before
 	if t.Logf("the heap grew by %d KiB", growth>>10); growth > 2<<20 {
-		t.Errorf("after %d clients, the heap grew by %d bytes, want at most 2 MiB", *oneShots, growth)
+		t.Errorf("after %d clients, the heap grew by %d KiB, want at most 2048 KiB", *oneShots, growth>>10)
 	}
 	_, err := c.Call(t.Context(), wire.Request{Session: idle, Seq: 1, Op: appendOp("x", "!")})
 	noError(t, "appending in the idle session, which must outlive the one-shot clients", err)
@@ -102,7 +102,7 @@ func TestConcurrentAppendsStopAtTheLimitOfAValue(t *testing.T) {
 	}
 	workers.Wait()
 	if n := accepted.Load(); n != 8 {
-		t.Errorf("%d Appends were accepted, want 8", n)
+		t.Errorf("%d of 12 Appends, each an eighth of the value limit, were accepted, want 8", n)
 	}
 	c.want("x", strings.Repeat(piece, 8))
 	r := wire.Request{Session: c.register(), Seq: 1, Op: appendOp("y", strings.Repeat(piece, 5))}
@@ -160,7 +160,8 @@ func TestWriteInTheLogIsNotRefused(t *testing.T) {
 			noError(t, fmt.Sprintf("decoding response %d", i+1), err)
 		}
 		if r.Status != want {
-			t.Errorf("response %v, to request %v, has the status %q, want %q", i+1, r.Tag, statusName(r.Status), statusName(want))
+			name := []string{"the write", "its retry", "the late retry", "the next write"}[i]
+			t.Errorf("response %d (tag %d) has the status %q, want %q for %s", i+1, r.Tag, statusName(r.Status), statusName(want), name)
 		}
 	}
 	c.want("x", "12")
@@ -180,10 +181,10 @@ func TestExportIgnoresConcurrentWrites(t *testing.T) {
 		return c.put("k\xff", "later")
 	}))
 	if !slices.Equal(got, want) {
-		t.Errorf("exported %.10q, want %.10q", got, want)
+		t.Errorf("exported keys and values (first 10 characters of each):\n got %.10q\nwant %.10q", got, want)
 	}
 	err := c.Export(c.ctx, "", func(string, string) error { return errors.Join(c.stop(1), c.stop(2), c.stop(3)) })
-	wantError(t, err, "the export is incomplete")
+	expect.Contains(t, "error from an export during which all servers stop", fmt.Sprint(err), "the export is incomplete")
 }
 
 func TestQueueOfRequestsIsBounded(t *testing.T) {

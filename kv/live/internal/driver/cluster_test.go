@@ -133,11 +133,12 @@ func (c *cluster) write(op kv.Op) error {
 func (c *cluster) want(key, want string) {
 	c.t.Helper()
 	if got, err := c.do(c.ctx, kv.Op{Kind: kv.Get, Key: key}); got != want || err != nil {
-		c.t.Fatalf("key %.50q is %.50q (%d bytes, error %v), want %.50q (%d bytes)", key, got, len(got), err, want, len(want))
+		c.t.Fatalf("Get(%.50q) = %.50q (%d bytes, error %v), want %.50q (%d bytes)", key, got, len(got), err, want, len(want))
 	}
 }
 
 func (c *cluster) register() wire.Session {
+	c.t.Helper()
 	r, err := c.Call(c.ctx, wire.Request{Op: kv.Op{Kind: kv.Register}})
 	noError(c.t, "registering a session", err)
 	return wire.Session(r.Value)

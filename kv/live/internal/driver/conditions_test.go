@@ -112,34 +112,38 @@ func TestConditionsSeeUnappliedEntries(t *testing.T) {
 	r.sync()
 	for i, s := range steps {
 		got := s.response()
-		where := fmt.Sprintf("write %v with %+v: ", i, s.condition)
+		where := fmt.Sprintf("Append of \"%d\" with the condition %+v: ", i, s.condition)
+		if got == nil {
+			t.Fatalf("%sgot no response, want OK", where)
+		}
 		expect.Equal(t, where+"status", got.Status, kv.OK)
-		expect.Equal(t, where+"swapped", got.Swapped, s.swapped)
+		expect.Equal(t, where+"the condition held", got.Swapped, s.swapped)
 	}
 	expect.Equal(t, "x after the commit", r.value("x"), "135")
 }
 
 func TestConditionSeesOnlyTheAcceptedProposalsOfItsRound(t *testing.T) {
 	for _, refused := range []bool{false, true} {
-		r := newRig()
-		plain, conditional := r.first(appendOp("x", "a")), r.first(appendOp("x", "b"))
-		conditional.Condition = string(wire.JSON(condition{NoneMatch: []string{"*"}}))
-		if refused {
-			r.fillLog()
-		}
-		r.handler.handle(&request{Request: plain}) // its proposal waits for the end of the round
-		got := r.ask(conditional)
-		r.sync()
-		if refused && got().Status == kv.Busy {
-			r.handler.writes.resetBudget() // the next round
-			got = r.ask(conditional)
+		t.Run(fmt.Sprint("earlier write refused=", refused), func(t *testing.T) {
+			r := newRig()
+			plain, conditional := r.first(appendOp("x", "a")), r.first(appendOp("x", "b"))
+			conditional.Condition = string(wire.JSON(condition{NoneMatch: []string{"*"}}))
+			if refused {
+				r.fillLog()
+			}
+			r.handler.handle(&request{Request: plain}) // its proposal waits for the end of the round
+			got := r.ask(conditional)
 			r.sync()
-		}
-		want := map[bool]string{false: "a", true: "b"}[refused]
-		where := fmt.Sprintf("first write refused=%v: ", refused)
-		expect.Equal(t, where+"status", got().Status, kv.OK)
-		expect.Equal(t, where+"swapped", got().Swapped, refused)
-		expect.Equal(t, where+"x", r.value("x"), want)
+			if refused && got().Status == kv.Busy {
+				r.handler.writes.resetBudget() // the next round
+				got = r.ask(conditional)
+				r.sync()
+			}
+			want := map[bool]string{false: "a", true: "b"}[refused]
+			expect.Equal(t, "conditional write's status", got().Status, kv.OK)
+			expect.Equal(t, "the condition that x is empty held", got().Swapped, refused)
+			expect.Equal(t, "x after both writes", r.value("x"), want)
+		})
 	}
 }
 
@@ -154,7 +158,7 @@ func TestRetryOfAConditionalWriteReturnsTheFirstResult(t *testing.T) {
 		return func() {
 			t.Helper()
 			r, _ := c.exchange(other, http.MethodPut, "/kv/lock", name, header...)
-			where := fmt.Sprintf("retry of %v: ", name)
+			where := fmt.Sprintf("retry of %v's PUT of the lock: ", name)
 			expect.Equal(t, where+"status", r.StatusCode, status)
 			expect.Equal(t, where+"duplicate header", r.Header.Get(duplicateHeader), "true")
 		}
@@ -188,9 +192,9 @@ func TestCompareAndSwapOfTheLargestValues(t *testing.T) {
 	key, old := strings.Repeat("k", wire.MaxKey), ""
 	for _, letter := range []string{"a", "b"} {
 		op := kv.Op{Kind: kv.CompareAndSwap, Key: key, Old: old, Value: strings.Repeat(letter, wire.MaxValue)}
-		for _, want := range []bool{true, false} {
+		for try, want := range []bool{true, false} {
 			if r, err := c.Do(c.ctx, op); err != nil || r.Swapped != want {
-				t.Fatalf("swap to the %q value: swapped = %v, error %v; want %v and no error", letter, r.Swapped, err, want)
+				t.Fatalf("try %d of a swap to 1 MiB of %q: swapped = %v, error %v; want %v and no error", try+1, letter, r.Swapped, err, want)
 			}
 		}
 		old = op.Value

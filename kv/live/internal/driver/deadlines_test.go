@@ -34,8 +34,10 @@ func TestSlowHTTPClientTransfersAValue(t *testing.T) {
 		if status, text := c.request(1, "PUT", "/kv/x", value); status != 204 {
 			t.Errorf("PUT over the slow link: got %d %q, want 204", status, text)
 		}
-		if status, text := c.request(1, "GET", "/kv/x", ""); status != 200 || text != value {
-			t.Errorf("GET over the slow link: got %d with %d bytes, want 200 and the stored %v bytes", status, len(text), len(value))
+		if status, text := c.request(1, "GET", "/kv/x", ""); status != 200 {
+			t.Errorf("GET over the slow link: got %d %.100q, want 200", status, text)
+		} else if text != value {
+			t.Errorf("GET over the slow link: got %.20q (%d bytes), want %.20q (%d bytes)", text, len(text), value, len(value))
 		}
 		// The refusal comes first, and must outlast the upload.
 		if status, text := c.request(1, "PUT", "/kv/x", value, "Content-Encoding", "gzip"); status != 415 {
@@ -47,23 +49,24 @@ func TestSlowHTTPClientTransfersAValue(t *testing.T) {
 func TestRequestThatIsTooSlowGets408(t *testing.T) {
 	t.Parallel()
 	for pause, limit := range map[time.Duration]time.Duration{40 * time.Second: silenceTimeout, 29 * time.Second: maxTransferTime} {
-		runVirtual(t, 1, Config{}, func(t *testing.T, c *virtualCluster) {
-			conn, err := c.network.Host(clientHost).Dial(c.ctx, virtualAddress(1))
-			noError(t, "connecting to s1", err)
-			defer conn.Close()
-			begun := time.Now()
-			go func() {
-				_, err := io.WriteString(conn, "PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n")
-				for ; err == nil; time.Sleep(pause) {
-					_, err = io.WriteString(conn, "v")
-				}
-			}()
-			response, err := http.ReadResponse(bufio.NewReader(conn), nil)
-			noError(t, fmt.Sprintf("with pauses of %v: reading the response", pause), err)
-			where := fmt.Sprintf("with pauses of %v: ", pause)
-			expect.Equal(t, where+"status code", response.StatusCode, 408)
-			expect.Equal(t, where+"time until the response", time.Since(begun), limit)
-			c.want("x", "")
+		t.Run(fmt.Sprint("one byte every ", pause), func(t *testing.T) {
+			runVirtual(t, 1, Config{}, func(t *testing.T, c *virtualCluster) {
+				conn, err := c.network.Host(clientHost).Dial(c.ctx, virtualAddress(1))
+				noError(t, "connecting to s1", err)
+				defer conn.Close()
+				begun := time.Now()
+				go func() {
+					_, err := io.WriteString(conn, "PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n")
+					for ; err == nil; time.Sleep(pause) {
+						_, err = io.WriteString(conn, "v")
+					}
+				}()
+				response, err := http.ReadResponse(bufio.NewReader(conn), nil)
+				noError(t, "reading the response", err)
+				expect.Equal(t, "status code", response.StatusCode, 408)
+				expect.Equal(t, "time until the response", time.Since(begun), limit)
+				c.want("x", "")
+			})
 		})
 	}
 }
@@ -88,7 +91,7 @@ func TestSlowClientReceivesEachValueOnce(t *testing.T) {
 			read()
 			took := time.Since(begun)
 			if took > (seconds+1)*time.Second {
-				t.Errorf("%s took %v, want at most %v s", name, took, seconds+1)
+				t.Errorf("%s took %v, want at most %vs, enough to transfer the value once", name, took, seconds+1)
 			}
 			if reports.Load() < 2*seconds {
 				t.Errorf("%s reported progress %v times, want at least %v", name, reports.Load(), 2*seconds)
@@ -111,11 +114,16 @@ func TestFollowerWaitsWhileAValueCrossesItsLinkToTheLeader(t *testing.T) {
 			return 0
 		})
 		small := make(chan string)
-		time.AfterFunc(time.Second, func() { small <- fmt.Sprint(c.request(follower, "GET", "/kv/ready", "")) })
-		if status, text := c.request(follower, "GET", "/kv/x", ""); status != 200 || text != value {
-			t.Errorf("GET over the slow link: got %d %.100s, want 200 and the stored value", status, text)
+		time.AfterFunc(time.Second, func() {
+			status, text := c.request(follower, "GET", "/kv/ready", "")
+			small <- fmt.Sprintf("status %d, body %s", status, text)
+		})
+		if status, text := c.request(follower, "GET", "/kv/x", ""); status != 200 {
+			t.Errorf("GET over the slow link: got %d %.100q, want 200", status, text)
+		} else if text != value {
+			t.Errorf("GET over the slow link: got %.20q (%d bytes), want %.20q (%d bytes)", text, len(text), value, len(value))
 		}
-		expect.Equal(t, "status and body of the small GET queued behind the large one", <-small, fmt.Sprint(200, "1"))
+		expect.Equal(t, "the small GET queued behind the large one", <-small, "status 200, body 1")
 		if status, text := c.request(follower, "PUT", "/kv/y", value); status != 204 {
 			t.Errorf("PUT over the slow link: got %d %q, want 204", status, text)
 		}

@@ -21,7 +21,7 @@ func (c *virtualCluster) depose() raft.ID {
 		betweenServers := from != clientHost && to != clientHost
 		return livetest.Link{Cut: betweenServers && (from == old.Address || to == old.Address)}
 	})
-	must(c.t, c.put("x", "under a new leader"))
+	noError(c.t, "writing after the leader was cut off", c.put("x", "under a new leader"))
 	return old.ID
 }
 
@@ -82,7 +82,7 @@ func TestDeposedLeaderAnswersAMembershipChangeWithNotLeader(t *testing.T) {
 					noError(t, "decoding the deposed leader's response", err)
 				}
 				if r.Status != kv.NotLeader {
-					t.Errorf("the deposed leader replies with the status %q and %q, want NotLeader", statusName(r.Status), r.Value)
+					t.Errorf("the deposed leader replied %q (text %q), want %q, because its membership is outdated", statusName(r.Status), r.Value, kv.NotLeader)
 				}
 			})
 		})

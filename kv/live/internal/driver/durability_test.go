@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
@@ -61,7 +62,7 @@ func failPower(t *testing.T, rounds int, config Config) error {
 		cut()
 		for id := range c.configs {
 			if err := c.stop(id); !errors.Is(err, errPower) {
-				must(t, err)
+				noError(t, "stopping after the power failure", err)
 			}
 		}
 		disks.stalled.Store(nil)
@@ -100,7 +101,7 @@ func (c *cluster) checkReplay() {
 	run, err := replay.Merge(c.ctx, folders...)
 	noError(c.t, "merging the records", err)
 	if !run.Verdict.OK() {
-		c.t.Errorf("the replay's verdict is %+v, want OK", run.Verdict)
+		c.t.Errorf("the replay's verdict is %+v, want no violation", run.Verdict)
 	}
 	if len(run.Gaps) > 0 {
 		c.t.Errorf("the replay has the gaps %q, want none", run.Gaps)
@@ -124,7 +125,7 @@ func TestPowerFailureCatchesADriverThatRepliesEarly(t *testing.T) {
 	for try := 0; try < 20 && err == nil; try++ {
 		t.Run(fmt.Sprint("try ", try+1), func(t *testing.T) { err = failPower(t, 1, early) })
 	}
-	wantError(t, err, "not linearizable")
+	expect.Contains(t, "error from checking the history, in up to 20 power failures", fmt.Sprint(err), "not linearizable")
 }
 
 func TestErrorsStateWhetherAWriteMayHaveTakenEffect(t *testing.T) {
@@ -141,20 +142,23 @@ func TestErrorsStateWhetherAWriteMayHaveTakenEffect(t *testing.T) {
 	}()
 	livetest.Await(t, "the Append to reach the stalled disk", func() bool { return disks.lost.Load() > 0 })
 	cancel()
-	if err := <-result; !errors.Is(err, kv.ErrMaybe) || !errors.Is(err, context.Canceled) {
-		t.Errorf("cancelling a write in the log returned %v, want both ErrMaybe and context.Canceled", err)
+	err := <-result
+	for _, want := range []error{kv.ErrMaybe, context.Canceled} {
+		if !errors.Is(err, want) {
+			t.Errorf("cancelling a write in the log returned %v, want an error that wraps %q", err, want)
+		}
 	}
-	_, err := c.Do(ctx, appendOp("x", "c"))
-	wantError(t, err, "had no effect")
+	_, err = c.Do(ctx, appendOp("x", "c"))
+	expect.Contains(t, "error from an Append with a cancelled context", fmt.Sprint(err), "had no effect")
 
 	cut()
 	c.stop(1)
 	ctx, cancel = context.WithTimeout(c.ctx, 20*time.Millisecond)
 	defer cancel()
 	_, err = c.newClient().Do(ctx, appendOp("x", "d"))
-	wantError(t, err, "had no effect")
+	expect.Contains(t, "error from an Append to a stopped server", fmt.Sprint(err), "had no effect")
 	c.Abort()
-	wantError(t, c.append("x", "e"), "closed; the operation had no effect")
+	expect.Contains(t, "error from an Append after Abort", fmt.Sprint(c.append("x", "e")), "closed; the operation had no effect")
 }
 
 // startSample starts a server with a copy of a folder. Never write a sample again: it stands for
@@ -162,7 +166,7 @@ func TestErrorsStateWhetherAWriteMayHaveTakenEffect(t *testing.T) {
 func startSample(t *testing.T, name string) *cluster {
 	c := startCluster(t, 1, Config{})
 	must(t, c.stop(1))
-	must(t, os.CopyFS(c.configure(1).Data, os.DirFS("testdata/"+name)))
+	noError(t, "copying the sample folder", os.CopyFS(c.configure(1).Data, os.DirFS("testdata/"+name)))
 	c.start(1)
 	c.Client = c.newClient()
 	return c
@@ -195,7 +199,7 @@ func TestDataFolderOfFormat2(t *testing.T) {
 
 func TestOutdatedDataFolderIsRefused(t *testing.T) {
 	data := t.TempDir()
-	must(t, os.CopyFS(data, os.DirFS("testdata/format2-outdated")))
+	noError(t, "copying the sample folder", os.CopyFS(data, os.DirFS("testdata/format2-outdated")))
 	err := Run(livetest.Context(t), Config{ID: 1, Data: data, Cluster: map[raft.ID]string{1: livetest.Address(t)}, Log: slog.New(slog.DiscardHandler)})
-	wantError(t, err, "lacks entries that s1 has acknowledged")
+	expect.Contains(t, "error from starting with the outdated folder", fmt.Sprint(err), "lacks entries that s1 has acknowledged")
 }

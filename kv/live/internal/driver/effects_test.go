@@ -33,7 +33,8 @@ func TestNoErrorDeniesAPossibleEffect(t *testing.T) {
 			w := httptest.NewRecorder()
 			writeError(w, &remote.Error{Status: kv.Status(status), Maybe: maybe, Cause: io.EOF})
 			if deniesEffect(w.Code, w.Body.String()) == maybe {
-				t.Errorf("status %v (%v) with Maybe=%v gives HTTP %v %q, want it to deny an effect exactly if Maybe is false", status, statusName(kv.Status(status)), maybe, w.Code, w.Body)
+				want := map[bool]string{false: "denies any effect", true: "allows for an effect"}[maybe]
+				t.Errorf("status %d (%s) with Maybe=%v gives HTTP %d %q, want a response that %s", status, statusName(kv.Status(status)), maybe, w.Code, w.Body, want)
 			}
 		}
 	}
@@ -84,9 +85,9 @@ func TestHTTPStatusesAgreeWithTheFinalValueUnderPartitions(t *testing.T) {
 				count := strings.Count(final, value)
 				switch {
 				case count > 1:
-					t.Errorf("seed %d: %s got %d %q and was appended %d times, want at most once", seed, value, r.status, r.text, count)
+					t.Errorf("seed %d: the Append of %q got HTTP %d %q and was appended %d times, want at most once", seed, value, r.status, r.text, count)
 				case count == 0 && r.status == 204:
-					t.Errorf("seed %d: %s got 204, but is missing from the final value", seed, value)
+					t.Errorf("seed %d: the Append of %q got HTTP 204, but is missing from the final value", seed, value)
 				case count == 1 && deniesEffect(r.status, r.text):
 					t.Errorf("seed %d: %s was appended, but its response %d %q denies any effect", seed, value, r.status, r.text)
 				}
@@ -96,7 +97,7 @@ func TestHTTPStatusesAgreeWithTheFinalValueUnderPartitions(t *testing.T) {
 	t.Log(statuses)
 	for _, status := range []int{204, 410, 412} {
 		if statuses[status] == 0 {
-			t.Errorf("no write got %d, want the runs to cover that status", status)
+			t.Errorf("no write got HTTP %d, want the runs to cover it; writes by status: %v", status, statuses)
 		}
 	}
 }
@@ -152,10 +153,10 @@ func TestForeignConditionsAndEncodingsAreRefused(t *testing.T) {
 			must(t, c.put("lock", "alice"))
 			status, text := c.request(1, method, "/kv/lock"+query, "bob", header...)
 			_, value := c.request(1, "GET", "/kv/lock"+query, "", header...)
-			where := fmt.Sprintf("%v %q %q: ", method, query, header)
+			where := fmt.Sprintf("%s /kv/lock%s with the headers %q: ", method, query, header)
 			expect.Equal(t, where+"status", status, want)
 			expect.Contains(t, where+"body", text, advice)
-			expect.Equal(t, fmt.Sprintf("%sthe value %q is still alice", where, value), value == "alice", want != 204)
+			expect.Equal(t, fmt.Sprintf("%sthe write left \"alice\" unchanged (GET returns %q)", where, value), value == "alice", want != 204)
 		}
 		for _, method := range []string{"PUT", "POST", "DELETE"} {
 			for _, name := range []string{"cas", "acquire", "release", "prevExist", "prevValue", "prevIndex", "PREVEXIST", "%63as"} {
@@ -209,7 +210,7 @@ func TestEachWriteKeepsTheLimitsOfKeysAndValues(t *testing.T) {
 				fits := validKey && size.value <= wire.MaxValue
 				written := write(key, value)
 				got, _ := c.do(c.ctx, kv.Op{Kind: kv.Get, Key: key}) // it fails for an invalid key
-				where := fmt.Sprintf("%v of %+v bytes: ", name, size)
+				where := fmt.Sprintf("%s with a %d-byte key and a %d-byte value (limits %d and %d): ", name, size.key, size.value, wire.MaxKey, wire.MaxValue)
 				expect.Equal(t, where+"write succeeded", written, fits)
 				expect.Equal(t, where+"Get returns the value", got == value, fits)
 				if validKey {

@@ -115,7 +115,7 @@ func TestFollowerThatCannotReplyIsNotHealthy(t *testing.T) {
 	must(t, c.append("x", "a"))
 	c.awaitPage(3, "/healthz", 503, "cannot reply to its leader")
 	c.awaitStatus("s3's lag in the status", func(r remote.Report) bool { return r.ID == 3 && r.Lag > 0 })
-	livetest.Await(t, "s3's lag in the metrics", func() bool {
+	livetest.Await(t, "the leader's /metrics to show a lag for s3 and a 2-byte store", func() bool {
 		page := c.http(c.leader().ID, "GET", "/metrics", "", 200)
 		_, lag, found := strings.Cut(page, `raftarium_follower_lag{server="3"} `)
 		return found && lag[0] != '0' && strings.Contains(page, "\nraftarium_store_bytes 2\n")
@@ -126,19 +126,20 @@ func TestFollowerThatDoesNotCatchUpIsNotHealthy(t *testing.T) {
 	var s server
 	f := followerHealth{self: 1, stallLimit: time.Hour, health: &s.health, leaderCommit: 9}
 	for _, round := range []struct {
+		name    string
 		state   raft.Status
 		healthy bool
 	}{
-		{raft.Status{Leader: 2, Commit: 1}, false},
-		{raft.Status{Leader: 2, Commit: 2}, true},
-		{raft.Status{Leader: 2, Commit: 1, Have: 100}, true},
-		{raft.Status{Leader: 1, Commit: 1}, true},
+		{"a stuck follower", raft.Status{Leader: 2, Commit: 1}, false},
+		{"a follower whose commit index rose", raft.Status{Leader: 2, Commit: 2}, true},
+		{"a follower that is receiving a snapshot", raft.Status{Leader: 2, Commit: 1, Have: 100}, true},
+		{"a follower that became leader", raft.Status{Leader: 1, Commit: 1}, true},
 	} {
 		s.health.catchUp.end()
 		f.update(&raft.Status{Leader: 2, Commit: 1}, nil, time.Now().Add(-2*time.Hour))
 		f.update(&round.state, nil, time.Now())
 		if (s.problem() == "") != round.healthy {
-			t.Errorf("with leader %v, commit index %v and %v snapshot bytes: the problem is %q, want healthy=%v", round.state.Leader, round.state.Commit, round.state.Have, s.problem(), round.healthy)
+			t.Errorf("%s, after lagging for two hours: healthy = %v (problem %q), want %v", round.name, !round.healthy, s.problem(), round.healthy)
 		}
 	}
 }
@@ -146,7 +147,7 @@ func TestFollowerThatDoesNotCatchUpIsNotHealthy(t *testing.T) {
 // slowLink forwards connections to an address. While slow is set, it carries 100 kB/s.
 func slowLink(t *testing.T, to string, slow *atomic.Bool) string {
 	l, err := net.Listen("tcp", livetest.Address(t))
-	must(t, err)
+	noError(t, "listening for the slow link", err)
 	t.Cleanup(func() { l.Close() })
 	forward := func(from, to net.Conn) {
 		defer to.Close()
@@ -200,7 +201,7 @@ func TestOldCopyOfAFolderStopsItsServer(t *testing.T) {
 	// A new leader does not know the acknowledged entries, and repairs the log.
 	livetest.Await(t, "a restart under the same leader", func() bool {
 		id, old := c.leader().ID%3+1, t.TempDir()
-		c.restart(id, func(config *Config) { must(t, os.CopyFS(old, os.DirFS(config.Data))) })
+		c.restart(id, func(config *Config) { noError(t, "copying the data folder", os.CopyFS(old, os.DirFS(config.Data))) })
 		must(t, c.append("x", "a"))
 		commit := c.leader().Commit
 		caughtUp := func(r remote.Report) bool { return r.ID == id && r.Commit >= commit && r.Lag == 0 }
@@ -220,11 +221,11 @@ func TestOldCopyOfAFolderStopsItsServer(t *testing.T) {
 		}
 		return err != nil
 	})
-	wantError(t, err, "lacks entries that "+config.ID.String()+" has acknowledged")
+	expect.Contains(t, "error from running with the old copy", fmt.Sprint(err), "lacks entries that "+config.ID.String()+" has acknowledged")
 	for id := range c.configs {
 		must(t, c.stop(id))
 	}
-	wantError(t, Run(c.ctx, config), "Replace the server")
+	expect.Contains(t, "error from restarting with the old copy, without peers", fmt.Sprint(Run(c.ctx, config)), "Replace the server")
 }
 
 func TestOnlyARefusalOfAnAcknowledgedEntryProvesALoss(t *testing.T) {
@@ -239,7 +240,7 @@ func TestOnlyARefusalOfAnAcknowledgedEntryProvesALoss(t *testing.T) {
 	} {
 		request, reply := raft.AppendEntries{Term: 5, PrevIndex: 10, PrevTerm: 4}, raft.AppendEntriesReply{Term: 5, Index: 10}
 		change(&request, &reply)
-		expect.Equal(t, name+" proves a loss", acknowledged.provesLoss(&request, &reply), name == "a refusal")
+		expect.Equal(t, "with index 10 acknowledged in term 5, "+name+" proves that entries were lost", acknowledged.provesLoss(&request, &reply), name == "a refusal")
 	}
 }
 

@@ -36,7 +36,7 @@ func (c *cluster) http(id raft.ID, method, path, body string, status int, header
 func (c *cluster) exchange(id raft.ID, method, path, body string, header ...string) (*http.Response, string) {
 	c.t.Helper()
 	r, err := http.NewRequestWithContext(c.ctx, method, "http://"+c.base.Cluster[id]+path, strings.NewReader(body))
-	must(c.t, err)
+	noError(c.t, "building the HTTP request", err)
 	for i := 0; i < len(header); i += 2 {
 		r.Header.Add(header[i], header[i+1])
 	}
@@ -45,7 +45,7 @@ func (c *cluster) exchange(id raft.ID, method, path, body string, header ...stri
 	noError(c.t, fmt.Sprintf("%s %.30s at %v", method, path, id), err)
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
-	must(c.t, err)
+	noError(c.t, "reading the response body", err)
 	return response, string(text)
 }
 
@@ -119,11 +119,12 @@ func TestSimpleHTTPClientsGetAResponse(t *testing.T) {
 		{"PUT /unknown HTTP/1.0", large, " 404 "},
 	} {
 		conn, err := net.Dial("tcp", c.base.Cluster[1])
-		must(t, err)
+		noError(t, "connecting to s1", err)
 		defer conn.Close()
 		_, err = fmt.Fprintf(conn, "%s\r\nContent-Length: %d\r\n\r\n%s", try.head, len(try.body), try.body)
-		if response, _ := io.ReadAll(conn); err != nil || !strings.Contains(string(response), try.want) {
-			t.Errorf("%s: got %.300q and %v, want %q", try.head, response, err, try.want)
+		noError(t, "sending "+try.head, err)
+		if response, _ := io.ReadAll(conn); !strings.Contains(string(response), try.want) {
+			t.Errorf("%s: got %.300q, want %q in it", try.head, response, try.want)
 		}
 	}
 }
@@ -148,7 +149,7 @@ func TestHTTPTimeoutStatesItsDuration(t *testing.T) {
 
 func TestConnectionsAreLimited(t *testing.T) {
 	inner, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
+	noError(t, "listening", err)
 	defer inner.Close()
 	l := newLimitedListener(inner, 1, nil)
 	accepted := make(chan net.Conn)
@@ -159,7 +160,7 @@ func TestConnectionsAreLimited(t *testing.T) {
 	}()
 	dial := func() net.Conn {
 		conn, err := net.Dial("tcp", l.Addr().String())
-		must(t, err)
+		noError(t, "connecting to the limited listener", err)
 		t.Cleanup(func() { conn.Close() })
 		return conn
 	}
@@ -179,14 +180,14 @@ func TestAFullServerAnswersEveryPutWith503(t *testing.T) {
 	security := wire.Security{TLS: selfSigned(t)}
 	for name, config := range map[string]*tls.Config{"without TLS": nil, "with TLS and a plain client": security.ServerTLS()} {
 		inner, err := net.Listen("tcp", livetest.Address(t))
-		must(t, err)
+		noError(t, "listening", err)
 		defer inner.Close()
 		go newLimitedListener(inner, 0, config).Accept()
 
 		for i := range 100 {
 			size := []int{1, 10_000, wire.MaxValue}[i%3]
 			request, err := http.NewRequest("PUT", "http://"+inner.Addr().String()+"/kv/x", strings.NewReader(strings.Repeat("v", size)))
-			must(t, err)
+			noError(t, "building the PUT", err)
 			response, err := new(http.Transport).RoundTrip(request)
 			noError(t, fmt.Sprintf("%s: PUT of %d bytes", name, size), err)
 			text, err := io.ReadAll(response.Body)
@@ -200,10 +201,10 @@ func TestAFullServerAnswersEveryPutWith503(t *testing.T) {
 
 func TestAnAcceptedConnectionCanCloseOnlyItsSendingSide(t *testing.T) {
 	inner, err := net.Listen("tcp", livetest.Address(t))
-	must(t, err)
+	noError(t, "listening", err)
 	defer inner.Close()
 	client, err := net.Dial("tcp", inner.Addr().String())
-	must(t, err)
+	noError(t, "connecting to the listener", err)
 	defer client.Close()
 	server, err := newLimitedListener(inner, 1, nil).Accept()
 	noError(t, "accepting the connection", err)
@@ -220,12 +221,12 @@ func TestAnAcceptedConnectionCanCloseOnlyItsSendingSide(t *testing.T) {
 func selfSigned(t *testing.T) *tls.Config {
 	host, _, _ := net.SplitHostPort(livetest.Address(t))
 	public, private, err := ed25519.GenerateKey(nil)
-	must(t, err)
+	noError(t, "generating a key", err)
 	template := &x509.Certificate{NotAfter: time.Now().Add(time.Hour), IPAddresses: []net.IP{net.ParseIP(host)}}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, public, private)
-	must(t, err)
+	noError(t, "creating a certificate", err)
 	leaf, err := x509.ParseCertificate(der)
-	must(t, err)
+	noError(t, "parsing the certificate", err)
 	c := &tls.Config{Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: private}}, RootCAs: x509.NewCertPool()}
 	c.RootCAs.AddCert(leaf)
 	return c
@@ -245,11 +246,11 @@ func TestMutualTLSRejectsUntrustedPeers(t *testing.T) {
 		if _, err := (wire.Security{TLS: config}).Dial(c.ctx, c.base.Cluster[1], wire.ClientPath, new(wire.Status)); err == nil {
 			t.Errorf("%s: connected, want an error", name)
 		} else if config == nil {
-			wantError(t, err, "requires mutual TLS")
+			expect.Contains(t, "error for a client without TLS", fmt.Sprint(err), "requires mutual TLS")
 		}
 	}
 	_, err := wire.Security{TLS: ours}.Dial(c.ctx, startCluster(t, 1, Config{}).base.Cluster[1], wire.ClientPath, new(wire.Status))
-	wantError(t, err, "does not use TLS")
+	expect.Contains(t, "error for a TLS client of a plain server", fmt.Sprint(err), "does not use TLS")
 }
 
 func TestAFullTLSServerNamesItsLimit(t *testing.T) {
@@ -257,7 +258,7 @@ func TestAFullTLSServerNamesItsLimit(t *testing.T) {
 	// startFull returns the address of a server without free slots, which is already busy with some refusals.
 	startFull := func(refusals int) string {
 		inner, err := net.Listen("tcp", livetest.Address(t))
-		must(t, err)
+		noError(t, "listening", err)
 		t.Cleanup(func() { inner.Close() })
 		l := newLimitedListener(inner, 0, security.ServerTLS())
 		for range refusals {
@@ -269,7 +270,7 @@ func TestAFullTLSServerNamesItsLimit(t *testing.T) {
 
 	address := startFull(0)
 	silent, err := net.Dial("tcp", address) // it must not hold up the others
-	must(t, err)
+	noError(t, "connecting the silent client", err)
 	defer silent.Close()
 	for _, client := range []wire.Security{security, {}} {
 		_, err := client.Dial(t.Context(), address, wire.ClientPath, new(wire.Status))
@@ -285,5 +286,5 @@ func TestAFullTLSServerNamesItsLimit(t *testing.T) {
 	}
 
 	_, err = security.Dial(t.Context(), startFull(maxRefusals), wire.ClientPath, new(wire.Status))
-	wantError(t, err, "perhaps at its limit of connections")
+	expect.Contains(t, "error from a server that is too busy even to refuse", fmt.Sprint(err), "perhaps at its limit of connections")
 }

@@ -45,27 +45,29 @@ func TestFollowerIsHealthyUnlessItsLagGrows(t *testing.T) {
 		{5 * mbit, 300_000, 1 << 30},
 	}
 	for _, test := range tests {
-		runVirtual(t, 3, Config{minLog: test.minLog}, func(t *testing.T, c *virtualCluster) {
-			follower := c.followers()[0]
-			c.limit(bottlenecks["downlink"], func(_, to string) int {
-				if to == virtualAddress(follower) {
-					return test.rate
+		t.Run(fmt.Sprintf("%d kbit link, %d-byte values, minLog=%d", test.rate/kbit, test.size, test.minLog), func(t *testing.T) {
+			runVirtual(t, 3, Config{minLog: test.minLog}, func(t *testing.T, c *virtualCluster) {
+				follower := c.followers()[0]
+				c.limit(bottlenecks["downlink"], func(_, to string) int {
+					if to == virtualAddress(follower) {
+						return test.rate
+					}
+					return 0
+				})
+				if health := c.healthUnderWrites(follower, test.rate/2, test.size, 10); strings.Contains(health, "-") {
+					t.Errorf("follower's health each second (+ healthy, - not) with writes at half its link's rate: %s, want only +", health)
 				}
-				return 0
+				// The lag must be 5 s old, which takes 7.5 s at three times the rate.
+				if health := c.healthUnderWrites(follower, 3*test.rate, test.size, 30); strings.Contains(health[11:], "+") {
+					t.Errorf("follower's health each second (+ healthy, - not) while its lag grows: %s, want only - after 11 s", health)
+				}
+				if status, text := c.request(c.leader().ID, "GET", "/healthz", ""); status != 200 {
+					t.Errorf("the leader's /healthz while a follower lags: got %d %q, want 200", status, text)
+				}
+				if health := c.healthUnderWrites(follower, 0, test.size, 15); strings.Contains(health[7:], "-") {
+					t.Errorf("follower's health each second (+ healthy, - not) while its lag shrinks: %s, want only + after 7 s", health)
+				}
 			})
-			if health := c.healthUnderWrites(follower, test.rate/2, test.size, 10); strings.Contains(health, "-") {
-				t.Errorf("%+v: health per second (+ is healthy) while the follower keeps up: %v, want only +", test, health)
-			}
-			// The lag must be 5 s old, which takes 7.5 s at three times the rate.
-			if health := c.healthUnderWrites(follower, 3*test.rate, test.size, 30); strings.Contains(health[11:], "+") {
-				t.Errorf("%+v: health per second (+ is healthy) while the lag grows: %v, want only - after 11 s", test, health)
-			}
-			if status, text := c.request(c.leader().ID, "GET", "/healthz", ""); status != 200 {
-				t.Errorf("%+v: the leader's /healthz is %v %q, want 200", test, status, text)
-			}
-			if health := c.healthUnderWrites(follower, 0, test.size, 15); strings.Contains(health[7:], "-") {
-				t.Errorf("%+v: health per second (+ is healthy) while the lag shrinks: %v, want only + after 7 s", test, health)
-			}
 		})
 	}
 }
@@ -89,7 +91,7 @@ func TestLagTrendReportsOnlySustainedGrowth(t *testing.T) {
 			sample.time = epoch.Add(time.Duration(second) * time.Second)
 			trend.add(sample, 5*time.Second)
 			if want := test.grows && second >= 5; trend.grows != want {
-				t.Errorf("%v: after %v s, grows = %v, want %v", name, second, trend.grows, want)
+				t.Errorf("%s: after %d s, with commit index %d of the leader's %d: growth reported = %v, want %v", name, second, sample.commit, sample.leaderCommit, trend.grows, want)
 			}
 		}
 	}

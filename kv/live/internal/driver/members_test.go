@@ -50,12 +50,12 @@ func TestServersCheckEachOthersIdentity(t *testing.T) {
 	must(t, c.stop(3))
 	swapped := *c.configs[3]
 	swapped.ID = 2
-	wantError(t, Run(c.ctx, swapped), "belongs to s3, not to s2")
-	wantError(t, Run(c.ctx, *c.configs[1]), "another server is using")
-	wantError(t, Run(c.ctx, *c.configure(3)), "s3 joined the cluster with a different data folder")
+	expect.Contains(t, "error from starting s2 with s3's folder", fmt.Sprint(Run(c.ctx, swapped)), "belongs to s3, not to s2")
+	expect.Contains(t, "error from starting s1 twice", fmt.Sprint(Run(c.ctx, *c.configs[1])), "another server is using")
+	expect.Contains(t, "error from starting s3 with an empty folder", fmt.Sprint(Run(c.ctx, *c.configure(3))), "s3 joined the cluster with a different data folder")
 	different := c.configure(4)
 	different.sessions = 7
-	wantError(t, Run(c.ctx, *different), "their stores would differ")
+	expect.Contains(t, "error from starting s4 with another session limit", fmt.Sprint(Run(c.ctx, *different)), "their stores would differ")
 }
 
 // A server of protocol 1 would skip the entries of compare-and-swap.
@@ -66,12 +66,12 @@ func TestOlderServersAreRefusedButNotTheirClients(t *testing.T) {
 	got := c.http(1, "GET", wire.PeerPath, "", 426, "Connection", "Upgrade", "Upgrade", "raftarium/1")
 	expect.Contains(t, "response to an older server", got, advice)
 	conn, err := net.Dial("tcp", c.base.Cluster[1])
-	must(t, err)
+	noError(t, "connecting as an older client", err)
 	defer conn.Close()
 	fmt.Fprint(conn, "GET /client HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: raftarium/1\r\n\r\n")
-	if r, err := http.ReadResponse(bufio.NewReader(conn), nil); err != nil || r.StatusCode != http.StatusSwitchingProtocols {
-		t.Errorf("an older client got %+v and the error %v, want 101 Switching Protocols", r, err)
-	}
+	r, err := http.ReadResponse(bufio.NewReader(conn), nil)
+	noError(t, "reading the response to an older client", err)
+	expect.Equal(t, "HTTP status for an older client", r.StatusCode, http.StatusSwitchingProtocols)
 
 	older := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Upgrade") != "raftarium/1" {
@@ -117,12 +117,12 @@ func TestServerThatWasDownFollowsALeaderThatJoinedMeanwhile(t *testing.T) {
 func TestImpossibleMembershipChangesAreRefused(t *testing.T) {
 	t.Parallel()
 	c := startCluster(t, 1, Config{})
-	wantError(t, c.RemoveMember(c.ctx, 1), "last voter")
-	wantError(t, c.RemoveMember(c.ctx, 7), "never a member")
+	expect.Contains(t, "error from removing the only server", fmt.Sprint(c.RemoveMember(c.ctx, 1)), "last voter")
+	expect.Contains(t, "error from removing the unknown s7", fmt.Sprint(c.RemoveMember(c.ctx, 7)), "never a member")
 	_, err := c.AddMember(c.ctx, startCluster(t, 1, Config{}).base.Cluster[1])
-	wantError(t, err, "another cluster")
+	expect.Contains(t, "error from adding another cluster's server", fmt.Sprint(err), "another cluster")
 	_, err = c.AddMember(c.ctx, livetest.Address(t))
-	wantError(t, err, "start the server first")
+	expect.Contains(t, "error from adding an address without a server", fmt.Sprint(err), "start the server first")
 }
 
 func TestClientsAndFoldersFollowTheMembership(t *testing.T) {
@@ -189,7 +189,7 @@ func TestFinalRefusalOfAChangeHasNoEffectDespiteAnUnansweredTry(t *testing.T) {
 	t.Parallel()
 	runVirtual(t, 3, Config{changeEffects: withoutQuorumCheck}, func(t *testing.T, c *virtualCluster) {
 		client := c.clientAt(clientHost, virtualAddress(c.depose()))
-		wantError(t, client.RemoveMember(c.ctx, 9), "s9 was never a member; the cluster has s1 s2 s3; the operation had no effect")
+		expect.Contains(t, "error from removing the unknown s9 through a deposed leader", fmt.Sprint(client.RemoveMember(c.ctx, 9)), "s9 was never a member; the cluster has s1 s2 s3; the operation had no effect")
 	})
 }
 
@@ -201,7 +201,7 @@ func TestPartlyDoneChangeFailsWithErrMaybe(t *testing.T) {
 		c.restart(id, func(config *Config) { config.Cluster[id] = virtualAddress(9) })
 		time.Sleep(time.Second)
 		_, err := c.AddMember(c.ctx, virtualAddress(9))
-		wantError(t, err, "the other servers look for")
+		expect.Contains(t, "error from adding the follower again at a new address", fmt.Sprint(err), "the other servers look for")
 		_, isLearner := c.leader().Members[id]
 		expect.Equal(t, "the server became a learner", isLearner, true)
 		if !errors.Is(err, kv.ErrMaybe) {
@@ -213,26 +213,30 @@ func TestPartlyDoneChangeFailsWithErrMaybe(t *testing.T) {
 func TestHealthOfARemovedServerSaysSo(t *testing.T) {
 	t.Parallel()
 	for _, role := range []string{"leader", "follower"} {
-		runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
-			id := c.awaitStatus("a "+role, func(r remote.Report) bool { return r.Role == role }).ID
-			wantHealth := func(status int, start string) {
-				t.Helper()
-				time.Sleep(5 * time.Second)
-				if got, text := c.request(id, "GET", "/healthz", ""); got != status || !strings.HasPrefix(text, start) {
-					t.Errorf("/healthz of the former %s: got %d %q, want %d %q", role, got, text, status, start)
+		t.Run(role, func(t *testing.T) {
+			runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
+				id := c.awaitStatus("a "+role, func(r remote.Report) bool { return r.Role == role }).ID
+				wantHealth := func(when string, status int, start string) {
+					t.Helper()
+					time.Sleep(5 * time.Second)
+					got, text := c.request(id, "GET", "/healthz", "")
+					expect.Equal(t, "status of /healthz "+when, got, status)
+					if !strings.HasPrefix(text, start) {
+						t.Errorf("/healthz %s: got %q, want the prefix %q", when, text, start)
+					}
 				}
-			}
-			noError(t, fmt.Sprintf("removing the %s", role), c.RemoveMember(c.ctx, id))
-			wantHealth(503, "the server is removed")
-			c.restart(id, func(*Config) {})
-			wantHealth(503, "the server is removed")
-			_, err := c.AddMember(c.ctx, virtualAddress(id))
-			noError(t, fmt.Sprintf("adding the former %s again", role), err)
-			wantHealth(200, "ok")
-			for _, other := range without([]raft.ID{1, 2, 3}, id) {
-				must(t, c.stop(other))
-			}
-			wantHealth(503, "no leader")
+				noError(t, fmt.Sprintf("removing the %s", role), c.RemoveMember(c.ctx, id))
+				wantHealth("after the removal", 503, "the server is removed")
+				c.restart(id, func(*Config) {})
+				wantHealth("after a restart", 503, "the server is removed")
+				_, err := c.AddMember(c.ctx, virtualAddress(id))
+				noError(t, fmt.Sprintf("adding the former %s again", role), err)
+				wantHealth("after rejoining", 200, "ok")
+				for _, other := range without([]raft.ID{1, 2, 3}, id) {
+					must(t, c.stop(other))
+				}
+				wantHealth("after the others stopped", 503, "no leader")
+			})
 		})
 	}
 }
@@ -243,9 +247,9 @@ func TestAddOfAStoppedServerSaysWhetherItIsAMember(t *testing.T) {
 		id := c.followers()[0]
 		must(t, c.stop(id))
 		_, err := c.newClient().AddMember(c.ctx, virtualAddress(id))
-		wantError(t, err, id.String()+" is already a member")
+		expect.Contains(t, "error from adding a stopped member", fmt.Sprint(err), id.String()+" is already a member")
 		noError(t, "removing the stopped follower", c.RemoveMember(c.ctx, id))
 		_, err = c.newClient().AddMember(c.ctx, virtualAddress(id))
-		wantError(t, err, "start the server first")
+		expect.Contains(t, "error from adding a stopped server after its removal", fmt.Sprint(err), "start the server first")
 	})
 }

@@ -11,7 +11,6 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -26,7 +25,7 @@ import (
 // lockRecipe returns the manual's script for locks, with other addresses.
 func lockRecipe(t *testing.T, addresses ...string) string {
 	manual, err := os.ReadFile("../../../../docs/serve.md")
-	must(t, err)
+	noError(t, "reading the manual", err)
 	found := regexp.MustCompile("(?s)### Take a lock.*?```sh\nSERVERS=[^\n]*\n(.*?)```").FindSubmatch(manual)
 	if found == nil {
 		t.Fatal("docs/serve.md has no script starting with SERVERS= under \"Take a lock\"")
@@ -129,9 +128,11 @@ func TestLockRecipeClaimsTheLockOnlyIfItHoldsIt(t *testing.T) {
 			noError(t, "running the lock script", err)
 			mu.Lock()
 			defer mu.Unlock()
-			if ends := []int{statuses[0], statuses[len(statuses)-1]}; !slices.Equal(ends, []int{test.first, test.last}) {
-				t.Errorf("the PUTs got %v, want %v first and %v last", statuses, test.first, test.last)
+			if len(statuses) == 0 {
+				t.Fatalf("the script sent no PUT, want at least one; output: %q", output)
 			}
+			expect.Equal(t, "HTTP status of the script's first PUT", statuses[0], test.first)
+			expect.Equal(t, "HTTP status of the script's last PUT", statuses[len(statuses)-1], test.last)
 			claims := string(output) == "I hold the lock\n"
 			expect.Equal(t, fmt.Sprintf("the output %q claims the lock", output), claims, test.holds)
 			expect.Equal(t, fmt.Sprintf("the lock's owner before the release, %q, is alice", released), strings.HasPrefix(released, "alice"), test.holds)
@@ -174,7 +175,7 @@ func TestLockRecipeFailsOverToAnotherServer(t *testing.T) {
 				noError(t, "running the lock script", err)
 				expect.Equal(t, "script's output", string(output), "I hold the lock\n")
 				if int(requests.Load()) <= before {
-					t.Errorf("the first server got %v requests, want more than %v", requests.Load(), before)
+					t.Errorf("the first server got %v requests, want more than %v, or its failure isn't tested", requests.Load(), before)
 				}
 				c.want("lock", "")
 			})

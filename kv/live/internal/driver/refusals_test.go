@@ -140,8 +140,11 @@ func TestRefusedWriteHasNoEffect(t *testing.T) {
 			r.service.Inspect(&st)
 			expect.Equal(t, "after the refusal: x contains the refused write", strings.Contains(r.value("x"), "!"), false)
 			expect.Len(t, "after the refusal: waiting requests", st.Waiting, 0)
+			if len(st.Sessions) == 0 {
+				t.Fatal("no session is left after the refusal, want the write's session kept")
+			}
 			expect.Equal(t, "after the refusal: session's ID", st.Sessions[0].ID, 2)
-			expect.Equal(t, "after the refusal: session's Seq", st.Sessions[0].Seq, 0)
+			expect.Equal(t, "after the refusal: session's last applied sequence number", st.Sessions[0].Seq, 0)
 		})
 	}
 }
@@ -150,8 +153,10 @@ func TestRefusedWriteCanBeRepeated(t *testing.T) {
 	r := newRig()
 	q := r.first(appendOp("x", "a"))
 	r.handler.writes.maxStore = 1
-	if first := r.ask(q)(); first == nil || first.Status != wire.TooLarge {
-		t.Fatalf("the first try got the response %+v, want a refusal because the store is full", first)
+	if first := r.ask(q)(); first == nil {
+		t.Fatal("a write to a full store got no response, want a refusal")
+	} else if first.Status != wire.TooLarge {
+		t.Fatalf("a write to a full store got the status %q, want %q", statusName(first.Status), statusName(wire.TooLarge))
 	}
 	r.handler.writes.maxStore = 2
 	got := r.ask(q)
@@ -166,18 +171,19 @@ func TestRefusedWriteCanBeRepeated(t *testing.T) {
 
 // The first try is in the log, so its retry must not be refused for the room that it takes.
 func TestRetryOfAWriteInTheLogNeedsNoRoom(t *testing.T) {
-	for _, condition := range []string{"", `{"NoneMatch":["\"other\""]}`} {
-		r := newRig()
-		q := r.first(appendOp("x", strings.Repeat("v", wire.MaxValue)))
-		q.Condition = condition
-		first, second := r.ask(q), r.ask(q)
-		r.sync()
-		where := fmt.Sprintf("condition %q: ", condition)
-		expect.Equal(t, where+"first try's status", first().Status, kv.Lost)
-		expect.Equal(t, where+"retry's status", second().Status, kv.OK)
-		if r.value("x") != q.Value {
-			t.Errorf("condition %q: x has %v bytes, want the %v appended ones", condition, len(r.value("x")), len(q.Value))
-		}
+	for name, condition := range map[string]string{"plain write": "", "conditional write": `{"NoneMatch":["\"other\""]}`} {
+		t.Run(name, func(t *testing.T) {
+			r := newRig()
+			q := r.first(appendOp("x", strings.Repeat("v", wire.MaxValue)))
+			q.Condition = condition
+			first, second := r.ask(q), r.ask(q)
+			r.sync()
+			expect.Equal(t, "first try's status", first().Status, kv.Lost)
+			expect.Equal(t, "retry's status", statusName(second().Status), statusName(kv.OK))
+			if r.value("x") != q.Value {
+				t.Errorf("x has %d bytes, want the %d bytes of one Append", len(r.value("x")), len(q.Value))
+			}
+		})
 	}
 }
 

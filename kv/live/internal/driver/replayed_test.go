@@ -36,7 +36,7 @@ func (c *virtualCluster) replayCorrectRun() *replay.Run {
 	}
 	shown := stage.Judge().Violations()
 	if !run.Verdict.OK() {
-		c.t.Errorf("the verdict is %+v, want OK", run.Verdict)
+		c.t.Errorf("the replay's verdict is %+v, want no violation", run.Verdict)
 	}
 	if len(shown) > 0 {
 		c.t.Errorf("the recording shows the violations %+v, want none", shown)
@@ -48,7 +48,7 @@ func TestReplayAfterAReplacementFindsNoViolation(t *testing.T) {
 	t.Parallel()
 	for _, id := range []raft.ID{raft.MaxServers, raft.MaxServers + 1, 7004} {
 		for _, records := range []bool{true, false} {
-			t.Run(fmt.Sprintf("%v, records=%v", id, records), func(t *testing.T) {
+			t.Run(fmt.Sprintf("new server %v, recorded=%v", id, records), func(t *testing.T) {
 				runVirtual(t, 3, Config{Record: true}, func(t *testing.T, c *virtualCluster) {
 					noError(t, "removing a follower", c.RemoveMember(c.ctx, c.followers()[0]))
 					c.base.Record = records
@@ -63,7 +63,7 @@ func TestReplayAfterAReplacementFindsNoViolation(t *testing.T) {
 
 					run := c.replayCorrectRun()
 					if complete := records && id <= raft.MaxServers; complete != (len(run.Gaps) == 0) {
-						t.Errorf("the replay is complete: got %v, want %v; gaps: %q", !complete, complete, run.Gaps)
+						t.Errorf("the replay has the gaps %q; want gaps: %v (only recorded servers up to s%d can be replayed)", run.Gaps, !complete, raft.MaxServers)
 					}
 				})
 			})
@@ -80,19 +80,19 @@ func TestReplayDoesNotBlameTheRetryOfAConditionalWrite(t *testing.T) {
 		if status != http.StatusOK {
 			t.Fatalf("opening a session: got %d %q, want 200", status, token)
 		}
-		take := func(at raft.ID, want int) {
+		take := func(what string, at raft.ID, want int) {
 			status, text := c.request(at, http.MethodPut, "/kv/lock", "alice", sessionHeader, token, seqHeader, "1", "If-None-Match", "*")
 			if status != want {
-				t.Fatalf("PUT at %v: got %v %v, want %v", at, status, text, want)
+				t.Fatalf("%s (at %v): got %d %q, want %d", what, at, status, text, want)
 			}
 		}
 		c.network.SetRoute(func(from, to string) livetest.Link {
 			betweenServers := from != clientHost && to != clientHost
 			return livetest.Link{Cut: betweenServers && (from == old.Address || to == old.Address)}
 		})
-		take(old.ID, http.StatusGatewayTimeout)
+		take("alice's PUT to the isolated leader", old.ID, http.StatusGatewayTimeout)
 		must(t, c.put("lock", "bob"))
-		take(other, http.StatusPreconditionFailed)
+		take("alice's retry after bob took the lock", other, http.StatusPreconditionFailed)
 		c.network.SetRoute(nil)
 
 		for _, gap := range c.replayCorrectRun().Gaps {

@@ -27,7 +27,7 @@ func folderContents(t *testing.T, dir string) map[string]string {
 	for _, f := range files {
 		if !f.IsDir() {
 			data, err := os.ReadFile(filepath.Join(dir, f.Name()))
-			must(t, err)
+			noError(t, "reading the data folder", err)
 			contents[f.Name()] = string(data)
 		}
 	}
@@ -37,7 +37,7 @@ func folderContents(t *testing.T, dir string) map[string]string {
 func TestRefusedStartLeavesTheFolderAsItWas(t *testing.T) {
 	t.Parallel()
 	taken, err := net.Listen("tcp", livetest.Address(t))
-	must(t, err)
+	noError(t, "occupying an address", err)
 	defer taken.Close()
 	for _, test := range []struct {
 		sample  string // "" for a missing folder
@@ -55,16 +55,18 @@ func TestRefusedStartLeavesTheFolderAsItWas(t *testing.T) {
 		t.Run(fmt.Sprintf("folder %q refused with %q", test.sample, test.reason), func(t *testing.T) {
 			data := filepath.Join(t.TempDir(), "data")
 			if test.sample != "" {
-				must(t, os.CopyFS(data, os.DirFS("testdata/"+test.sample)))
+				noError(t, "copying the sample folder", os.CopyFS(data, os.DirFS("testdata/"+test.sample)))
 			}
 			before := folderContents(t, data)
 			config := Config{ID: test.id, Data: data, Cluster: map[raft.ID]string{test.id: test.address}, Log: slog.New(slog.DiscardHandler)}
-			wantError(t, Run(livetest.Context(t), config), test.reason)
+			expect.Contains(t, "error from Run", fmt.Sprint(Run(livetest.Context(t), config)), test.reason)
 			after := folderContents(t, data)
 			expect.Equal(t, "after the refused start: the folder exists", after != nil, before != nil)
 			expect.DeepEqual(t, "after the refused start: files", slices.Sorted(maps.Keys(after)), slices.Sorted(maps.Keys(before)))
 			for name := range before {
-				expect.Equal(t, name+" is unchanged", after[name] == before[name], true)
+				if after[name] != before[name] {
+					t.Errorf("the refused start rewrote %s (%d bytes, was %d), want it untouched", name, len(after[name]), len(before[name]))
+				}
 			}
 		})
 	}

@@ -88,7 +88,7 @@ func (c *virtualCluster) wantNoElection(l load) {
 	c.startPuts(l)()
 	time.Sleep(3 * time.Second)
 	if got := c.highestTerm(); got != term {
-		c.t.Errorf("the term rose from %d to %d, want no election", term, got)
+		c.t.Errorf("during %d puts of %d bytes, the term rose from %d to %d, want no election", l.puts, l.size, term, got)
 	}
 }
 
@@ -112,7 +112,7 @@ func TestWellConnectedMajorityReplacesASlowLeader(t *testing.T) {
 		wait := time.Since(begun)
 		t.Logf("served after %v", wait)
 		if wait > 10*time.Second {
-			t.Errorf("a small PUT took %v, want at most 10 s", wait)
+			t.Errorf("with the leader's link congested, a small PUT took %v, want at most 10s", wait)
 		}
 	})
 }
@@ -152,7 +152,7 @@ func TestValueOfAnHTTPClientCommitsOnEquallySlowLinks(t *testing.T) {
 		c.wantNoElection(load{1, 10})
 		c.want("x", value)
 		if term := c.highestTerm(); term != leader.Term {
-			t.Errorf("the term rose from %d to %d, want no election", leader.Term, term)
+			t.Errorf("during the large HTTP PUT, the term rose from %d to %d, want no election", leader.Term, term)
 		}
 	})
 }
@@ -182,7 +182,7 @@ func (c *virtualCluster) awaitCatchUp(id raft.ID, limit time.Duration) {
 	commit := c.leader().Commit
 	for begun := time.Now(); c.Status(c.ctx)[id-1].Commit < commit; time.Sleep(time.Second) {
 		if time.Since(begun) > limit {
-			c.t.Fatalf("%v hasn't reached the leader's commit index %v, want it to within %v", id, commit, limit)
+			c.t.Fatalf("%v's commit index is %d after %v, want the leader's %d", id, c.Status(c.ctx)[id-1].Commit, limit, commit)
 		}
 	}
 }
@@ -190,25 +190,27 @@ func (c *virtualCluster) awaitCatchUp(id raft.ID, limit time.Duration) {
 func TestSnapshotArrivesIfTheQuorumNeedsItsReceiver(t *testing.T) {
 	t.Parallel()
 	for _, rate := range []int{256 * kbit, 64 * kbit, 1 * mbit}[:slow.Count(1, 3)] {
-		runVirtual(t, 3, Config{minLog: 100_000}, func(t *testing.T, c *virtualCluster) {
-			leader, followers := c.leader(), c.followers()
-			must(t, c.stop(followers[0]))
-			time.Sleep(5 * time.Second) // the leader keeps no entries for a silent follower
-			c.startPuts(load{2, 300_000})()
-			time.Sleep(time.Second)
-			c.limit(bottlenecks["uplink"], func(from, _ string) int {
-				if from == leader.Address {
-					return rate
+		t.Run(fmt.Sprintf("uplink of %d kbit", rate/kbit), func(t *testing.T) {
+			runVirtual(t, 3, Config{minLog: 100_000}, func(t *testing.T, c *virtualCluster) {
+				leader, followers := c.leader(), c.followers()
+				must(t, c.stop(followers[0]))
+				time.Sleep(5 * time.Second) // the leader keeps no entries for a silent follower
+				c.startPuts(load{2, 300_000})()
+				time.Sleep(time.Second)
+				c.limit(bottlenecks["uplink"], func(from, _ string) int {
+					if from == leader.Address {
+						return rate
+					}
+					return 0
+				})
+				c.start(followers[0])
+				time.Sleep(300 * time.Millisecond)
+				must(t, c.stop(followers[1]))
+				c.wantNoElection(load{1, 10})
+				if !strings.Contains(c.log.String(), "restored a snapshot") {
+					t.Error("the servers' log lacks \"restored a snapshot\", want the follower to catch up from one")
 				}
-				return 0
 			})
-			c.start(followers[0])
-			time.Sleep(300 * time.Millisecond)
-			must(t, c.stop(followers[1]))
-			c.wantNoElection(load{1, 10})
-			if !strings.Contains(c.log.String(), "restored a snapshot") {
-				t.Errorf("at %v kbit/s: the log lacks \"restored a snapshot\", want the follower to catch up from one", rate/kbit)
-			}
 		})
 	}
 }

@@ -41,8 +41,8 @@ func TestSlowClientSendsEachValueOnce(t *testing.T) {
 		begun := time.Now()
 		c.startPuts(p.load)()
 		ideal := time.Duration(8*p.puts*p.size) * time.Second / time.Duration(p.rate)
-		if got := time.Since(begun); got > ideal+ideal/8+time.Second/4 {
-			t.Errorf("the puts took %v, want little more than the %v needed to send each value once", got, ideal)
+		if got, limit := time.Since(begun), ideal+ideal/8+time.Second/4; got > limit {
+			t.Errorf("the puts took %v, want at most %v (sending each value once takes %v)", got, limit, ideal)
 		}
 		if got := reports.Load(); got < int64(ideal/time.Second) {
 			t.Errorf("%d reports of progress in %v, want at least one per second", got, ideal)
@@ -69,6 +69,6 @@ func TestRetriesWithoutALeaderDoNotCountAsProgress(t *testing.T) {
 		if early.Load() == 0 {
 			t.Error("no progress was reported in the first 10 s, want some for the upload")
 		}
-		expect.Equal(t, "progress reports after 20 more seconds of retries", reports.Load(), early.Load())
+		expect.Equal(t, "progress reports during the 20 s of retries after the upload", reports.Load()-early.Load(), 0)
 	})
 }

@@ -53,7 +53,7 @@ func runVirtual(t *testing.T, servers raft.ID, base Config, test func(*testing.T
 			c.launch(id + 1)
 		}
 		c.Client = c.newClient()
-		must(t, c.put("ready", "1"))
+		noError(t, "the new cluster's first write", c.put("ready", "1"))
 		time.Sleep(time.Second)
 		test(t, c)
 	})

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/litter"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/raft"
 )
@@ -29,8 +30,11 @@ func join(me *identity.Identity, others ...*identity.Identity) (*identity.Identi
 func mustJoin(t *testing.T, me *identity.Identity, others ...*identity.Identity) *identity.Identity {
 	t.Helper()
 	joined, wait, err := join(me, others...)
-	if joined == nil || err != nil {
-		t.Fatalf("%v got the error %v and the reason to wait %q, want it to join", me.Server, err, wait)
+	if err != nil {
+		t.Fatalf("%v joining %d peers: %v", me.Server, len(others), err)
+	}
+	if joined == nil {
+		t.Fatalf("%v waits (%q), want it to join its %d peers", me.Server, wait, len(others))
 	}
 	return joined
 }
@@ -44,8 +48,12 @@ func TestFoundersAgreeInAnyOrder(t *testing.T) {
 		err := first.Check(other)
 		where := fmt.Sprintf("%v: ", other.Server)
 		expect.Equal(t, where+"error from s2's Check of its identity", err, nil)
-		expect.Equal(t, where+"secret", other.Secret, first.Secret)
+		expect.Equal(t, where+"cluster secret, compared with s2's", other.Secret, first.Secret)
 	}
+}
+
+func TestMemberKeepsItsFirstDisk(t *testing.T) {
+	first := mustJoin(t, fresh(2), fresh(1), fresh(3))
 	if first.WithMembers(map[raft.ID]identity.Member{1: {ID: 1, Disk: "other"}}) != first {
 		t.Error("WithMembers rebound s1 to another disk, want the identity unchanged")
 	}
@@ -66,9 +74,9 @@ func TestFoundersNeedTheSameList(t *testing.T) {
 	other := fresh(3)
 	other.Founders = []raft.ID{1, 2, 3, 4}
 	joined, wait, err := join(fresh(1), fresh(2), other)
-	expect.Equal(t, "Join's error", err, nil)
-	expect.Equal(t, "joined identity", joined, nil)
-	expect.Contains(t, "reason to wait", wait, "same --cluster")
+	expect.Equal(t, "s3 lists a fourth founder: Join's error", err, nil)
+	expect.Equal(t, "s3 lists a fourth founder: s1's joined identity", joined, nil)
+	expect.Contains(t, "s3 lists a fourth founder: s1's reason to wait", wait, "same --cluster")
 }
 
 func TestLaterServerAdoptsTheCluster(t *testing.T) {
@@ -82,7 +90,7 @@ func TestLaterServerAdoptsTheCluster(t *testing.T) {
 	member = member.WithMembers(map[raft.ID]identity.Member{4: {ID: 4, Disk: late.Disk}})
 	want := *member
 	want.Server, want.Disk = 4, late.Disk
-	if joined, _, err := join(late, member); !reflect.DeepEqual(joined, &want) {
-		t.Errorf("after it is added: Join returned %+v and %v, want %+v", joined, err, want)
+	if joined := mustJoin(t, late, member); !reflect.DeepEqual(joined, &want) {
+		t.Errorf("after it is added, s4's identity has the wrong %v:\n got %+v\nwant %+v", litter.Differences(*joined, want), *joined, want)
 	}
 }

@@ -25,9 +25,9 @@ func TestAddressesAreFreeWhileProcessesStart(t *testing.T) {
 	defer starter.Wait()
 	for {
 		address := livetest.Address(t)
-		for range 2 { // a start and a restart
+		for _, after := range []string{"Address returned it", "AwaitRelease"} { // a start and a restart
 			l, err := net.Listen("tcp", address)
-			livetest.NoError(t, "listening on an address that should be free", err)
+			livetest.NoError(t, "listening on an address that should be free after "+after, err)
 			l.Close()
 			livetest.AwaitRelease(t, address)
 		}

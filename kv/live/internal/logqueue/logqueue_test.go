@@ -3,7 +3,6 @@ package logqueue
 import (
 	"fmt"
 	"log/slog"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -37,27 +36,32 @@ func startBlocked() (log *slog.Logger, out *terminal, stop func()) {
 
 func TestEachLineIsWrittenInOrderOrCounted(t *testing.T) {
 	for _, count := range []int{0, capacity, capacity + 1, 2 * capacity} {
-		synctest.Test(t, func(t *testing.T) {
-			log, out, stop := startBlocked()
-			want := []string{"level=INFO msg=first"}
-			for i := range count {
-				log.With("server", "s1").WithGroup("g").Info("waits", "n", i)
-				log.Debug("is not enabled")
-				if i < capacity {
-					want = append(want, fmt.Sprint("level=INFO msg=waits server=s1 g.n=", i))
+		t.Run(fmt.Sprintf("%d lines for a queue of %d", count, capacity), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				log, out, stop := startBlocked()
+				want := []string{"level=INFO msg=first"}
+				for i := range count {
+					log.With("server", "s1").WithGroup("g").Info("waits", "n", i)
+					log.Debug("is not enabled")
+					if i < capacity {
+						want = append(want, fmt.Sprint("level=INFO msg=waits server=s1 g.n=", i))
+					}
 				}
-			}
-			if count > capacity {
-				want = append(want, fmt.Sprint(`level=WARN msg="dropped lines of this log, because its output was blocked" lines=`, count-capacity))
-			}
-			close(out.resume)
-			synctest.Wait()
-			log.Info("last")
-			stop()
-			want = append(want, "level=INFO msg=last")
-			if !slices.Equal(out.lines, want) {
-				t.Errorf("logging %d lines to a blocked output wrote %d, ending with %q; want %v in order, ending with %q", count, len(out.lines), out.lines[max(len(out.lines)-2, 0):], len(want), want[len(want)-2:])
-			}
+				if count > capacity {
+					want = append(want, fmt.Sprint(`level=WARN msg="dropped lines of this log, because its output was blocked" lines=`, count-capacity))
+				}
+				close(out.resume)
+				synctest.Wait()
+				log.Info("last")
+				stop()
+				want = append(want, "level=INFO msg=last")
+				expect.Equal(t, "lines written once the output resumed", len(out.lines), len(want))
+				for i := range min(len(out.lines), len(want)) {
+					if out.lines[i] != want[i] {
+						t.Fatalf("output line %d: got %q, want %q", i+1, out.lines[i], want[i])
+					}
+				}
+			})
 		})
 	}
 }
@@ -72,6 +76,6 @@ func TestStopGivesUpOnABlockedOutput(t *testing.T) {
 		close(out.resume)
 		synctest.Wait()
 		expect.Equal(t, "time that stop took", waited, flushTimeout)
-		expect.Len(t, "lines written after stop gave up", out.lines, 1)
+		expect.Len(t, "lines written after stop gave up (only the blocked first line may finish)", out.lines, 1)
 	})
 }

@@ -17,6 +17,8 @@ import (
 	"raftarium/raft/core"
 )
 
+var endNames = map[End]string{Cut: "cut", Stopped: "stopped", Full: "full"}
+
 func play(b []byte, service kv.Server) (steps int, end End, err error) {
 	r, err := NewReader(bytes.NewReader(b), core.New(), service)
 	for ; err == nil; steps++ {
@@ -29,22 +31,24 @@ func play(b []byte, service kv.Server) (steps int, end End, err error) {
 
 func sample(t testing.TB, name string) []byte {
 	b, err := os.ReadFile("../driver/testdata/format1/records/" + name)
-	livetest.Must(t, err)
+	livetest.NoError(t, "reading the sample record", err)
 	return b
 }
 
 func TestRecordsOfFormat1(t *testing.T) {
 	for name, want := range map[string]string{"00000001.rec": "hello, ", "00000002.rec": "hello, world"} {
-		service := server.New()
-		_, end, err := play(sample(t, name), service)
-		var st kv.ServerStatus
-		service.Inspect(&st)
-		where := name + ": "
-		if err != nil {
-			t.Fatalf("playing %v: %v", name, err)
-		}
-		expect.Equal(t, where+"ending (0 cut, 1 stopped, 2 full)", end, Stopped)
-		expect.Equal(t, where+"replayed value", string(st.Keys[1].Value), want)
+		t.Run(name, func(t *testing.T) {
+			service := server.New()
+			_, end, err := play(sample(t, name), service)
+			var st kv.ServerStatus
+			service.Inspect(&st)
+			livetest.NoError(t, "playing the record", err)
+			expect.Equal(t, "record's ending", endNames[end], "stopped")
+			if len(st.Keys) < 2 {
+				t.Fatalf("the replayed store holds %q, want at least two keys", st.Keys)
+			}
+			expect.Equal(t, "replayed value", string(st.Keys[1].Value), want)
+		})
 	}
 }
 
@@ -54,7 +58,7 @@ func TestStoredRecordsReplaySwapsAndASlowDisk(t *testing.T) {
 		"testdata/slow-follower.rec":                      "requests: 0, swaps: [true false], slow: true",
 	} {
 		b, err := os.ReadFile(path)
-		livetest.Must(t, err)
+		livetest.NoError(t, "reading the stored record", err)
 		r, err := NewReader(bytes.NewReader(b), core.New(), server.New())
 		livetest.NoError(t, fmt.Sprintf("opening %s", path), err)
 		requests, swaps, slow := 0, []bool{}, false
@@ -73,7 +77,7 @@ func TestStoredRecordsReplaySwapsAndASlowDisk(t *testing.T) {
 			}
 		}
 		expect.Equal(t, path+": replayed swaps and slow-disk flag", fmt.Sprintf("requests: %d, swaps: %v, slow: %v", requests, swaps, slow), want)
-		expect.Equal(t, path+": ending (0 cut, 1 stopped, 2 full)", r.End, Stopped)
+		expect.Equal(t, path+": ending", endNames[r.End], "stopped")
 	}
 }
 
@@ -81,13 +85,13 @@ func TestCutRecordIsReadableAndDamageIsReported(t *testing.T) {
 	b := sample(t, "00000001.rec")
 	for size := 100; size < len(b); size += 7 {
 		if _, end, err := play(b[:size], server.New()); err != nil || end != Cut {
-			t.Fatalf("record cut to %v bytes: ending %v (1 stopped, 2 full), error %v; want Cut and no error", size, end, err)
+			t.Fatalf("record cut to %d of %d bytes: ending %q, error %v; want \"cut\" and no error", size, len(b), endNames[end], err)
 		}
 	}
 	_, _, err := play(bytes.Replace(b, []byte("hello"), []byte("Hello"), 1), server.New())
-	livetest.WantError(t, err, "checksum")
+	expect.Contains(t, "error from playing a record with a changed byte", fmt.Sprint(err), "checksum")
 	_, _, err = play(b, silent{})
-	livetest.WantError(t, err, "the effects differ")
+	expect.Contains(t, "error from playing a record on a service that does nothing", fmt.Sprint(err), "the effects differ")
 }
 
 type silent struct{ kv.Server }
@@ -104,17 +108,17 @@ func TestRecordsAreBounded(t *testing.T) {
 		for range 100 {
 			w.Add(Step{Event: &raft.Saved{}})
 		}
-		livetest.WantError(t, w.Flush(), "size limit")
+		expect.Contains(t, "error from flushing 102 steps into a 1000-byte record", fmt.Sprint(w.Flush()), "size limit")
 		paths, err := Files(dir)
 		if err != nil {
 			t.Fatalf("listing the files after record %d: %v", n, err)
 		}
 		if len(paths) != min(n, 4) {
-			t.Fatalf("record files: got %+v, want exactly %v", paths, min(n, 4))
+			t.Fatalf("after record %d, the files are %q, want the newest %d", n, paths, min(n, 4))
 		}
 		expect.Equal(t, "newest file's number", fileNumber(paths[len(paths)-1]), n)
 		b, err := os.ReadFile(paths[len(paths)-1])
-		livetest.Must(t, err)
+		livetest.NoError(t, "reading the newest record", err)
 		steps, end, err := play(b, server.New())
 		if len(b) > 1000 {
 			t.Fatalf("record %v has %v bytes, want at most 1000", n, len(b))
@@ -123,9 +127,9 @@ func TestRecordsAreBounded(t *testing.T) {
 			t.Fatalf("record %v has %v steps (error %v), want at least 10", n, steps, err)
 		}
 		if end != Full {
-			t.Fatalf("record %v ends as %v (0 cut, 1 stopped; error %v), want Full", n, end, err)
+			t.Fatalf("record %d ends as %q (error %v), want \"full\"", n, endNames[end], err)
 		}
-		livetest.Must(t, os.Truncate(paths[len(paths)-1], FileLimit))
+		livetest.NoError(t, "padding the record to the file limit", os.Truncate(paths[len(paths)-1], FileLimit))
 	}
 }
 
@@ -137,8 +141,10 @@ func TestProcessWithoutAnEffectLeavesNoRecord(t *testing.T) {
 	w, err := Create(dir, Header{}, FileLimit)
 	livetest.NoError(t, "creating the next process's record", err)
 	livetest.NoError(t, "closing the record", w.Close())
-	if files, err := os.ReadDir(filepath.Join(dir, Folder)); len(files) != 1 || fileNumber(files[0].Name()) != 1 {
-		t.Errorf("the folder has %v (error %v), want only record 1", files, err)
+	files, err := os.ReadDir(filepath.Join(dir, Folder))
+	livetest.NoError(t, "listing the records", err)
+	if expect.Len(t, "records after a killed and a stopped process", files, 1) {
+		expect.Equal(t, "the remaining record's number", fileNumber(files[0].Name()), 1)
 	}
 }
 

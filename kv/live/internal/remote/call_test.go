@@ -84,7 +84,7 @@ func TestSlowServerReceivesNoCopies(t *testing.T) {
 		return kv.OK
 	})))
 	if n := requests.Load(); n != 2 {
-		t.Errorf("the server received %d requests, want a Register and an Append", n)
+		t.Errorf("the server received %d requests, want 2: a Register and an Append", n)
 	}
 }
 
@@ -131,7 +131,8 @@ func TestErrorHasNoEffectOnlyIfEachTryWasRefused(t *testing.T) {
 				kv.Put: open || unknown, kv.CompareAndSwap: open || unknown, kv.Get: false, kv.Register: false,
 				wire.AddMember: changeMayHaveBegun, wire.RemoveMember: changeMayHaveBegun,
 			} {
-				expect.Equal(t, fmt.Sprintf("%v answered with %q, then %q: error is ErrMaybe", kind, statusName(first), statusName(last)), maybe(kind, first, last), want)
+				name := cmp.Or(map[kv.Kind]string{wire.AddMember: "AddMember", wire.RemoveMember: "RemoveMember"}[kind], kind.String())
+				expect.Equal(t, fmt.Sprintf("%s answered with %q, then %q: error is ErrMaybe", name, statusName(first), statusName(last)), maybe(kind, first, last), want)
 			}
 		}
 	}
@@ -142,7 +143,7 @@ func TestUnknownOperationErrorAdvisesAnUpgrade(t *testing.T) {
 	livetest.NoError(t, "creating the client", err)
 	defer c.Abort()
 	_, err = c.Call(livetest.Context(t), wire.Request{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "x"}})
-	livetest.WantError(t, err, "does not support cas: it needs a newer version of raftarium; the operation had no effect")
+	expect.Contains(t, "error from a swap that the server doesn't know", fmt.Sprint(err), "does not support cas: it needs a newer version of raftarium; the operation had no effect")
 }
 
 func TestUnsentWriteHasNoEffect(t *testing.T) {
@@ -155,17 +156,16 @@ func TestUnsentWriteHasNoEffect(t *testing.T) {
 	})}, wire.Security{})
 	livetest.NoError(t, "creating the client", err)
 	defer c.Abort()
-	write := func(key, want string) {
+	write := func(when, key, want string) {
 		_, err := c.Do(ctx, kv.Op{Kind: kv.CompareAndSwap, Key: key})
-		livetest.WantError(t, err, want)
-		livetest.WantError(t, err, "had no effect")
+		expect.Contains(t, "error from a swap "+when, fmt.Sprint(err), want, "had no effect")
 	}
-	write("", "the key is empty")
-	write("x", "canceled") // during the registration
+	write("without a key", "", "the key is empty")
+	write("cancelled during the registration", "x", "canceled")
 	for range maxOperations {
 		c.slots <- struct{}{}
 	}
-	write("x", "canceled")
+	write("cancelled while waiting for a slot", "x", "canceled")
 }
 
 // The server names its own address, which a client behind a proxy may not reach.
@@ -183,9 +183,9 @@ func TestIdleClientFollowsTheMembersAndKeepsItsProxy(t *testing.T) {
 	livetest.Await(t, "a connection to each member", func() bool { return second.Load() > 0 })
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	expect.Equal(t, "number of the client's endpoints", len(c.endpoints), 2)
+	expect.Equal(t, "number of the client's endpoints (s1's proxy and s2)", len(c.endpoints), 2)
 	expect.Equal(t, "connections that bypassed the proxy", bypassed.Load(), 0)
-	expect.Equal(t, "s1's address", c.newest.Members[1], c.firstAddress)
+	expect.Equal(t, "the client's address for s1, which must stay the proxy's", c.newest.Members[1], c.firstAddress)
 }
 
 // member starts a server with a status. It counts its connections, and responds to no request.
@@ -204,7 +204,7 @@ func member(t *testing.T, status wire.Status, connections *atomic.Int64) string 
 func TestStatusGivesUpOnASilentServer(t *testing.T) {
 	t.Parallel()
 	paused, err := net.Listen("tcp", "127.0.0.1:0")
-	livetest.Must(t, err)
+	livetest.NoError(t, "listening as the silent server", err)
 	defer paused.Close()
 	c, err := New("", []string{member(t, wire.Status{
 		ID: 1, Leader: 1, Term: 1, Cluster: "fake", Members: map[raft.ID]string{2: paused.Addr().String()}, Lags: []wire.Lag{{ID: 2, Entries: 7}},
@@ -238,28 +238,30 @@ func redirectingServer(t *testing.T, leader string, refused func()) string {
 
 func TestErrorExplainsALeadersAddressThatTheUserHasNotGiven(t *testing.T) {
 	for _, isGiven := range []bool{false, true} {
-		ctx, cancel := context.WithCancel(livetest.Context(t))
-		leader := livetest.Address(t) // nothing listens there
-		var requests atomic.Int64
-		follower := redirectingServer(t, leader, func() {
-			if requests.Add(1) == 3 {
-				cancel()
+		t.Run(fmt.Sprint("address given=", isGiven), func(t *testing.T) {
+			ctx, cancel := context.WithCancel(livetest.Context(t))
+			leader := livetest.Address(t) // nothing listens there
+			var requests atomic.Int64
+			follower := redirectingServer(t, leader, func() {
+				if requests.Add(1) == 3 {
+					cancel()
+				}
+			})
+			addresses := []string{follower}
+			if isGiven {
+				addresses = append(addresses, leader)
+			}
+			c, err := New("", addresses, wire.Security{})
+			livetest.NoError(t, "creating the client", err)
+
+			_, err = c.Do(ctx, kv.Op{Kind: kv.Get, Key: "x"})
+			c.Abort()
+			cancel()
+
+			explanation := follower + " says that the leader is at " + leader
+			if got := strings.Contains(fmt.Sprint(err), explanation); got == isGiven {
+				t.Errorf("the error %q contains %q: got %v, want %v", err, explanation, got, !isGiven)
 			}
 		})
-		addresses := []string{follower}
-		if isGiven {
-			addresses = append(addresses, leader)
-		}
-		c, err := New("", addresses, wire.Security{})
-		livetest.NoError(t, "creating the client", err)
-
-		_, err = c.Do(ctx, kv.Op{Kind: kv.Get, Key: "x"})
-		c.Abort()
-		cancel()
-
-		explanation := follower + " says that the leader is at " + leader
-		if got := strings.Contains(fmt.Sprint(err), explanation); got == isGiven {
-			t.Errorf("user gave the leader's address=%v: got the error %q, want %q in it only if the user didn't", isGiven, err, explanation)
-		}
 	}
 }

@@ -23,8 +23,11 @@ func TestOnlyASilentPeerTimesOut(t *testing.T) {
 			t.Errorf("Receive after pings = %q, %v; want \"late\"", got, err)
 		}
 		begun := time.Now()
-		if _, err := a.Receive(10); !errors.Is(err, os.ErrDeadlineExceeded) || time.Since(begun) > idleTimeout {
-			t.Errorf("Receive without pings returned %v after %v, want a timeout within %v", err, time.Since(begun), idleTimeout)
+		if _, err := a.Receive(10); !errors.Is(err, os.ErrDeadlineExceeded) {
+			t.Errorf("Receive from a silent peer returned %v, want a timeout", err)
+		}
+		if took := time.Since(begun); took > idleTimeout {
+			t.Errorf("Receive from a silent peer took %v, want at most %v", took, idleTimeout)
 		}
 		a.Close()
 	})
@@ -32,16 +35,18 @@ func TestOnlyASilentPeerTimesOut(t *testing.T) {
 
 func TestCloseEndsTheWriter(t *testing.T) {
 	for _, frames := range []int{0, 1, 3 * queueLength} {
-		synctest.Test(t, func(t *testing.T) {
-			socket, _ := net.Pipe()
-			c := newConn(socket)
-			go c.writeLoop()
-			for range frames {
-				c.Send(make(Bytes, 1000))
-			}
-			synctest.Wait()
-			c.Close()
-			expect.Equal(t, fmt.Sprintf("Send after %v frames and Close succeeds", frames), c.Send(Bytes("x")), false)
+		t.Run(fmt.Sprint(frames, " frames queued"), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				socket, _ := net.Pipe()
+				c := newConn(socket)
+				go c.writeLoop()
+				for range frames {
+					c.Send(make(Bytes, 1000))
+				}
+				synctest.Wait()
+				c.Close()
+				expect.Equal(t, "Send succeeds after Close", c.Send(Bytes("x")), false)
+			})
 		})
 	}
 }
@@ -61,9 +66,9 @@ func TestOnProgressIsCalledOnlyForPartialFrames(t *testing.T) {
 		for _, want := range []int{0, 2} {
 			got, err := c.Receive(10)
 			if string(got) != "abcd" {
-				t.Errorf("Receive = %q, %v; want \"abcd\"", got, err)
+				t.Errorf("frame in %d parts: Receive = %q, %v; want \"abcd\"", want+1, got, err)
 			}
-			expect.Equal(t, "progress reports (none for a whole frame, two for one in three parts)", calls, want)
+			expect.Equal(t, fmt.Sprintf("frame in %d parts: OnProgress calls", want+1), calls, want)
 		}
 	})
 }
@@ -73,7 +78,7 @@ func TestPageThatIsCutShortIsRefused(t *testing.T) {
 	for n := 1; n <= len(page); n++ {
 		var got string
 		err := page[:n].Each(func(key, value string) error { got = key + "=" + value; return nil })
-		where := fmt.Sprintf("%d of %d bytes give %q, %v: ", n, len(page), got, err)
+		where := fmt.Sprintf("a page's first %d of %d bytes (read %q, error %v): ", n, len(page), got, err)
 		expect.Equal(t, where+"the pair was read", got == "key=value", n == len(page))
 		expect.Equal(t, where+"the error is ErrFrame", errors.Is(err, ErrFrame), n < len(page))
 	}

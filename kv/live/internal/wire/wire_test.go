@@ -7,6 +7,7 @@ import (
 	"errors"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -26,7 +27,7 @@ func FuzzDecoders(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		canonical := func(p Payload, err error) {
 			if err == nil && !bytes.Equal(p.AppendTo(nil), b) {
-				t.Errorf("%x decodes to %+v, which encodes as %x; want the same bytes", b, p, p.AppendTo(nil))
+				t.Errorf("%x decodes to the %T %+v, which encodes as %x; want the same bytes", b, p, p, p.AppendTo(nil))
 			}
 		}
 		request, err := DecodeRequest(b)
@@ -41,7 +42,7 @@ func FuzzDecoders(f *testing.F) {
 	})
 }
 
-func TestRequestsKeepTheirFields(t *testing.T) {
+func TestRequestsRoundTripAndTruncatedOnesAreRefused(t *testing.T) {
 	for _, want := range []Request{
 		{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "k"}},
 		{Op: kv.Op{Kind: kv.CompareAndSwap, Key: "k", Old: "old", Value: "new"}},
@@ -49,7 +50,7 @@ func TestRequestsKeepTheirFields(t *testing.T) {
 	} {
 		b := want.AppendTo(nil)
 		if got, err := DecodeRequest(b); got != want || err != nil {
-			t.Errorf("DecodeRequest returned %+v and %v, want %+v", got, err, want)
+			t.Errorf("decoding an encoded request:\n got %#v (error %v)\nwant %#v", got, err, want)
 		}
 		for n := range len(b) - len(want.Value) {
 			if _, err := DecodeRequest(b[:n]); !errors.Is(err, ErrFrame) {
@@ -68,7 +69,7 @@ func TestOversizedOrDamagedFrameIsRefused(t *testing.T) {
 		b := bytes.Clone(frame)
 		b[bit/8] ^= 1 << (bit % 8)
 		if _, err := ReadFrame(bytes.NewReader(b), nil, MaxPeerFrame); err == nil {
-			t.Errorf("flipped bit %d is not detected, want an error", bit)
+			t.Errorf("ReadFrame accepted the frame %q with bit %d of byte %d flipped, want an error", frame, bit%8, bit/8)
 		}
 	}
 }
@@ -81,15 +82,17 @@ func TestOnlyLoopbackIsAllowedByDefault(t *testing.T) {
 		"0.0.0.0:1": false, "[::]:1": false, "192.0.2.1:1": false, "localhost.example:1": false,
 	} {
 		if err := (Security{}).Check(address); (err == nil) != loopback {
-			t.Errorf("Check(%q) = %v, want allowed=%v", address, err, loopback)
+			t.Errorf("with the default security, Check(%q) = %v, want allowed=%v", address, err, loopback)
 		}
-		if err := errors.Join(Security{Insecure: true}.Check(address), Security{TLS: mutual}.Check(address)); err != nil {
-			t.Errorf("Check(%q) with Insecure or mutual TLS = %v, want nil", address, err)
-		}
+		expect.Equal(t, "error from checking "+address+" with Insecure", Security{Insecure: true}.Check(address), nil)
+		expect.Equal(t, "error from checking "+address+" with mutual TLS", Security{TLS: mutual}.Check(address), nil)
 		if (Security{TLS: new(tls.Config)}).Check(address) == nil {
 			t.Errorf("%s is allowed with TLS that is not mutual, want an error", address)
 		}
 	}
+}
+
+func TestMalformedAddressIsRefused(t *testing.T) {
 	for _, address := range []string{"", ":1", "a", "a:0", "a:65536", "http://a:1", "a b:1"} {
 		if (Security{Insecure: true}).Check(address) == nil {
 			t.Errorf("Check(%q) = nil, want an error for a malformed address", address)

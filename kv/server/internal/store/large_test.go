@@ -26,7 +26,7 @@ func TestSmallValuesDoNotKeepTheirChunks(t *testing.T) {
 	}
 	held := liveHeap() - before
 	if held > keys*chunkSize/4 {
-		t.Errorf("%v one-byte values use %v bytes, want at most %v", keys, held, keys*chunkSize/4)
+		t.Errorf("%v one-byte values, each cut from a 4 KiB chunk, hold %v bytes of heap, want at most %v", keys, held, keys*chunkSize/4)
 	}
 	expect.Equal(t, "length of the first value", len(s.Get(userKey(0))), 1)
 }
@@ -58,7 +58,7 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 			}
 		}
 		if !bytes.Equal(got, want) {
-			t.Fatalf("step %v: the tree's entries (%v bytes) differ from the model's (%v bytes)", i, len(got), len(want))
+			t.Fatalf("step %d: the entries that tree.each yields differ from the written ones %s", i, difference(got, want))
 		}
 		tr.blocks.Scan(func(first string, block []byte) bool {
 			key, _, rest := firstEntry(block)
@@ -81,41 +81,46 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 func TestStoreEqualsAMapAtEachBoundary(t *testing.T) {
 	sizes := []int{0, 0, 1, 0x7f, 0x80, minShared, blockSize - 40, blockSize}
 	for _, keys := range []int{0, 1, maxRecent - 1, maxRecent, maxRecent + 1, 2*maxRecent + 1} {
-		random := rand.New(rand.NewPCG(uint64(keys), 1))
-		s, model := new(Store), map[string]string{}
-		check := func(when string) {
-			got, size := map[string]string{}, 0
-			for _, e := range s.Inspect(nil) {
-				got[e.Key] = string(e.Value)
-			}
-			for key, value := range model {
-				if size += entrySize([]byte(key), []byte(value)); got[key] != value || string(s.Get([]byte(key))) != value {
-					t.Fatalf("%d keys, %s: %s is %.20q in Inspect and %.20q in Get, want %.20q", keys, when, key, got[key], s.Get([]byte(key)), value)
+		t.Run(fmt.Sprint(keys, " keys"), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(uint64(keys), 1))
+			s, model := new(Store), map[string]string{}
+			check := func(when string) {
+				got, size := map[string]string{}, 0
+				for _, e := range s.Inspect(nil) {
+					got[e.Key] = string(e.Value)
+				}
+				for key, value := range model {
+					size += entrySize([]byte(key), []byte(value))
+					if got[key] != value {
+						t.Fatalf("%s: Inspect's value of %s differs %s", when, key, difference([]byte(got[key]), []byte(value)))
+					}
+					if got := s.Get([]byte(key)); string(got) != value {
+						t.Fatalf("%s: Get(%q) differs %s", when, key, difference(got, []byte(value)))
+					}
+				}
+				clone := s.Clone()
+				expect.Equal(t, when+": size in bytes", s.Size(), size)
+				expect.Equal(t, when+": clone's size in bytes", clone.Size(), size)
+				if len(got) > len(model) {
+					t.Fatalf("%s: Inspect lists %d keys, want at most the %d written ones", when, len(got), len(model))
 				}
 			}
-			clone := s.Clone()
-			where := fmt.Sprintf("%v keys, %v: ", keys, when)
-			expect.Equal(t, where+"size", s.Size(), size)
-			expect.Equal(t, where+"clone's size", clone.Size(), size)
-			if len(got) > len(model) {
-				t.Fatalf("%v keys, %v: Inspect lists %v keys, want at most %v", keys, when, len(got), len(model))
-			}
-		}
-		for round := range 3 {
-			for _, n := range random.Perm(keys) {
-				key, value := userKey(n), strings.Repeat(string(rune('a'+round)), sizes[random.IntN(len(sizes))]+random.IntN(2)*random.IntN(20))
-				if random.IntN(3) == 0 {
-					s.Append(key, []byte(value))
-					value = model[string(key)] + value
-				} else {
-					s.Put(key, []byte(value))
+			for round := range 3 {
+				for _, n := range random.Perm(keys) {
+					key, value := userKey(n), strings.Repeat(string(rune('a'+round)), sizes[random.IntN(len(sizes))]+random.IntN(2)*random.IntN(20))
+					if random.IntN(3) == 0 {
+						s.Append(key, []byte(value))
+						value = model[string(key)] + value
+					} else {
+						s.Put(key, []byte(value))
+					}
+					model[string(key)] = value
 				}
-				model[string(key)] = value
+				check("after writes")
+				*s = restored(t, s.AppendTo(nil, 0))
+				check("after a restore")
 			}
-			check("after writes")
-			*s = restored(t, s.AppendTo(nil, 0))
-			check("after a restore")
-		}
+		})
 	}
 }
 
@@ -134,7 +139,7 @@ func TestEmptyValuesFreeTheirKeys(t *testing.T) {
 	}
 	expect.Equal(t, "size after emptying all values", s.Size(), 0)
 	if len(s.Inspect(nil)) > maxRecent {
-		t.Errorf("Inspect lists %v keys, want at most %v", len(s.Inspect(nil)), maxRecent)
+		t.Errorf("after emptying all values, Inspect lists %v keys, want at most %v", len(s.Inspect(nil)), maxRecent)
 	}
 }
 

@@ -38,7 +38,7 @@ func TestTreeKeepsKeysAndValuesOfEachLength(t *testing.T) {
 	m.check(t, "after the Puts")
 	for i, key := range keys {
 		if got := m.store.Get([]byte(key)); string(got) != m.model[key] {
-			t.Fatalf("lengths %+v: Get = %.20q (%d bytes), want %.20q (%d bytes)", all[i], got, len(got), m.model[key], len(m.model[key]))
+			t.Fatalf("%d-byte key, %d-byte value: Get differs from the Put %s", all[i].key, all[i].value, difference(got, []byte(m.model[key])))
 		}
 		m.store.Append([]byte(key), []byte("!"))
 		m.model[key] += "!"

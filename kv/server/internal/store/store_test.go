@@ -30,11 +30,27 @@ func (m *modelled) check(t *testing.T, when string) {
 		}
 	}
 	got := m.store.Inspect(nil)
-	if !slices.EqualFunc(got, want, func(a, b kv.KeyValue) bool {
-		return a.Key == b.Key && bytes.Equal(a.Value, b.Value)
-	}) {
-		t.Fatalf("%s: the store holds %q, want %q", when, got, want)
+	for i := range min(len(got), len(want)) {
+		if got[i].Key != want[i].Key {
+			t.Fatalf("%s: Inspect's key %d differs %s", when, i, difference([]byte(got[i].Key), []byte(want[i].Key)))
+		}
+		if !bytes.Equal(got[i].Value, want[i].Value) {
+			t.Fatalf("%s: the value of %.40q differs %s", when, got[i].Key, difference(got[i].Value, want[i].Value))
+		}
 	}
+	if n := min(len(got), len(want)); len(got) != len(want) {
+		t.Fatalf("%s: the store has the extra entries %.40q and lacks %.40q", when, got[n:], want[n:])
+	}
+}
+
+// difference shows two long values around their first differing byte.
+func difference(got, want []byte) string {
+	at := 0
+	for at < min(len(got), len(want)) && got[at] == want[at] {
+		at++
+	}
+	from := max(at-10, 0)
+	return fmt.Sprintf("around byte %d: got %.40q (%d bytes in all), want %.40q (%d bytes)", at, got[from:], len(got), want[from:], len(want))
 }
 
 // seen is a value that a reader received, and a copy of it.
@@ -45,46 +61,48 @@ type seen struct {
 
 func TestStoreAndItsClonesEqualAModelOnRandomOperations(t *testing.T) {
 	for seed := range uint64(20) {
-		r := rand.New(rand.NewPCG(seed, 1))
-		all := []*modelled{{model: map[string]string{}}}
-		var views []seen
-		for step := range 3000 {
-			m := all[r.IntN(len(all))]
-			key := fmt.Sprint("k", r.IntN(12))
-			value := fmt.Sprint(step, " ")[:r.IntN(3)]
-			switch r.IntN(20) {
-			case 0:
-				c := &modelled{store: m.store.Clone(), model: maps.Clone(m.model)}
-				if len(all) < 6 {
-					all = append(all, c)
-				} else {
-					all[r.IntN(len(all))] = c
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 1))
+			all := []*modelled{{model: map[string]string{}}}
+			var views []seen
+			for step := range 3000 {
+				m := all[r.IntN(len(all))]
+				key := fmt.Sprint("k", r.IntN(12))
+				value := fmt.Sprint(step, " ")[:r.IntN(3)]
+				switch r.IntN(20) {
+				case 0:
+					c := &modelled{store: m.store.Clone(), model: maps.Clone(m.model)}
+					if len(all) < 6 {
+						all = append(all, c)
+					} else {
+						all[r.IntN(len(all))] = c
+					}
+				case 1, 2:
+					m.store.Put([]byte(key), []byte(value))
+					m.model[key] = value
+				case 3, 4, 5, 6:
+					got := m.store.Get([]byte(key))
+					if string(got) != m.model[key] {
+						t.Fatalf("step %d: Get(%q) = %q, want %q", step, key, got, m.model[key])
+					}
+					if cap(got) != len(got) {
+						t.Fatalf("step %d: Get's result has %d bytes of spare capacity, want 0, so that an append can't write into the store", step, cap(got)-len(got))
+					}
+					views = append(views, seen{value: got, then: string(got)})
+				default:
+					m.store.Append([]byte(key), []byte(value))
+					m.model[key] += value
 				}
-			case 1, 2:
-				m.store.Put([]byte(key), []byte(value))
-				m.model[key] = value
-			case 3, 4, 5, 6:
-				got := m.store.Get([]byte(key))
-				if string(got) != m.model[key] {
-					t.Fatalf("seed %d step %d: get %s gives %q, want %q", seed, step, key, got, m.model[key])
-				}
-				if cap(got) != len(got) {
-					t.Fatalf("seed %d step %d: get gives a slice with %d bytes of room, want no spare capacity", seed, step, cap(got)-len(got))
-				}
-				views = append(views, seen{value: got, then: string(got)})
-			default:
-				m.store.Append([]byte(key), []byte(value))
-				m.model[key] += value
 			}
-		}
-		for _, m := range all {
-			m.check(t, fmt.Sprint("seed ", seed))
-		}
-		for _, v := range views {
-			if string(v.value) != v.then {
-				t.Fatalf("seed %d: a value that was read as %q became %q, want it unchanged", seed, v.then, v.value)
+			for _, m := range all {
+				m.check(t, "after 3000 operations")
 			}
-		}
+			for _, v := range views {
+				if string(v.value) != v.then {
+					t.Fatalf("a value that was read as %q became %q, want it unchanged", v.then, v.value)
+				}
+			}
+		})
 	}
 }
 
@@ -154,52 +172,56 @@ func TestEncodingIgnoresTheOrderOfWrites(t *testing.T) {
 // Servers flush and restore at different indices. The judge and the snapshots compare their bytes.
 func TestEncodingIgnoresFlushesAndRestores(t *testing.T) {
 	for seed := range uint64(slow.Count(3, 12)) {
-		r := rand.New(rand.NewPCG(seed, 2))
-		keys := []int{5, maxRecent, 3 * maxRecent}[seed%3]
-		var stores [3]Store
-		for step := range 4 * keys {
-			key := fmt.Append(nil, "k", r.IntN(keys))
-			value := []byte("abc"[:r.IntN(3)])
-			appends := r.IntN(2) == 0
-			for i := range stores {
-				if appends {
-					stores[i].Append(key, value)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 2))
+			keys := []int{5, maxRecent, 3 * maxRecent}[seed%3]
+			var stores [3]Store
+			for step := range 4 * keys {
+				key := fmt.Append(nil, "k", r.IntN(keys))
+				value := []byte("abc"[:r.IntN(3)])
+				appends := r.IntN(2) == 0
+				for i := range stores {
+					if appends {
+						stores[i].Append(key, value)
+					} else {
+						stores[i].Put(key, value)
+					}
+				}
+				if r.IntN(keys) >= 3 {
+					continue
+				}
+				if r.IntN(2) == 0 {
+					stores[1].flush()
 				} else {
-					stores[i].Put(key, value)
+					stores[2] = restored(t, stores[2].AppendTo(nil, 0))
+				}
+				want := stores[0].AppendTo(nil, 0)
+				for i := range stores {
+					if got := stores[i].AppendTo(nil, 0); !bytes.Equal(got, want) {
+						t.Fatalf("step %d: the %s store's encoding differs from the plain store's %s", step, []string{"plain", "flushed", "restored"}[i], difference(got, want))
+					}
 				}
 			}
-			if r.IntN(keys) >= 3 {
-				continue
-			}
-			if r.IntN(2) == 0 {
-				stores[1].flush()
-			} else {
-				stores[2] = restored(t, stores[2].AppendTo(nil, 0))
-			}
-			want := stores[0].AppendTo(nil, 0)
-			for i := range stores {
-				if !bytes.Equal(stores[i].AppendTo(nil, 0), want) {
-					t.Fatalf("seed %v, step %v: the %s store's encoding differs from the plain store's, want equal bytes", seed, step, []string{"plain", "flushed", "restored"}[i])
-				}
-			}
-		}
+		})
 	}
 }
 
 // Snapshots of the releases up to 41563ed can have keys with empty values.
 func TestEncodingWithEmptyValuesOpens(t *testing.T) {
 	for _, keys := range []int{4, 2 * maxRecent} {
-		var want Store
-		encoded := binary.AppendUvarint(nil, uint64(keys))
-		for i := range keys {
-			key, value := fmt.Appendf(nil, "k%05d", i), []byte("v"[:i%2])
-			encoded = appendEntry(encoded, key, value)
-			want.Put(key, value)
-		}
-		got := restored(t, encoded)
-		if !bytes.Equal(got.AppendTo(nil, 0), want.AppendTo(nil, 0)) {
-			t.Errorf("%d keys: the restored store differs from one that had the same Puts", keys)
-		}
+		t.Run(fmt.Sprint(keys, " keys"), func(t *testing.T) {
+			var want Store
+			encoded := binary.AppendUvarint(nil, uint64(keys))
+			for i := range keys {
+				key, value := fmt.Appendf(nil, "k%05d", i), []byte("v"[:i%2])
+				encoded = appendEntry(encoded, key, value)
+				want.Put(key, value)
+			}
+			got := restored(t, encoded)
+			if got, want := got.AppendTo(nil, 0), want.AppendTo(nil, 0); !bytes.Equal(got, want) {
+				t.Errorf("the restored store and one with the same Puts are encoded differently %s", difference(got, want))
+			}
+		})
 	}
 }
 
@@ -215,28 +237,30 @@ func restored(t *testing.T, encoded []byte) Store {
 // Many keys differ only in their last bytes, or in their number of zeros.
 func TestKeysWithEqualPrefixesKeepTheirOrder(t *testing.T) {
 	for seed := range uint64(20) {
-		r := rand.New(rand.NewPCG(seed, 2))
-		m := modelled{model: map[string]string{}}
-		for range 300 {
-			key := make([]byte, r.IntN(11))
-			for i := max(len(key)-3, 0); i < len(key); i++ {
-				key[i] = []byte{0, 1, 0xff}[r.IntN(3)]
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 2))
+			m := modelled{model: map[string]string{}}
+			for range 300 {
+				key := make([]byte, r.IntN(11))
+				for i := max(len(key)-3, 0); i < len(key); i++ {
+					key[i] = []byte{0, 1, 0xff}[r.IntN(3)]
+				}
+				m.store.Append(key, []byte("x"))
+				m.model[string(key)] += "x"
 			}
-			m.store.Append(key, []byte("x"))
-			m.model[string(key)] += "x"
-		}
-		m.check(t, fmt.Sprint("seed ", seed))
+			m.check(t, "after 300 Appends")
 
-		decoded, _, err := Decode(m.store.AppendTo(nil, 0))
-		if err != nil {
-			t.Fatalf("seed %d: decoding the store: %v", seed, err)
-		}
-		clone := decoded.Clone()
-		for key, want := range m.model {
-			if got := clone.Get([]byte(key)); string(got) != want {
-				t.Fatalf("seed %d: the clone of the decoded store has %q at %q, want %q", seed, got, key, want)
+			decoded, _, err := Decode(m.store.AppendTo(nil, 0))
+			if err != nil {
+				t.Fatalf("decoding the store: %v", err)
 			}
-		}
+			clone := decoded.Clone()
+			for key, want := range m.model {
+				if got := clone.Get([]byte(key)); string(got) != want {
+					t.Fatalf("the clone of the decoded store has %q at %q, want %q", got, key, want)
+				}
+			}
+		})
 	}
 }
 
@@ -259,8 +283,11 @@ func TestAppendToKeepsItsPrefixAndReservesSpace(t *testing.T) {
 		var s Store
 		s.Put([]byte("k"), make([]byte, size))
 		b := s.AppendTo([]byte("prefix"), size)
-		if spare := cap(b) - len(b); spare < size || !bytes.HasPrefix(b, []byte("prefix")) {
-			t.Errorf("got %q... with %d spare bytes, want the prefix and at least %d", b[:6], spare, size)
+		if !bytes.HasPrefix(b, []byte("prefix")) {
+			t.Errorf("AppendTo(\"prefix\", %d) starts with %.6q, want \"prefix\"", size, b)
+		}
+		if spare := cap(b) - len(b); spare < size {
+			t.Errorf("AppendTo left %d bytes of spare capacity, want at least the requested %d", spare, size)
 		}
 	}
 }
@@ -275,29 +302,31 @@ func TestEmptyKeyCanBeCleared(t *testing.T) {
 func TestSharedStoresStayIndependent(t *testing.T) {
 	key := []byte("k")
 	for seed := range uint64(50) {
-		r := rand.New(rand.NewPCG(seed, 3))
-		var stores [3]Store
-		var want [3]string
-		for step := range 100 {
-			i := r.IntN(len(stores))
-			value := strings.Repeat([]string{"a", "b"}[r.IntN(2)], []int{1, 2, minShared}[r.IntN(3)])
-			switch r.IntN(8) {
-			case 0:
-				stores[i].Put(key, []byte(value))
-				want[i] = value
-			case 1, 2:
-				from := r.IntN(len(stores))
-				stores[i] = stores[from].Share()
-				want[i] = want[from]
-			default:
-				stores[i].Append(key, []byte(value))
-				want[i] += value
-			}
-			for k := range stores {
-				if got := stores[k].Get(key); string(got) != want[k] {
-					t.Fatalf("seed %d, step %d: store %d has %q, want %q", seed, step, k, got, want[k])
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 3))
+			var stores [3]Store
+			var want [3]string
+			for step := range 100 {
+				i := r.IntN(len(stores))
+				value := strings.Repeat([]string{"a", "b"}[r.IntN(2)], []int{1, 2, minShared}[r.IntN(3)])
+				switch r.IntN(8) {
+				case 0:
+					stores[i].Put(key, []byte(value))
+					want[i] = value
+				case 1, 2:
+					from := r.IntN(len(stores))
+					stores[i] = stores[from].Share()
+					want[i] = want[from]
+				default:
+					stores[i].Append(key, []byte(value))
+					want[i] += value
+				}
+				for k := range stores {
+					if got := stores[k].Get(key); string(got) != want[k] {
+						t.Fatalf("step %d: after changing store %d, store %d's value is wrong %s", step, i, k, difference(got, []byte(want[k])))
+					}
 				}
 			}
-		}
+		})
 	}
 }
