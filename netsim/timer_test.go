@@ -31,7 +31,7 @@ func TestATimerFiresOnceAtItsLastSetting(t *testing.T) {
 	}
 	want := []firing{{6 * time.Millisecond, 2, 0, 5}, {7 * time.Millisecond, 1, 1, 3}, {15 * time.Millisecond, 1, 0, 2}}
 	if !slices.Equal(got, want) {
-		t.Errorf("the timers fired as %v, want %v (time, node, key, cause)", got, want)
+		t.Errorf("the timers fired as %v, want %v (time in ns, node, key, cause)", got, want)
 	}
 }
 
@@ -45,8 +45,8 @@ func TestACancelledTimerDoesNotFireAndCanBeSetAgain(t *testing.T) {
 	s.SetTimer(1, 0, Exactly(5*time.Millisecond), 0)
 	s.CancelTimer(1, 0)
 	s.SetTimer(1, 0, Exactly(50*time.Millisecond), 9)
-	if all := drain(s, far); len(all) != 1 || all[0].Cause != 9 {
-		t.Fatalf("got the events %+v, want only the last timer, with cause 9", all)
+	if all := drain(s, far); expect.Len(t, "events after setting a cancelled timer again", all, 1) {
+		expect.Equal(t, "the event's cause, given by the last SetTimer", all[0].Cause, 9)
 	}
 	s.CancelTimer(1, 7) // does not exist
 }
@@ -56,7 +56,7 @@ func TestExpireFiresARunningTimerImmediately(t *testing.T) {
 	expect.Equal(t, "Expire of a stopped timer", s.Expire(1, 0), false)
 	s.SetTimer(1, 0, Exactly(time.Second), 0)
 	expect.Equal(t, "Expire of a running timer", s.Expire(1, 0), true)
-	expect.Equal(t, "timer events after Expire", len(drain(s, far)), 1)
+	expect.Len(t, "timer events after Expire", drain(s, far), 1)
 	expect.Equal(t, "time of the timeout", s.Now(), 0)
 }
 
@@ -65,8 +65,8 @@ func TestATimerThatExpiresSaysHowLongItWaited(t *testing.T) {
 	s.SetTimer(1, 0, Exactly(time.Second), 0)
 	s.AdvanceTo(Time(300 * time.Millisecond))
 	s.Expire(1, 0)
-	if all := drain(s, far); len(all) != 1 || all[0].Waited != 300*time.Millisecond {
-		t.Errorf("got the events %+v, want one timer that waited 300ms", all)
+	if all := drain(s, far); expect.Len(t, "events after Expire", all, 1) {
+		expect.Equal(t, "Waited of a 1s timer that was expired at 300ms", all[0].Waited, 300*time.Millisecond)
 	}
 }
 
@@ -79,7 +79,7 @@ func TestTimerWithOverflowingDeadlineNeverFires(t *testing.T) {
 	s.SetTimer(1, 2, Exactly(time.Second), 0)
 	all := drain(s, far)
 	if len(all) != 1 {
-		t.Fatalf("got %d events, want 1: %+v", len(all), all)
+		t.Fatalf("got %d events, want only the 1s timer: %+v", len(all), all)
 	}
 	expect.Equal(t, "key of the timer that fired", all[0].Key, 2)
 	expect.Equal(t, "time of the timeout", s.Now(), Time(time.Hour+time.Second))
@@ -87,8 +87,8 @@ func TestTimerWithOverflowingDeadlineNeverFires(t *testing.T) {
 		t.Error("the endless timer is stopped, want it running")
 	}
 	s.SetTimer(1, 0, Exactly(time.Second), 0)
-	if all := drain(s, far); len(all) != 1 || all[0].Key != 0 {
-		t.Errorf("after resetting timer 0 to 1s: got the events %+v, want only that timer", all)
+	if all := drain(s, far); expect.Len(t, "events after resetting the endless timer to 1s", all, 1) {
+		expect.Equal(t, "key of the timer that fired after the reset", all[0].Key, 0)
 	}
 }
 
@@ -96,21 +96,23 @@ func TestDeferredEventsKeepTimeMonotonic(t *testing.T) {
 	// The result must not depend on the number of steps. The event of the paused node
 	// happens at the time of Resume.
 	for _, steps := range [][]Time{{6}, {5, 6}, {1, 2, 3, 4, 5, 6}} {
-		s := New(1, 2, calm(Exactly(5)))
-		s.Send(1, 2, nil, 77, 0)
-		s.SetTimer(2, 0, Exactly(3), 0)
-		s.Pause(2)
-		for _, at := range steps {
-			s.AdvanceTo(at)
-		}
-		s.Resume(2)
-		all := drain(s, far)
-		if len(all) != 2 {
-			t.Fatalf("steps %v: got %d events, want 2: %+v", steps, len(all), all)
-		}
-		expect.Equal(t, fmt.Sprintf("steps %v: first event", steps), all[0].Kind, Timer)
-		expect.Equal(t, fmt.Sprintf("steps %v: second event", steps), all[1].Kind, Delivery)
-		expect.Equal(t, fmt.Sprintf("steps %v: time", steps), s.Now(), 6)
+		t.Run(fmt.Sprint("paused while advancing to ", steps), func(t *testing.T) {
+			s := New(1, 2, calm(Exactly(5)))
+			s.Send(1, 2, nil, 77, 0)
+			s.SetTimer(2, 0, Exactly(3), 0)
+			s.Pause(2)
+			for _, at := range steps {
+				s.AdvanceTo(at)
+			}
+			s.Resume(2)
+			all := drain(s, far)
+			if len(all) != 2 {
+				t.Fatalf("got %d events, want 2: %+v", len(all), all)
+			}
+			expect.Equal(t, "first event", all[0].Kind, Timer)
+			expect.Equal(t, "second event", all[1].Kind, Delivery)
+			expect.Equal(t, "time after the deferred events", s.Now(), 6)
+		})
 	}
 }
 
@@ -120,7 +122,7 @@ func TestAdvanceToStopsAtAnEvent(t *testing.T) {
 	s.SetTimer(2, 0, Exactly(2), 0)
 	s.SetTimer(2, 0, Exactly(8), 0) // moved: nothing happens at 2
 	s.AdvanceTo(100)
-	expect.Equal(t, "time after AdvanceTo(100)", s.Now(), 5)
+	expect.Equal(t, "time after AdvanceTo(100) with a message due at 5", s.Now(), 5)
 	expect.Equal(t, "events left after AdvanceTo (the message and the timer)", len(drain(s, far)), 2)
 	expect.Equal(t, "time of the last event", s.Now(), 8)
 }

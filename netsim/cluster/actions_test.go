@@ -60,18 +60,17 @@ func TestRefusedActionChangesNothing(t *testing.T) {
 		"latency 0":                    "",
 		"jump":                         "",
 	} {
-		digest, events, state := s.Digest(), s.Events(), s.AppendState(nil)
-		steps := len(s.Scenario().Steps)
-		_, err := s.Do(line)
-		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("action %q: got the error %v, want one containing %q", line, err, want)
-		}
-		expect.Equal(t, fmt.Sprintf("after the refused %q: digest", line), s.Digest(), digest)
-		expect.Equal(t, fmt.Sprintf("after the refused %q: events", line), s.Events(), events)
-		if !slices.Equal(s.AppendState(nil), state) {
-			t.Errorf("after the refused %q: the state changed, want it unchanged", line)
-		}
-		expect.Equal(t, fmt.Sprintf("after the refused %q: steps in the journal", line), len(s.Scenario().Steps), steps)
+		t.Run(line, func(t *testing.T) {
+			digest, events, state := s.Digest(), s.Events(), s.AppendState(nil)
+			steps := len(s.Scenario().Steps)
+			wantRefusal(t, s, line, want)
+			expect.Equal(t, "the run's digest after the refusal", s.Digest(), digest)
+			expect.Equal(t, "number of events after the refusal", s.Events(), events)
+			if !slices.Equal(s.AppendState(nil), state) {
+				t.Error("the refused action changed AppendState, want it unchanged")
+			}
+			expect.Equal(t, "steps in the journal", len(s.Scenario().Steps), steps)
+		})
 	}
 }
 
@@ -105,20 +104,20 @@ func cuts(s *cluster.Session) string {
 	s.View(&v)
 	var words []string
 	for _, c := range v.Network.Cuts {
-		words = append(words, c.From.String()+c.To.String())
+		words = append(words, c.From.String()+"->"+c.To.String())
 	}
 	return strings.Join(words, " ")
 }
 
 func TestNetworkActionsCutTheRightLinks(t *testing.T) {
 	for line, want := range map[string]string{
-		"partition s1 | s2 | s3 c1": "s1s2 s1s3 s1c1 s2s1 s2s3 s2c1 s3s1 s3s2 c1s1 c1s2",
-		"partition s2":              "s1s2 s2s1 s2s3 s3s2",
-		"isolate s3":                "s1s3 s2s3 s3s1 s3s2",
-		"isolate s1 s2":             "s1s3 s2s3 s3s1 s3s2",
-		"bridge s2":                 "s1s3 s3s1",
-		"cut s3 s1":                 "s1s3 s3s1",
-		"cut c2 -> s1":              "c2s1",
+		"partition s1 | s2 | s3 c1": "s1->s2 s1->s3 s1->c1 s2->s1 s2->s3 s2->c1 s3->s1 s3->s2 c1->s1 c1->s2",
+		"partition s2":              "s1->s2 s2->s1 s2->s3 s3->s2",
+		"isolate s3":                "s1->s3 s2->s3 s3->s1 s3->s2",
+		"isolate s1 s2":             "s1->s3 s2->s3 s3->s1 s3->s2",
+		"bridge s2":                 "s1->s3 s3->s1",
+		"cut s3 s1":                 "s1->s3 s3->s1",
+		"cut c2 -> s1":              "c2->s1",
 	} {
 		s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 2 }), cluster.Options{})
 		do(t, s, line)
@@ -131,7 +130,7 @@ func TestNetworkActionsCutTheRightLinks(t *testing.T) {
 	// A partition replaces an earlier one. The links of other clients do not change.
 	s := open(t, config(func(c *script.Config) { c.Servers, c.Clients = 3, 2 }), cluster.Options{})
 	do(t, s, "cut c2 s1", "partition s1 | s2 s3", "partition s1 s2 | s3", "mend s3 -> s1")
-	expect.Equal(t, "cuts after a second partition and a mend", cuts(s), "s1s3 s1c2 s2s3 s3s2 c2s1")
+	expect.Equal(t, "cuts after a second partition and a mend", cuts(s), "s1->s3 s1->c2 s2->s3 s3->s2 c2->s1")
 }
 
 func TestClientsCanBeRemovedAndAddedAgain(t *testing.T) {
@@ -169,9 +168,7 @@ func TestClientsCanBeRemovedAndAddedAgain(t *testing.T) {
 	if n := done(5000); len(n) != 4 {
 		t.Errorf("with 4 clients, got the finished operations per client %v, want some for all 4", n)
 	}
-	if v := s.Final(); !v.OK() || v.Linearizable != check.Yes {
-		t.Errorf("got the verdict %+v, want OK and linearizable", v)
-	}
+	wantLinearizable(t, s.Final())
 }
 
 func TestRulesCanBeSwitchedDuringARun(t *testing.T) {
@@ -199,7 +196,7 @@ func TestRulesCanBeSwitchedDuringARun(t *testing.T) {
 	}
 	var v cluster.View
 	if other.View(&v); len(v.Without) != 2 {
-		t.Errorf("the earlier clone's disabled rules: got %q, want both", v.Without)
+		t.Errorf("the earlier clone's disabled rules: got %q, want one-vote-per-term and persistent-vote still off", v.Without)
 	}
 }
 
@@ -218,12 +215,17 @@ func TestFaultsThatExcuseAStallCauseNoViolation(t *testing.T) {
 		"no clients":           {"clients 0"},
 		"a paused majority":    {"pause s1 s2 s3"},
 	} {
-		s := open(t, config(nil), cluster.Options{})
-		pass(s, 1000)
-		do(t, s, lines...)
-		pass(s, 9000)
-		expect.Equal(t, name+": progress violations", violationsOf(s, check.Progress), "")
+		t.Run(name, func(t *testing.T) {
+			s := open(t, config(nil), cluster.Options{})
+			pass(s, 1000)
+			do(t, s, lines...)
+			pass(s, 9000)
+			expect.Equal(t, fmt.Sprintf("progress violations after %q", lines), violationsOf(s, check.Progress), "")
+		})
 	}
+}
+
+func TestConstantTimeoutsExcuseAStallUntilTheyEnd(t *testing.T) {
 	// Progress is required again 2 s after the last fault. Timers that expire constantly let no
 	// election finish, although all links work.
 	s := open(t, config(nil), cluster.Options{})
@@ -234,9 +236,9 @@ func TestFaultsThatExcuseAStallCauseNoViolation(t *testing.T) {
 	}
 	expect.Equal(t, "progress violations during constant timeouts", violationsOf(s, check.Progress), "")
 	pass(s, 13_000)
-	if v := s.Final(); !v.OK() || v.Progress != check.Yes {
-		t.Errorf("after the timeouts ended: got the verdict %+v, want OK with progress", v)
-	}
+	v := s.Final()
+	wantNoViolation(t, v)
+	expect.Equal(t, "progress 4 s after the last timeout", v.Progress, check.Yes)
 }
 
 func TestFireAppendsDistinctValues(t *testing.T) {
@@ -248,7 +250,7 @@ func TestFireAppendsDistinctValues(t *testing.T) {
 	for _, c := range s.TakeCompleted() {
 		values[c.Op.Value] = c.Op.Key
 	}
-	expect.Equal(t, "distinct values", len(values), 8)
+	expect.Equal(t, fmt.Sprintf("distinct values after `fire 5` and `fire 3 y` (value:key %q)", values), len(values), 8)
 	expect.Equal(t, "key of the first value", values["1 "], "x")
 	expect.Equal(t, "key of the last value", values["8 "], "y")
 }
@@ -276,7 +278,8 @@ func TestALinkCanBeSlowerThanTheOthers(t *testing.T) {
 	}
 	do(t, s, "latency 2ms")
 	pass(s, 2000)
-	if s.View(&v); slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool { return m.Due.Sub(m.Sent) != 2*time.Millisecond }) {
-		t.Errorf("after `latency 2ms`: got the messages %+v, want each to take 2ms", v.InFlight)
+	s.View(&v)
+	for _, m := range v.InFlight {
+		expect.Equal(t, fmt.Sprintf("latency from %v to %v after `latency 2ms`", m.From, m.To), m.Due.Sub(m.Sent), 2*time.Millisecond)
 	}
 }

@@ -79,6 +79,9 @@ func allAnswers(t *testing.T, s *cluster.Session, v *cluster.View) (answers []cl
 // checkVotes compares the votes of an answer with the logs of a view.
 func checkVotes(t *testing.T, a *cluster.Answer, v *cluster.View) {
 	t.Helper()
+	if len(a.Votes) != len(v.Servers) {
+		t.Fatalf("%s: got %d votes, want one from each of %d servers: %+v", a.Question, len(a.Votes), len(v.Servers), a.Votes)
+	}
 	granted := 0
 	for i, vote := range a.Votes {
 		voter := &v.Servers[i]
@@ -94,11 +97,11 @@ func checkVotes(t *testing.T, a *cluster.Answer, v *cluster.View) {
 		}
 	}
 	wins := 2*granted > len(v.Servers)
-	if len(a.Votes) != len(v.Servers) {
-		t.Fatalf("%s: got %d votes, want %v: %+v", a.Question, len(a.Votes), len(v.Servers), a.Votes)
+	if a.Decision == cluster.Yes && !wins {
+		t.Fatalf("%s: the decision is yes with %d of %d votes, want yes only with a majority", a.Question, granted, len(a.Votes))
 	}
-	if a.Decision == cluster.Yes && !wins || a.Decision == cluster.No && wins {
-		t.Fatalf("%s: the decision %s contradicts %d of %d granted votes", a.Question, a.Decision, granted, len(a.Votes))
+	if a.Decision == cluster.No && wins {
+		t.Fatalf("%s: the decision is no with %d of %d votes, want no only without a majority", a.Question, granted, len(a.Votes))
 	}
 }
 
@@ -115,28 +118,28 @@ func TestVotesForACandidateFollowFromTheCurrentLogs(t *testing.T) {
 		runs++
 		s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 		if err != nil {
-			t.Fatalf("run %d: opening the logs %v: %v", runs, sc.Config.Given.Logs, err)
+			t.Fatalf("opening the logs %v: %v", sc.Config.Given.Logs, err)
 		}
 		// Two of three runs have a crash, or an election with messages in flight.
-		if line := [...]string{"", "crash s%d", "timeout s%d"}[runs%3]; line != "" {
+		line := [...]string{"", "crash s%d", "timeout s%d"}[runs%3]
+		if line != "" {
 			line = fmt.Sprintf(line, 1+random.IntN(5))
-			if _, err := s.Do(line); err != nil {
-				t.Fatalf("run %d: action %q: %v", runs, line, err)
-			}
+			do(t, s, line)
 			s.Advance(time.Duration(random.IntN(40)) * time.Millisecond)
 		}
-		t.Logf("checking run %d, which starts with the logs %v", runs, sc.Config.Given.Logs)
-		var v cluster.View
-		s.View(&v)
-		for _, a := range allAnswers(t, s, &v) {
-			if a.Candidate != raft.None {
-				ballots++
-				checkVotes(t, &a, &v)
+		t.Run(fmt.Sprintf("logs %v after %q", sc.Config.Given.Logs, line), func(t *testing.T) {
+			var v cluster.View
+			s.View(&v)
+			for _, a := range allAnswers(t, s, &v) {
+				if a.Candidate != raft.None {
+					ballots++
+					checkVotes(t, &a, &v)
+				}
 			}
-		}
+		})
 	}
 	if 4*ballots < 25*allRuns {
-		t.Errorf("only %d answers have votes, want at least 25 for every 4 of the %d runs", ballots, allRuns)
+		t.Errorf("%d answers in %d runs name a candidate, want at least %d to check", ballots, allRuns, (25*allRuns+3)/4)
 	}
 }
 
@@ -170,7 +173,7 @@ at 50ms append c1 x a via s1
 		t.Fatalf("%s: got the decision %v, want %v", a.Question, a.Decision, cluster.Yes)
 	}
 	if len(a.Votes) == 0 {
-		t.Fatal("got no votes, want some")
+		t.Fatalf("%s: the answer lists no votes, want those that S3 could get after a crash", a.Question)
 	}
 	if a.Candidate != raft.None {
 		t.Errorf("got the candidate S%d, want none, because the current logs don't give the votes %v", a.Candidate, a.Votes)

@@ -27,55 +27,57 @@ func faultyConfig(seed uint64) script.Config {
 // TestConcurrentClonesContinueIdentically detects mutable memory that clones share. Run it with -race.
 func TestConcurrentClonesContinueIdentically(t *testing.T) {
 	for seed := uint64(1); seed <= uint64(slow.Count(1, 4)); seed++ {
-		opt := cluster.Options{Narrate: true, VerifyMessages: true, Completions: true}
-		s := open(t, faultyConfig(seed), opt)
-		var all []*cluster.Session
-		for at := 500; at <= 5000; at += 500 {
-			pass(s, at)
-			all = append(all, s.Clone())
-		}
-		all = append(all, all[4].Clone(), s)
-		var wg sync.WaitGroup
-		for i, c := range all {
-			wg.Go(func() {
-				var v cluster.View
-				for at := range 20 {
-					pass(c, 5000+100*at)
-					c.View(&v)
-					if i == 3 {
-						c.AppendState(nil)
-						c.Choices(nil)
-						c.Clone()
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			opt := cluster.Options{Narrate: true, VerifyMessages: true, Completions: true}
+			s := open(t, faultyConfig(seed), opt)
+			var all []*cluster.Session
+			for at := 500; at <= 5000; at += 500 {
+				pass(s, at)
+				all = append(all, s.Clone())
+			}
+			all = append(all, all[4].Clone(), s)
+			var wg sync.WaitGroup
+			for i, c := range all {
+				wg.Go(func() {
+					var v cluster.View
+					for at := range 20 {
+						pass(c, 5000+100*at)
+						c.View(&v)
+						if i == 3 {
+							c.AppendState(nil)
+							c.Choices(nil)
+							c.Clone()
+						}
 					}
+					pass(c, 7000)
+				})
+			}
+			wg.Wait()
+			completed := len(s.Clone().TakeCompleted())
+			for i, c := range all {
+				what := fmt.Sprintf("clone %d, compared with the original", i)
+				wantSameRun(t, what, s, c)
+				notes, next := c.Notes(0)
+				want, wantNext := s.Notes(0)
+				expect.Equal(t, what+": number of notes", next, wantNext)
+				expect.Equal(t, what+": last note", notes[len(notes)-1], want[len(want)-1])
+				expect.Equal(t, what+": statistics", c.Stats(), s.Stats())
+				if n := len(c.TakeCompleted()); n != completed {
+					t.Errorf("%s: %d operations are completed, want %d", what, n, completed)
 				}
-				pass(c, 7000)
-			})
-		}
-		wg.Wait()
-		completed := len(s.Clone().TakeCompleted())
-		for i, c := range all {
-			what := fmt.Sprintf("seed %d, clone %d", seed, i)
-			wantSameRun(t, what, s, c)
-			notes, next := c.Notes(0)
-			want, wantNext := s.Notes(0)
-			expect.Equal(t, what+": number of notes", next, wantNext)
-			expect.Equal(t, what+": last note", notes[len(notes)-1], want[len(want)-1])
-			expect.Equal(t, what+": statistics", c.Stats(), s.Stats())
-			if n := len(c.TakeCompleted()); n != completed {
-				t.Errorf("%s: %d operations are completed, want %d", what, n, completed)
+				r, ok := c.Trace(c.Events())
+				q, _ := s.Trace(s.Events())
+				if !ok {
+					t.Fatalf("%s: got no record of its last event, want one", what)
+				}
+				expect.Equal(t, what+": ID of the last event", r.ID, q.ID)
+				expect.Equal(t, what+": cause of the last event", r.Cause, q.Cause)
+				wantSameRun(t, what+", replayed from its journal", c, replay(t, c))
+				if v := c.Final(); !v.OK() {
+					t.Errorf("%s: the clone's verdict is %+v, want no violation", what, v)
+				}
 			}
-			r, ok := c.Trace(c.Events())
-			q, _ := s.Trace(s.Events())
-			if !ok {
-				t.Fatalf("%s: got no record of its last event, want one", what)
-			}
-			expect.Equal(t, what+": ID of the clone's last event", r.ID, q.ID)
-			expect.Equal(t, what+": cause of the clone's last event", r.Cause, q.Cause)
-			wantSameRun(t, what+", replayed from its journal", c, replay(t, c))
-			if v := c.Final(); !v.OK() {
-				t.Errorf("%s: the clone's verdict is %+v, want OK", what, v)
-			}
-		}
+		})
 	}
 }
 
@@ -105,8 +107,11 @@ func TestSameChoicesGiveClonesTheSameState(t *testing.T) {
 		ca := a.Choices(nil)
 		b.AppendState(nil)
 		cb := b.Choices(nil)
-		if len(ca) == 0 || len(ca) != len(cb) {
-			t.Fatalf("before choice %d: the clones have %d and %d choices, want the same number above 0", i+1, len(ca), len(cb))
+		if len(ca) == 0 {
+			t.Fatalf("no choice is left after %d, want enough for 200", i)
+		}
+		if len(ca) != len(cb) {
+			t.Fatalf("before choice %d: the inspected clone offers %+v, want as many as the other's %+v", i+1, cb, ca)
 		}
 		a.Take(ca[len(ca)/2])
 		b.Take(cb[len(cb)/2])
@@ -125,12 +130,12 @@ func TestClonesShareRecordsAndNotes(t *testing.T) {
 	pass(s, 9000)
 	before, _ := cluster.Copied(s.World)
 	c := s.Clone()
-	if records, notes := cluster.Copied(c.World); records+notes != 0 {
-		t.Errorf("a clone copied %d records and %d notes, want none", records, notes)
-	}
+	records, notes := cluster.Copied(c.World)
+	expect.Equal(t, "trace records copied by Clone", records, 0)
+	expect.Equal(t, "notes copied by Clone", notes, 0)
 	c.Step()
 	if records, _ := cluster.Copied(c.World); records >= 256 {
-		t.Errorf("the first event of a clone copied %d records, want fewer than 256", records)
+		t.Errorf("the first event of a clone copied %d records, want fewer than a chunk of 256", records)
 	}
 	pass(s, 10_000)
 	if after, _ := cluster.Copied(s.World); after != before {

@@ -22,7 +22,7 @@ func openText(t *testing.T, lines string) *cluster.Session {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(lines), "test")
 	if err != nil {
-		t.Fatalf("parsing the scenario: %v", err)
+		t.Fatalf("parsing the scenario: %v in\n%s", err, lines)
 	}
 	return open(t, sc.Config, cluster.Options{Narrate: true}, sc.Steps...)
 }
@@ -131,12 +131,15 @@ at 1s ask "Who?" "S1" "secret" | right "No server" "secret"`
 	whole := playAndCheck(t, lines)
 	saved := whole.Scenario()
 	for name, run := range map[string]*cluster.Session{"steps": s, "checkpoint": copied, "journal": open(t, saved.Config, cluster.Options{}, saved.Steps...)} {
-		expect.Equal(t, fmt.Sprintf("continuing from the %s: digest", name), toEnd(run).Digest(), whole.Digest())
+		expect.Equal(t, fmt.Sprintf("continuing from the %s: digest, compared with an uninterrupted run", name), toEnd(run).Digest(), whole.Digest())
 		expect.DeepEqual(t, fmt.Sprintf("continuing from the %s: stops", name), run.Stops(), whole.Stops())
 	}
+	if len(whole.Triggers()) < 4 {
+		t.Fatalf("got the triggers %+v, want at least the 4 that S1's election fires", whole.Triggers())
+	}
 	for i, tr := range whole.Triggers()[:4] {
-		expect.Equal(t, fmt.Sprintf("trigger %d: time", i), tr.At, at)
-		expect.Equal(t, fmt.Sprintf("trigger %d: event", i), tr.Event, won+netsim.EventID(i+1))
+		expect.Equal(t, fmt.Sprintf("trigger %d: time, compared with S1's election", i), tr.At, at)
+		expect.Equal(t, fmt.Sprintf("trigger %d: event number (S1 won in event %d)", i, won), tr.Event, won+netsim.EventID(i+1))
 		if (tr.Err != nil) != (i == 2) {
 			t.Errorf("trigger %d: got the error %v, want one only for trigger 2, the second crash", i, tr.Err)
 		}
@@ -153,7 +156,7 @@ at 1s ask "Who?" "S1" "secret" | right "No server" "secret"`
 	expect.Equal(t, "waiting triggers", fmt.Sprint(whole.Waiting()), "[when s2 leads note secret]")
 	got := text(whole, 0)
 	if strings.Contains(got, "secret") {
-		t.Errorf("the narration reveals \"secret\":\n%s", got)
+		t.Errorf("the narration contains \"secret\", want a waiting note and a question's explanations hidden:\n%s", got)
 	}
 	expect.Contains(t, "narration", got, "`crash s1` is skipped")
 }
@@ -175,36 +178,36 @@ at 1s expect value x ab
 at 1s expect s1 log 1 1 1`)
 	var view cluster.View
 	s.View(&view)
-	expect.Equal(t, "C1 gave up", view.Clients[0].GaveUp, true)
-	expect.Equal(t, "C2 gave up", view.Clients[1].GaveUp, false)
+	expect.Equal(t, "C1 gave up its Append via the isolated S2", view.Clients[0].GaveUp, true)
+	expect.Equal(t, "the idle C2 gave up", view.Clients[1].GaveUp, false)
 	st, v := s.Stats(), s.Final()
 	expect.Equal(t, "retries", st.Retries, 0)
 	expect.Equal(t, "finished Appends", st.Appends, 1)
-	if !v.OK() {
-		t.Errorf("got the verdict %+v, want OK", v)
-	}
+	wantNoViolation(t, v)
 	expect.Equal(t, "requests in the narration", strings.Count(text(s, 0), "C1 asks"), 3)
 }
 
 // A late request of an abandoned operation may reach the log after later operations.
 func TestViaNeverMakesACorrectClusterLookWrong(t *testing.T) {
 	for seed := range slow.Count(12, 400) {
-		r := rand.New(rand.NewPCG(uint64(seed), 3))
-		s := openText(t, fmt.Sprintf("seed %d\nservers 3\nclients 2\nworkload none\nfor 8s\nfaults crash,partition\nduplicate 10%%\nsnapshot 500\nwindow %d\nsessions %s\nreads %s\nat 0s reorder 25%% 100ms..400ms",
-			seed, 1+seed%2*2, []string{"implicit", "1", "4"}[seed%3], []string{"log", "index"}[seed/6%2]))
-		for i := range 80 {
-			line := []string{"get c%d x", "append c%d x " + fmt.Sprint(i)}[r.IntN(2)] + []string{"", " via s1", " via s2", " via s3"}[r.IntN(4)]
-			do(t, s, fmt.Sprintf(line, 1+r.IntN(2)))
-			s.Advance(time.Duration(r.IntN(120)) * time.Millisecond)
-		}
-		do(t, s, "reorder 0%")
-		s.AdvanceTo(ms(16000))
-		if list := s.Judge().Violations(); len(list) > 0 {
-			t.Fatalf("seed %d: got the violations %+v, want none", seed, list)
-		}
-		expect.Equal(t, fmt.Sprintf("seed %d: linearizable", seed), s.Judge().Quick().Linearizable, check.Yes)
-		expect.Equal(t, fmt.Sprintf("seed %d: C1 is busy", seed), s.Busy(1), false)
-		expect.Equal(t, fmt.Sprintf("seed %d: C2 is busy", seed), s.Busy(2), false)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(uint64(seed), 3))
+			s := openText(t, fmt.Sprintf("seed %d\nservers 3\nclients 2\nworkload none\nfor 8s\nfaults crash,partition\nduplicate 10%%\nsnapshot 500\nwindow %d\nsessions %s\nreads %s\nat 0s reorder 25%% 100ms..400ms",
+				seed, 1+seed%2*2, []string{"implicit", "1", "4"}[seed%3], []string{"log", "index"}[seed/6%2]))
+			for i := range 80 {
+				line := []string{"get c%d x", "append c%d x " + fmt.Sprint(i)}[r.IntN(2)] + []string{"", " via s1", " via s2", " via s3"}[r.IntN(4)]
+				do(t, s, fmt.Sprintf(line, 1+r.IntN(2)))
+				s.Advance(time.Duration(r.IntN(120)) * time.Millisecond)
+			}
+			do(t, s, "reorder 0%")
+			s.AdvanceTo(ms(16000))
+			if list := s.Judge().Violations(); len(list) > 0 {
+				t.Fatalf("got the violations %+v, want none", list)
+			}
+			expect.Equal(t, "linearizable", s.Judge().Quick().Linearizable, check.Yes)
+			expect.Equal(t, "C1 is still busy at 16 s", s.Busy(1), false)
+			expect.Equal(t, "C2 is still busy at 16 s", s.Busy(2), false)
+		})
 	}
 }
 

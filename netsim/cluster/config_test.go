@@ -19,9 +19,9 @@ func TestZeroSettingsGiveAnIdleClusterThatKeepsResults(t *testing.T) {
 	pass(s, 10_000)
 	done := s.TakeCompleted()
 	if len(done) != 100 {
-		t.Fatalf("got %d kept results, want 100: %+v", len(done), done)
+		t.Fatalf("TakeCompleted after 111 operations returns %d results, want the last 100", len(done))
 	}
-	expect.Equal(t, "the last result", string(done[99].Result.Value), "a")
+	expect.Equal(t, "result of the final `get c1 x`", string(done[99].Result.Value), "a")
 	expect.Equal(t, "finished Gets", s.Stats().Gets, 1)
 }
 
@@ -64,7 +64,6 @@ func TestMembershipSurvivesNodesThatReuseTheirSlices(t *testing.T) {
 			m.voters[i] = 9
 		}
 	}
-	for i, world := range []*cluster.Session{s, clone} {
-		expect.Equal(t, []string{"the original", "the clone"}[i]+"'s members with all servers down", membersOf(world), "s1 s2 s3 s4 s5 s6")
-	}
+	expect.Equal(t, "the original's members after the crashed nodes overwrote their voters with s9", membersOf(s), "s1 s2 s3 s4 s5 s6")
+	expect.Equal(t, "the clone's members after the crashed nodes overwrote their voters with s9", membersOf(clone), "s1 s2 s3 s4 s5 s6")
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"fmt"
 	"reflect"
 	"testing"
 
@@ -35,7 +36,7 @@ func eachChange(v reflect.Value, name string, changed func(name string)) {
 			b := []byte(was)
 			b[i] ^= 1
 			v.SetString(string(b))
-			changed(name)
+			changed(fmt.Sprintf("%s[%d]", name, i))
 		}
 		v.SetString(was + "\x00")
 		changed(name + " longer")
@@ -45,7 +46,7 @@ func eachChange(v reflect.Value, name string, changed func(name string)) {
 		copied := reflect.AppendSlice(reflect.MakeSlice(v.Type(), 0, v.Len()+1), v)
 		v.Set(copied)
 		for i := range v.Len() {
-			eachChange(v.Index(i), name+"[]", changed)
+			eachChange(v.Index(i), fmt.Sprintf("%s[%d]", name, i), changed)
 		}
 		v.Set(reflect.Append(copied, reflect.Zero(v.Type().Elem())))
 		changed(name + " longer")
@@ -77,11 +78,11 @@ func TestTheDigestOfAMessageDependsOnEachOfItsFields(t *testing.T) {
 		look := func(name string) {
 			d := new(digester).of(payload)
 			if other, taken := seen[d]; taken {
-				t.Errorf("%T: the variants %q and %q have the same digest, want different ones", payload, name, other)
+				t.Errorf("%T: the message with %s has the same digest as with %s, want every field in the digest", payload, name, other)
 			}
 			seen[d] = name
 		}
-		look("unchanged")
-		eachChange(reflect.ValueOf(payload).Elem(), "", look)
+		look("no change")
+		eachChange(reflect.ValueOf(payload).Elem(), "a changed ", look)
 	}
 }

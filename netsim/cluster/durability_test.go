@@ -20,6 +20,21 @@ func slowDisk(c *script.Config) {
 	c.Disk = 5 * time.Millisecond
 }
 
+// restartOfS1 returns S1's second Start event.
+func restartOfS1(t *testing.T, logs map[raft.ID]*seen) raft.Start {
+	t.Helper()
+	if n := len(logs[1].starts); n < 2 {
+		t.Fatalf("S1 got %d Start events, want a second one for its restart", n)
+	}
+	return logs[1].starts[1]
+}
+
+// wantReceived checks which of writer's messages have reached S2.
+func wantReceived(t *testing.T, logs map[raft.ID]*seen, when string, want ...raft.Term) {
+	t.Helper()
+	expect.DeepEqual(t, "messages received by S2 "+when+" (message n waits for save n, and 100 for none)", logs[2].got, want)
+}
+
 // seen records the events that a puppet received.
 type seen struct {
 	starts []raft.Start
@@ -60,20 +75,20 @@ func TestMessageIsSentOnlyWhenItsSaveIsDurable(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(1, logs), config(slowDisk), cluster.Options{})
 	pass(s, 5)
-	expect.DeepEqual(t, "terms received by S2 after 5 ms", logs[2].got, []raft.Term{100})
+	wantReceived(t, logs, "as the 5 ms write ends", 100)
 	expect.DeepEqual(t, "saves confirmed to S1 after 5 ms", logs[1].saved, []raft.SaveSeq{1})
 	pass(s, 6)
-	expect.DeepEqual(t, "terms received by S2 after 6 ms", logs[2].got, []raft.Term{100, 1})
+	wantReceived(t, logs, "1 ms after the write", 100, 1)
 }
 
 func TestQueuedSavesShareOneWrite(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(3, logs), config(slowDisk), cluster.Options{})
 	pass(s, 9)
-	expect.DeepEqual(t, "saves confirmed to S1 after 9 ms", logs[1].saved, []raft.SaveSeq{1})
+	expect.DeepEqual(t, "saves confirmed to S1 during the second write", logs[1].saved, []raft.SaveSeq{1})
 	pass(s, 11)
-	expect.DeepEqual(t, "saves confirmed to S1 after 11 ms", logs[1].saved, []raft.SaveSeq{1, 3})
-	expect.DeepEqual(t, "terms received by S2 after 11 ms", logs[2].got, []raft.Term{100, 1, 2, 3})
+	expect.DeepEqual(t, "saves confirmed to S1 after the second write", logs[1].saved, []raft.SaveSeq{1, 3})
+	wantReceived(t, logs, "after the second write", 100, 1, 2, 3)
 }
 
 func TestCrashLosesPendingSavesAndTheirEffects(t *testing.T) {
@@ -82,15 +97,15 @@ func TestCrashLosesPendingSavesAndTheirEffects(t *testing.T) {
 	pass(s, 7) // one of three saves is durable
 	do(t, s, "crash s1")
 	pass(s, 30)
-	expect.DeepEqual(t, "terms received by S2 after the crash", logs[2].got, []raft.Term{100, 1})
+	wantReceived(t, logs, "after S1 crashed with only save 1 durable", 100, 1)
 	do(t, s, "restart s1")
 	pass(s, 31)
-	st := logs[1].starts[1]
+	st := restartOfS1(t, logs)
 	expect.Equal(t, "S1's term at the restart", st.State.Term, 1)
 	expect.Equal(t, "S1's entries at the restart", len(st.Log), 1)
 	// After a restart, saves are numbered from 1 again, and no earlier save is pending.
 	pass(s, 60)
-	expect.DeepEqual(t, "terms received by S2 after the restart", logs[2].got, []raft.Term{100, 1, 100, 1, 2, 3})
+	wantReceived(t, logs, "after S1 restarted and repeated its saves", 100, 1, 100, 1, 2, 3)
 	var v cluster.View
 	s.View(&v)
 	expect.Equal(t, "S1's failure", v.Servers[0].Failed, "")
@@ -103,16 +118,16 @@ func TestPausedServerLearnsOfSavesOnResume(t *testing.T) {
 	pass(s, 1)
 	do(t, s, "pause s1")
 	pass(s, 20)
-	expect.Equal(t, "saves confirmed to the paused S1", len(logs[1].saved), 0)
-	expect.DeepEqual(t, "terms received by S2 during the pause", logs[2].got, []raft.Term{100})
+	expect.Len(t, "saves confirmed to the paused S1", logs[1].saved, 0)
+	wantReceived(t, logs, "during S1's pause", 100)
 	other := s.Clone()
 	do(t, s, "resume s1")
 	pass(s, 21)
 	expect.DeepEqual(t, "saves confirmed to the resumed S1", logs[1].saved, []raft.SaveSeq{3})
-	expect.DeepEqual(t, "terms received by S2 after the pause", logs[2].got, []raft.Term{100, 1, 2, 3})
+	wantReceived(t, logs, "after S1's pause", 100, 1, 2, 3)
 	// If it crashes instead, it restarts with all completed writes.
 	do(t, other, "crash s1", "restart s1")
-	st := logs[1].starts[1]
+	st := restartOfS1(t, logs)
 	expect.Equal(t, "S1's term at the restart", st.State.Term, 3)
 	expect.Equal(t, "S1's entries at the restart", len(st.Log), 3)
 	var v cluster.View
@@ -125,5 +140,5 @@ func TestMessagesSentBeforeACrashStillArrive(t *testing.T) {
 	s := openCode(t, writer(1, logs), config(slowDisk), cluster.Options{})
 	do(t, s, "crash s1", "crash s2", "restart s2")
 	pass(s, 1)
-	expect.DeepEqual(t, "terms received by S2", logs[2].got, []raft.Term{100})
+	wantReceived(t, logs, "after S1 crashed during its first write", 100)
 }

@@ -8,7 +8,6 @@ import (
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -42,7 +41,7 @@ func TestExpiredSessionLeavesTheOutcomeUnknown(t *testing.T) {
 	s.View(&v)
 	c := &v.Clients[0]
 	expect.Equal(t, "C1's last operation expired", c.Last.Expired, true)
-	expect.Equal(t, "C1 is busy", c.Busy, false)
+	expect.Equal(t, "C1 still retries after its session expired", c.Busy, false)
 	expect.Equal(t, "expired operations", v.Stats.Expired, 1)
 	for i := range v.Servers {
 		if k := v.Servers[i].KV.Sessions; len(k) != 0 {
@@ -55,9 +54,7 @@ func TestExpiredSessionLeavesTheOutcomeUnknown(t *testing.T) {
 	if got := string(v.Clients[0].Last.Value); got != "ab" {
 		t.Errorf("a later Get of x returns %q, want \"ab\" (each Append once)", got)
 	}
-	if verdict := s.Final(); !verdict.OK() || verdict.Linearizable != check.Yes {
-		t.Errorf("got the verdict %+v, want OK and linearizable", verdict)
-	}
+	wantLinearizable(t, s.Final())
 }
 
 // A clone that is made while a session expires continues identically, and so does a replay.
@@ -69,7 +66,7 @@ func TestExpireIsClonedAndJournaled(t *testing.T) {
 	copied := s.Clone()
 	pass(s, 1000)
 	pass(copied, 1000)
-	expect.Equal(t, "the clone's digest", copied.Digest(), s.Digest())
+	expect.Equal(t, "digest of a clone made after `expire c1`, compared with the original's", copied.Digest(), s.Digest())
 	var text strings.Builder
 	if _, err := s.Scenario().WriteTo(&text); err != nil {
 		t.Fatalf("writing the journal: %v", err)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -24,11 +25,9 @@ func TestStartGetsTheExtraOfTheLastDurableSave(t *testing.T) {
 	do(t, s, "crash s1") // during the write
 	pass(s, 10)
 	do(t, s, "crash s2", "wipe s3", "restart all")
-	for id, want := range map[raft.ID]string{1: "", 2: "kept", 3: ""} {
-		if started[id] != want {
-			t.Errorf("%v restarts with Extra = %q, want %q (s1 crashed during the write, s2 after it, and s3 was wiped)", id, started[id], want)
-		}
-	}
+	expect.Equal(t, "Start.Extra of S1, which crashed during the write", started[1], "")
+	expect.Equal(t, "Start.Extra of S2, which crashed after the write", started[2], "kept")
+	expect.Equal(t, "Start.Extra of S3, which was wiped", started[3], "")
 }
 
 func TestExtraIsPartOfTheState(t *testing.T) {
@@ -36,7 +35,7 @@ func TestExtraIsPartOfTheState(t *testing.T) {
 	b := openCode(t, savingExtra("b", map[raft.ID]string{}), config(idle), cluster.Options{})
 	for _, place := range []string{"in a pending save", "on the disk"} {
 		if bytes.Equal(a.AppendState(nil), b.AppendState(nil)) {
-			t.Errorf("got equal states with different values of Extra %s, want different states", place)
+			t.Errorf(`AppendState is the same for the Extra values "a" and "b" %s, want it to differ`, place)
 		}
 		pass(a, 10)
 		pass(b, 10)

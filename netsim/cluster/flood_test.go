@@ -26,7 +26,6 @@ func TestANodeThatFloodsTheNetworkIsStopped(t *testing.T) {
 }
 
 func floods(t *testing.T, held bool) {
-	t.Helper()
 	var saved [3]raft.SaveSeq
 	s := openCode(t, puppets(func(id raft.ID, ev raft.Event, out *raft.Effects) {
 		switch ev := ev.(type) {
@@ -77,11 +76,11 @@ func TestHighLatencyIsNotBlamedAsAFlood(t *testing.T) {
 	for !s.AdvanceTo(netsim.Time(250 * time.Millisecond)) {
 	}
 	if n := s.Stats().Messages; n < 1<<17+1000 {
-		t.Errorf("messages sent: got %v, want at least %v", n, 1<<17+1000)
+		t.Errorf("messages sent: got %v, want at least %v, enough to look like a flood", n, 1<<17+1000)
 	}
-	if v := s.Final(); !v.Safety || len(v.Violations) > 0 {
-		t.Errorf("got Safety = %t and the violations %+v, want true and none", v.Safety, v.Violations)
-	}
+	v := s.Final()
+	expect.Equal(t, "Verdict.Safety of a correct Raft with 5 s latency", v.Safety, true)
+	expect.Len(t, "violations of a correct Raft with 5 s latency", v.Violations, 0)
 }
 
 // TestAFullNetworkLosesMessages checks the limit on messages in flight, which bounds their memory.
@@ -106,11 +105,11 @@ func TestAFullNetworkLosesMessages(t *testing.T) {
 	for !s.AdvanceTo(netsim.Time(time.Second)) {
 	}
 	if lost := s.Stats().Lost; lost < 900_000 {
-		t.Errorf("lost messages: got %v, want at least %v", lost, 900_000)
+		t.Errorf("messages lost to the limit on messages in flight: got %v, want at least %v", lost, 900_000)
 	}
 	v := s.Final()
 	if len(v.Violations) > 0 {
 		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
-	expect.Equal(t, "progress", v.Progress, check.Unknown)
+	expect.Equal(t, "verdict on progress with a full network", v.Progress, check.Unknown)
 }

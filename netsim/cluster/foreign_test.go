@@ -94,27 +94,26 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 			}
 		}), "panic: ouch"},
 	} {
-		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true, VerifyMessages: true})
-		pass(s, 2000)
-		if got := violationsOf(s, check.Contract); !strings.Contains(got, c.want) {
-			t.Errorf("%s: got the contract violations %q, want %q in them", name, got, c.want)
-		}
-		var v cluster.View
-		s.View(&v)
-		failed := false
-		for i := range v.Servers {
-			sv := &v.Servers[i]
-			failed = failed || strings.Contains(sv.Failed, c.want) && !sv.Up
-		}
-		if !failed {
-			t.Errorf("%s: no server is shown as down with the failure %q, want at least one", name, c.want)
-		}
-		// Restarts, clones and the verdict still work.
-		if _, err := s.Do("restart all"); err != nil {
-			t.Errorf("%s: restart all failed: %v", name, err)
-		}
-		pass(s.Clone(), 2500)
-		s.Final()
+		t.Run(name, func(t *testing.T) {
+			s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true, VerifyMessages: true})
+			pass(s, 2000)
+			expect.Contains(t, "contract violations", violationsOf(s, check.Contract), c.want)
+			var v cluster.View
+			s.View(&v)
+			var failures []string
+			for i := range v.Servers {
+				if sv := &v.Servers[i]; !sv.Up {
+					failures = append(failures, sv.Failed)
+				}
+			}
+			expect.Contains(t, "failures of the servers that the view shows as down", strings.Join(failures, "\n"), c.want)
+			// Restarts, clones and the verdict still work.
+			if _, err := s.Do("restart all"); err != nil {
+				t.Errorf("restart all failed: %v", err)
+			}
+			pass(s.Clone(), 2500)
+			s.Final()
+		})
 	}
 }
 
@@ -128,7 +127,7 @@ func TestTheOthersGoOnWithoutAServerThatPanics(t *testing.T) {
 	pass(s, 5000)
 	v := s.Final()
 	if len(v.Violations) != 1 {
-		t.Fatalf("got %d violations, want 1: %+v", len(v.Violations), v.Violations)
+		t.Fatalf("got %d violations, want only S2's panic: %+v", len(v.Violations), v.Violations)
 	}
 	expect.Equal(t, "blamed server", v.Violations[0].Server, 2)
 	expect.Equal(t, "progress", v.Progress, check.Yes)
@@ -161,7 +160,7 @@ func TestStoppedServerRestartsWithoutItsPendingEffects(t *testing.T) {
 	v := s.Final()
 	expect.Equal(t, "panics", panics, 1)
 	if len(v.Violations) != 1 {
-		t.Fatalf("got %d violations, want 1: %+v", len(v.Violations), v.Violations)
+		t.Fatalf("got %d violations, want only the service's panic: %+v", len(v.Violations), v.Violations)
 	}
 	expect.Equal(t, "violated property", v.Violations[0].Property, check.Contract)
 	expect.Equal(t, "linearizable", v.Linearizable, check.Yes)
@@ -189,10 +188,8 @@ func TestReleasedEffectStopsAServerOnce(t *testing.T) {
 func TestEndlessTimerIsNotAViolation(t *testing.T) {
 	s := openCode(t, timer(math.MaxInt64, math.MaxInt64), config(nil), cluster.Options{})
 	pass(s, 2000)
-	if v := s.Final(); !v.OK() {
-		t.Errorf("got the verdict %+v, want OK", v)
-	}
-	expect.Equal(t, "time", s.Now(), ms(2000))
+	wantNoViolation(t, s.Final())
+	expect.Equal(t, "time after advancing to 2 s", s.Now(), ms(2000))
 }
 
 func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
@@ -226,28 +223,27 @@ func TestAClientThatBreaksTheContractIsStopped(t *testing.T) {
 		"done without asking":    {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}) }), "endless loop: it finished 1000 operations"},
 		"done twice":             {on(func(out *kv.ClientEffects) { out.Done = append(out.Done, kv.Result{Seq: 1}, kv.Result{Seq: 1}) }), "finished an operation that was not outstanding"},
 	} {
-		s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true})
-		pass(s, 2000)
-		if got := violationsOf(s, check.Contract); !strings.Contains(got, c.want) {
-			t.Errorf("%s: got the contract violations %q, want %q in them", name, got, c.want)
-		}
-		var v cluster.View
-		if s.View(&v); len(v.Clients) == 0 || !strings.Contains(v.Clients[0].Failed, c.want) {
-			t.Errorf("%s: the client is shown as %+v, want the failure %q", name, v.Clients, c.want)
-		}
-		if _, err := s.Do("append c1 x 1"); err == nil || !strings.Contains(err.Error(), "c1 was stopped: ") {
-			t.Errorf("%s: a further Append gets the error %v, want \"c1 was stopped\"", name, err)
-		}
-		if text, err := s.Do("fire 2 x"); err != nil || text != "0 clients append to x at once" {
-			t.Errorf("%s: `fire 2 x` gives the sentence %q and the error %v, want \"0 clients append to x at once\"", name, text, err)
-		}
-		before := s.Stats().Events
-		pass(s.Clone(), 2500)
-		pass(s, 2500)
-		if s.Final(); s.Stats().Events == before {
-			t.Errorf("%s: no event happens after the clients stopped, want the servers to continue", name)
-		}
-		expect.Equal(t, name+": progress violations", violationsOf(s, check.Progress), "")
+		t.Run(name, func(t *testing.T) {
+			s := openCode(t, c.code, config(nil), cluster.Options{Narrate: true})
+			pass(s, 2000)
+			expect.Contains(t, "contract violations", violationsOf(s, check.Contract), c.want)
+			var v cluster.View
+			if s.View(&v); len(v.Clients) == 0 {
+				t.Fatal("the view has no clients, want it to show the stopped ones")
+			}
+			expect.Contains(t, "C1's failure in the view", v.Clients[0].Failed, c.want)
+			wantRefusal(t, s, "append c1 x 1", "c1 was stopped: ")
+			if text, err := s.Do("fire 2 x"); err != nil || text != "0 clients append to x at once" {
+				t.Errorf("`fire 2 x` gives the sentence %q and the error %v, want \"0 clients append to x at once\"", text, err)
+			}
+			before := s.Stats().Events
+			pass(s.Clone(), 2500)
+			pass(s, 2500)
+			if s.Final(); s.Stats().Events == before {
+				t.Error("no event happens after the clients stopped, want the servers to continue")
+			}
+			expect.Equal(t, "progress violations", violationsOf(s, check.Progress), "")
+		})
 	}
 }
 
@@ -278,21 +274,23 @@ func (m *mute) Inspect(*kv.ServerStatus) { panic("no comment") }
 
 func TestAPanicOutsideStepDoesNotEndTheProgram(t *testing.T) {
 	for _, method := range []string{"Clone", "AppendState"} {
-		code := ours()
-		inner := code.Raft.New
-		code.Raft.New = func() raft.Machine { return &liar{inner(), method} }
-		s := openCode(t, code, config(nil), cluster.Options{})
-		pass(s, 500)
-		s.AppendState(nil)
-		c := s.Clone()
-		if got := violationsOf(c, check.Contract); (method == "Clone") != strings.Contains(got, "panic in Clone: no copies") {
-			t.Errorf("with a panic in %s, the clone has the violations %q, want \"panic in Clone\" if and only if Clone panics", method, got)
-		}
-		pass(c, 600)
-		pass(s, 600)
-		if v := s.Final(); !v.OK() {
-			t.Errorf("with a panic in %s, the original's verdict is %+v, want OK", method, v)
-		}
+		t.Run("panic in "+method, func(t *testing.T) {
+			code := ours()
+			inner := code.Raft.New
+			code.Raft.New = func() raft.Machine { return &liar{inner(), method} }
+			s := openCode(t, code, config(nil), cluster.Options{})
+			pass(s, 500)
+			s.AppendState(nil)
+			c := s.Clone()
+			if got := violationsOf(c, check.Contract); (method == "Clone") != strings.Contains(got, "panic in Clone: no copies") {
+				t.Errorf("the clone has the violations %q, want \"panic in Clone\" if and only if Clone panics", got)
+			}
+			pass(c, 600)
+			pass(s, 600)
+			if v := s.Final(); !v.OK() {
+				t.Errorf("the original's verdict is %+v, want no violation", v)
+			}
+		})
 	}
 	code := ours()
 	inner := code.Server.New
@@ -302,7 +300,8 @@ func TestAPanicOutsideStepDoesNotEndTheProgram(t *testing.T) {
 	var v cluster.View
 	s.View(&v)
 	expect.Equal(t, "S1's failure in the view", v.Servers[0].Failed, "panic in Inspect: no comment")
-	verdict := s.Final()
-	expect.Equal(t, "the verdict is OK after a panic in Inspect", verdict.OK(), false)
+	if verdict := s.Final(); verdict.OK() {
+		t.Errorf("after a panic in Inspect: got the verdict %+v, want a violation", verdict)
+	}
 	expect.Contains(t, "contract violations", violationsOf(s, check.Contract), "panic in Inspect: no comment")
 }

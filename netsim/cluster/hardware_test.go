@@ -2,7 +2,6 @@ package cluster_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -22,31 +21,32 @@ func TestTornWriteKeepsOnlyWholeRecords(t *testing.T) {
 	// tears the second write.
 	got := map[int]int{}
 	for seed := range uint64(60) {
-		logs := map[raft.ID]*seen{}
-		cfg := config(slowDisk)
-		cfg.Seed = seed
-		s := openCode(t, writer(4, logs), cfg, cluster.Options{Narrate: true})
-		pass(s, 7)
-		do(t, s, "tear s1")
-		// No message depends on the torn write, whichever part of it is on disk.
-		if pass(s, 30); !slices.Equal(logs[2].got, []raft.Term{100, 1}) {
-			t.Fatalf("seed %d: S2 received the terms %v, want [100 1]", seed, logs[2].got)
-		}
-		do(t, s, "restart s1")
-		start := logs[1].starts[1]
-		n := len(start.Log)
-		got[n]++
-		if n < 1 || n > 4 {
-			t.Fatalf("seed %d: S1 restarts with %d entries, want 1 to 4", seed, n)
-		}
-		if start.State.Term != raft.Term(n) {
-			t.Fatalf("seed %d: S1's term at the restart: got %v, want %v", seed, start.State.Term, raft.Term(n))
-		}
-		want := fmt.Sprintf("S1's last disk write is torn: of 3 records, %s intact, and the next is dropped because its checksum is wrong", words.Plural(n-1, "is", "are"))
-		if n == 4 {
-			want = "S1's disk completed its write, but S1 crashed before the confirmation"
-		}
-		expect.Contains(t, fmt.Sprintf("seed %d: narration", seed), text(s, 0), want, "S1 crashes during a write")
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			logs := map[raft.ID]*seen{}
+			cfg := config(slowDisk)
+			cfg.Seed = seed
+			s := openCode(t, writer(4, logs), cfg, cluster.Options{Narrate: true})
+			pass(s, 7)
+			do(t, s, "tear s1")
+			// No message depends on the torn write, whichever part of it is on disk.
+			pass(s, 30)
+			wantReceived(t, logs, "after the write of saves 2 to 4 was torn", 100, 1)
+			do(t, s, "restart s1")
+			start := restartOfS1(t, logs)
+			n := len(start.Log)
+			got[n]++
+			if n < 1 || n > 4 {
+				t.Fatalf("S1 restarts with %d entries, want 1 to 4", n)
+			}
+			if start.State.Term != raft.Term(n) {
+				t.Fatalf("S1 restarts with %d entries in term %d, want term %[1]d, which was saved with the last entry", n, start.State.Term)
+			}
+			want := fmt.Sprintf("S1's last disk write is torn: of 3 records, %s intact, and the next is dropped because its checksum is wrong", words.Plural(n-1, "is", "are"))
+			if n == 4 {
+				want = "S1's disk completed its write, but S1 crashed before the confirmation"
+			}
+			expect.Contains(t, "narration", text(s, 0), want, "S1 crashes during a write")
+		})
 	}
 	for n := 1; n <= 4; n++ {
 		if got[n] == 0 {
@@ -63,7 +63,7 @@ func TestATearOfAnIdleDiskIsACrash(t *testing.T) {
 	expect.Contains(t, "narration", text(s, 0), "S1's disk was not writing, so nothing is torn")
 	wantRefusal(t, s, "tear s1", "s1 is already down")
 	do(t, s, "restart s1")
-	expect.Equal(t, "S1's entries at the restart", len(logs[1].starts[1].Log), 1)
+	expect.Len(t, "S1's entries at the restart", restartOfS1(t, logs).Log, 1)
 }
 
 // wantRefusal checks that an action is refused and why.
@@ -74,7 +74,7 @@ func wantRefusal(t *testing.T, s *cluster.Session, line, why string) {
 	}
 }
 
-func TestFullDiskHoldsDependentEffects(t *testing.T) {
+func TestFullDiskDelaysWritesUntilItIsFreed(t *testing.T) {
 	logs := map[raft.ID]*seen{}
 	s := openCode(t, writer(2, logs), config(slowDisk), cluster.Options{Narrate: true})
 	pass(s, 1)
@@ -103,19 +103,20 @@ func TestProgressIsRequiredOnlyIfDisksAndClocksAllowIt(t *testing.T) {
 		"clock all +5%":  true,
 		"crash s3":       true,
 	} {
-		// The vote is split and no candidate retries. The judge reports a stall if progress is
-		// required.
-		s := open(t, cfg, cluster.Options{})
-		do(t, s, "without retry-election pre-vote", line, "timeout s1 s2")
-		if line != "crash s3" {
-			do(t, s, "timeout s3")
-		}
-		pass(s, 5000)
-		// The final verdict always counts the stall. During the run, disks and clocks may excuse
-		// it.
-		if found := s.Judge().Quick().Progress == check.No; found != due {
-			t.Errorf("after %q and a split vote: progress is %q, want a reported stall = %t", line, s.Judge().Quick().Progress, due)
-		}
+		t.Run(line, func(t *testing.T) {
+			// The vote is split and no candidate retries. The judge reports a stall if progress is
+			// required.
+			s := open(t, cfg, cluster.Options{})
+			do(t, s, "without retry-election pre-vote", line, "timeout s1 s2")
+			if line != "crash s3" {
+				do(t, s, "timeout s3")
+			}
+			pass(s, 5000)
+			// The final verdict always counts the stall. During the run, disks and clocks may excuse
+			// it.
+			progress := s.Judge().Quick().Progress
+			expect.Equal(t, fmt.Sprintf("a lasting split vote is reported as a stall (progress: %s)", progress), progress == check.No, due)
+		})
 	}
 	// One server is cut off from a healthy majority and the clients. Progress is required, and the
 	// cluster makes it.
@@ -132,16 +133,17 @@ func TestDiskAndClockFaultsAreSafeAndHeal(t *testing.T) {
 	for _, family := range []script.Fault{script.FaultDisk, script.FaultClock} {
 		verbs := map[string]int{}
 		for seed := range uint64(slow.Count(2, 6)) {
-			cfg := config(func(c *script.Config) {
-				c.Seed, c.Faults, c.For = seed+1, []script.Fault{family, script.FaultCrash}, 20*time.Second
+			t.Run(fmt.Sprintf("%s faults, seed %d", family, seed+1), func(t *testing.T) {
+				cfg := config(func(c *script.Config) {
+					c.Seed, c.Faults, c.For = seed+1, []script.Fault{family, script.FaultCrash}, 20*time.Second
+				})
+				s, v := run(t, cfg)
+				wantNoViolation(t, v)
+				expect.Equal(t, "verdict on progress", v.Progress, check.Yes)
+				for _, st := range s.Scenario().Steps {
+					verbs[st.Action.Verb()]++
+				}
 			})
-			s, v := run(t, cfg)
-			if !v.OK() || v.Progress != check.Yes {
-				t.Errorf("%s, seed %d: got the verdict %+v, want OK with progress", family, cfg.Seed, v)
-			}
-			for _, st := range s.Scenario().Steps {
-				verbs[st.Action.Verb()]++
-			}
 		}
 		for _, verb := range map[script.Fault][]string{script.FaultDisk: {"tear", "fill", "free", "disk"}, script.FaultClock: {"clock"}}[family] {
 			if verbs[verb] == 0 {
@@ -164,17 +166,17 @@ func TestASlowDiskSlowsItsServerAlone(t *testing.T) {
 	do(t, s, "disk leader 30ms")
 	// A leader need not wait for its own disk (dissertation, 10.2.1).
 	if n := second(3000); n < usual*9/10 {
-		t.Errorf("commits per second with a slow leader's disk: got %v, want at least %v", n, usual*9/10)
+		t.Errorf("commits per second with a slow disk on the leader alone: got %d, want at least 90%% of the usual %d", n, usual)
 	}
 	do(t, s, "disk all 30ms")
 	slow := second(4000)
 	do(t, s, "disk 200us")
 	n := second(5000)
 	if slow == 0 || slow > usual/2 {
-		t.Errorf("got %d commits per second with slow disks, want 1 to %d", slow, usual/2)
+		t.Errorf("got %d commits per second with slow disks, want 1 to %d (half the usual rate)", slow, usual/2)
 	}
 	if n < usual*9/10 {
-		t.Errorf("commits per second after the disks recovered: got %v, want at least %v", n, usual*9/10)
+		t.Errorf("commits per second after the disks recovered: got %d, want at least 90%% of the usual %d", n, usual)
 	}
 	if v := s.Final(); !v.OK() {
 		t.Errorf("got the violations %+v, want none", v.Violations)
@@ -193,7 +195,7 @@ func TestDigestCoversDisks(t *testing.T) {
 		s := open(t, cfg, cluster.Options{})
 		s.Advance(time.Second)
 		if other, known := runs[s.Digest()]; known {
-			t.Errorf("the runs without %q and without %q have the same digest, want different ones", off, other)
+			t.Errorf("the runs without %q and without %q have the same digest, want different ones, because their disks differ", off, other)
 		}
 		runs[s.Digest()] = off
 	}

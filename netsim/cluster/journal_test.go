@@ -3,7 +3,6 @@ package cluster_test
 import (
 	"bytes"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
@@ -37,7 +36,7 @@ func replay(t testing.TB, s *cluster.Session) *cluster.Session {
 
 func wantSameRun(t testing.TB, what string, a, b *cluster.Session) {
 	t.Helper()
-	expect.Equal(t, what+": digest", b.Digest(), a.Digest())
+	expect.Equal(t, what+": digest of the run", b.Digest(), a.Digest())
 	expect.Equal(t, what+": number of events", b.Events(), a.Events())
 	expect.Equal(t, what+": time", b.Now(), a.Now())
 	if !bytes.Equal(a.AppendState(nil), b.AppendState(nil)) {
@@ -54,61 +53,65 @@ func TestJournalReplaysTheRun(t *testing.T) {
 	}
 	// Perform each action after a random number of steps or a random time.
 	for seed := uint64(1); seed <= uint64(slow.Count(3, 30)); seed++ {
-		s := open(t, config(func(c *script.Config) {
-			c.Seed, c.For = seed, 10*time.Second
-			c.Reorder, c.Duplicate = netsim.Percent(10), netsim.Percent(10)
-			if seed%3 == 0 {
-				c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause}
-			}
-			if seed%2 == 0 {
-				c.Loss = netsim.Percent(3)
-			}
-		}), cluster.Options{}, script.Step{Action: script.Note{Text: "first"}}, script.Step{Action: script.Note{Text: "second"}},
-			script.Step{At: ms(300), Action: script.Fire{N: 2}}, script.Step{At: ms(300), Action: script.Fire{N: 2}})
-		for i, line := range lines {
-			u := netsim.Draw(seed, netsim.DomainUser, uint64(i), 0, 0)
-			if u%2 == 0 {
-				for range 1 + u>>8%97 {
-					s.Step()
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			s := open(t, config(func(c *script.Config) {
+				c.Seed, c.For = seed, 10*time.Second
+				c.Reorder, c.Duplicate = netsim.Percent(10), netsim.Percent(10)
+				if seed%3 == 0 {
+					c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause}
 				}
-			} else {
-				s.AdvanceTo(s.Now() + netsim.Time(u>>8%uint64(400*time.Millisecond)))
+				if seed%2 == 0 {
+					c.Loss = netsim.Percent(3)
+				}
+			}), cluster.Options{}, script.Step{Action: script.Note{Text: "first"}}, script.Step{Action: script.Note{Text: "second"}},
+				script.Step{At: ms(300), Action: script.Fire{N: 2}}, script.Step{At: ms(300), Action: script.Fire{N: 2}})
+			for i, line := range lines {
+				u := netsim.Draw(seed, netsim.DomainUser, uint64(i), 0, 0)
+				if u%2 == 0 {
+					for range 1 + u>>8%97 {
+						s.Step()
+					}
+				} else {
+					s.AdvanceTo(s.Now() + netsim.Time(u>>8%uint64(400*time.Millisecond)))
+				}
+				if _, err := s.Do(line); err != nil {
+					t.Logf("ignoring the refused action %q: %v", line, err) // a random fault made the action invalid
+				}
 			}
-			if _, err := s.Do(line); err != nil {
-				t.Logf("seed %d: ignoring the refused action %q: %v", seed, line, err) // a random fault made the action invalid
+			pass(s, 9500)
+			again := replay(t, s)
+			wantSameRun(t, "the replay, compared with the original", s, again)
+			if len(again.Skipped()) != 0 {
+				t.Errorf("the replay skipped %v, want nothing skipped", again.Skipped())
 			}
-		}
-		pass(s, 9500)
-		again := replay(t, s)
-		wantSameRun(t, fmt.Sprint("replay of seed ", seed), s, again)
-		if len(again.Skipped()) != 0 {
-			t.Errorf("seed %d: the replay skipped %v, want nothing skipped", seed, again.Skipped())
-		}
-		// The journal of the replay is the same journal.
-		if a, b := s.Scenario(), again.Scenario(); len(a.Steps) != len(b.Steps) {
-			t.Errorf("seed %d: the replay's journal is\n%v\nwant as many steps as in\n%v", seed, b.Steps, a.Steps)
-		}
+			// The journal of the replay is the same journal.
+			if a, b := s.Scenario(), again.Scenario(); len(a.Steps) != len(b.Steps) {
+				t.Errorf("the replay's journal is\n%v\nwant as many steps as in\n%v", b.Steps, a.Steps)
+			}
+		})
 	}
 }
 
 func TestJournalKeepsTheOrderOfSimultaneousEvents(t *testing.T) {
 	// Events for a paused server wait until it resumes, at the same instant or later.
 	for after := range slow.Count(12, 40) {
-		s := open(t, config(func(c *script.Config) {
-			if after%2 == 1 {
-				c.Latency, c.Disk = netsim.Exactly(5*time.Millisecond), 0 // much happens at one instant
+		t.Run(fmt.Sprintf("pause of %d events", after), func(t *testing.T) {
+			s := open(t, config(func(c *script.Config) {
+				if after%2 == 1 {
+					c.Latency, c.Disk = netsim.Exactly(5*time.Millisecond), 0 // much happens at one instant
+				}
+			}), cluster.Options{})
+			pass(s, 500)
+			do(t, s, "pause s1", "pause s2")
+			for range after {
+				s.Step()
 			}
-		}), cluster.Options{})
-		pass(s, 500)
-		do(t, s, "pause s1", "pause s2")
-		for range after {
-			s.Step()
-		}
-		do(t, s, "resume s1", "append c1 x a")
-		s.Advance(time.Duration(after) * 100 * time.Microsecond)
-		do(t, s, "resume s2", "timeout all", "append c2 x b")
-		pass(s, 1000)
-		wantSameRun(t, fmt.Sprintf("replay with a pause of %d events", after), s, replay(t, s))
+			do(t, s, "resume s1", "append c1 x a")
+			s.Advance(time.Duration(after) * 100 * time.Microsecond)
+			do(t, s, "resume s2", "timeout all", "append c2 x b")
+			pass(s, 1000)
+			wantSameRun(t, "the replay, compared with the original", s, replay(t, s))
+		})
 	}
 }
 
@@ -120,7 +123,7 @@ func TestARunThatIsHealedFromLossReplays(t *testing.T) {
 	pass(s, 10_000)
 	do(t, s, "append c1 x after")
 	pass(s, 10_500)
-	wantSameRun(t, "replay", s, replay(t, s))
+	wantSameRun(t, "the replay, compared with the original", s, replay(t, s))
 	// A journal that was saved before the final heal still heals at the scheduled time.
 	pass(early, 10_500)
 	var v cluster.View
@@ -141,7 +144,7 @@ func TestPendingStepsOfASavedRunHappenOnce(t *testing.T) {
 	}
 	pass(s, 10_000)
 	pass(again, 10_000)
-	wantSameRun(t, "replay", s, again)
+	wantSameRun(t, "the run saved at 3 s, compared with the original", s, again)
 }
 
 func TestRunThatStopsAtViolationsReplays(t *testing.T) {
@@ -156,7 +159,7 @@ func TestRunThatStopsAtViolationsReplays(t *testing.T) {
 		do(t, s, "note stopped")
 	}
 	if stops == 0 {
-		t.Fatal("the run has no violation, want at least one")
+		t.Fatal("the run without majority-to-commit and majority-to-win has no violation, want at least one")
 	}
 	wantSameRun(t, "replay of a run that stopped at violations", s, replay(t, s))
 }
@@ -164,24 +167,26 @@ func TestRunThatStopsAtViolationsReplays(t *testing.T) {
 func TestWrongEventNumberDoesNotMoveAStep(t *testing.T) {
 	// In the journal of another run, the event numbers do not match the times.
 	for _, event := range []netsim.EventID{5, 1 << 40} {
-		var last netsim.Time
-		s, err := cluster.Open(ours(), &script.Scenario{Config: config(nil), Steps: []script.Step{
-			{At: ms(700), Event: event, Action: script.Note{Text: "here"}},
-		}}, cluster.Options{Observe: func(r *netsim.Record) {
-			if r.At < last {
-				t.Fatalf("event %d at %v follows an event at %v, want time to move only forward", r.ID, r.At, last)
+		t.Run(fmt.Sprint("event number ", event), func(t *testing.T) {
+			var last netsim.Time
+			s, err := cluster.Open(ours(), &script.Scenario{Config: config(nil), Steps: []script.Step{
+				{At: ms(700), Event: event, Action: script.Note{Text: "here"}},
+			}}, cluster.Options{Observe: func(r *netsim.Record) {
+				if r.At < last {
+					t.Fatalf("event %d at %v follows an event at %v, want time to move only forward", r.ID, r.At, last)
+				}
+				last = r.At
+			}})
+			if err != nil {
+				t.Fatalf("opening the run: %v", err)
 			}
-			last = r.At
-		}})
-		if err != nil {
-			t.Fatalf("opening a step with the event number %d: %v", event, err)
-		}
-		pass(s, 1500)
-		j := s.Scenario().Steps
-		if len(j) != 1 || j[0].At != ms(700) {
-			t.Errorf("with the event number %d: got the journal %+v, want one step at 700ms", event, j)
-		}
-		wantSameRun(t, fmt.Sprintf("replay after correcting the event number %d", event), s, replay(t, s))
+			pass(s, 1500)
+			j := s.Scenario().Steps
+			if expect.Len(t, "steps in the journal", j, 1) {
+				expect.Equal(t, "the step's time in the journal", j[0].At, ms(700))
+			}
+			wantSameRun(t, "the replay, compared with the original", s, replay(t, s))
+		})
 	}
 }
 
@@ -195,12 +200,13 @@ func TestSimultaneousStepsKeepTheirOrder(t *testing.T) {
 	var got []string
 	for i, st := range s.Scenario().Steps {
 		got = append(got, st.Action.String())
-		if st.At != steps[i].At || st.Event == 0 {
-			t.Errorf("step %d is in the journal as %v, want the time %v and an event number", i, st, steps[i].At)
+		expect.Equal(t, fmt.Sprintf("time of %q in the journal", st.Action), st.At, steps[i].At)
+		if st.Event == 0 {
+			t.Errorf("%q has no event number in the journal, want one", st.Action)
 		}
 	}
 	expect.DeepEqual(t, "journal", got, []string{"note 0", "note 1", "note 2", "note 3", "note 4"})
-	wantSameRun(t, "replayed", s, replay(t, s))
+	wantSameRun(t, "the replay, compared with the original", s, replay(t, s))
 }
 
 func TestInvalidStepIsSkippedAndReported(t *testing.T) {
@@ -208,9 +214,9 @@ func TestInvalidStepIsSkippedAndReported(t *testing.T) {
 		script.Step{At: ms(10), Action: script.Crash{Servers: script.Target{Leader: true}}},
 		script.Step{At: ms(10), Action: script.Note{Text: "still here"}})
 	pass(s, 100)
-	if sk := s.Skipped(); len(sk) != 1 || !strings.Contains(sk[0].Err.Error(), "there is no leader") {
-		t.Errorf("got the skipped steps %+v, want only the crash, because there is no leader", sk)
+	if sk := s.Skipped(); expect.Len(t, "skipped steps", sk, 1) {
+		expect.Contains(t, "why `crash leader` at 10ms was skipped", sk[0].Err.Error(), "there is no leader")
 	}
-	expect.Equal(t, "performed steps", len(s.Scenario().Steps), 1)
-	expect.Equal(t, "pending steps", len(s.Ahead()), 0)
+	expect.Len(t, "performed steps", s.Scenario().Steps, 1)
+	expect.Len(t, "pending steps", s.Ahead(), 0)
 }

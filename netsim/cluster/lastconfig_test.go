@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -64,17 +65,17 @@ func TestServerMustUseTheLastConfigurationInItsLog(t *testing.T) {
 		{name: "correct", wrong: func(_, _ *raft.Status) bool { return false }},
 		{name: "waits for the commit", wrong: waitsForCommit, want: late},
 		{name: "keeps an overwritten one", wrong: keepsOverwritten, want: "but the last one in its log is s1 s2 s3 ("},
-		{name: "rule off", wrong: waitsForCommit, change: func(_ *cluster.Code, cfg *script.Config) {
+		{name: "may wait without adopt-at-once", wrong: waitsForCommit, change: func(_ *cluster.Code, cfg *script.Config) {
 			cfg.Without = []string{"adopt-at-once"}
 		}},
-		{name: "exercise", wrong: waitsForCommit, change: func(code *cluster.Code, _ *script.Config) {
+		{name: "an exercise may wait", wrong: waitsForCommit, change: func(code *cluster.Code, _ *script.Config) {
 			code.Judged = check.Properties()
 		}},
-		{name: "seeded bug", wrong: waitsForCommit, change: func(code *cluster.Code, cfg *script.Config) {
+		{name: "may wait with a seeded bug", wrong: waitsForCommit, change: func(code *cluster.Code, cfg *script.Config) {
 			code.Bugs = []cluster.Bug{{Name: "seeded", Rule: "batching"}}
 			cfg.Bug = "seeded"
 		}},
-		{name: "on apply", wrong: waitsForCommit, change: func(code *cluster.Code, _ *script.Config) {
+		{name: "a ConfigOnApply node may wait", wrong: waitsForCommit, change: func(code *cluster.Code, _ *script.Config) {
 			plain := code.Raft.New
 			code.Raft.New = func() raft.Machine { return misconfiguredOnApply{plain().(*misconfigured)} }
 		}},
@@ -102,9 +103,10 @@ func TestServerMustUseTheLastConfigurationInItsLog(t *testing.T) {
 			if i := slices.IndexFunc(violations, func(v check.Violation) bool { return strings.Contains(v.Text, "uses the configuration") }); i >= 0 {
 				got = violations[i].Text
 			}
-			if !strings.Contains(got, c.want) || (c.want == "" && got != "") {
-				t.Errorf("got the configuration violation %q, want one containing %q (\"\" means none)", got, c.want)
+			if c.want == "" && got != "" {
+				t.Errorf("got the violation %q, want none about the configuration", got)
 			}
+			expect.Contains(t, "the violation about the configuration", got, c.want)
 		})
 	}
 }

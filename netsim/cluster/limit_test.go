@@ -37,17 +37,17 @@ func TestRunStopsAtItsMemoryLimit(t *testing.T) {
 		}
 		notes, _ := s.Notes(0)
 		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.ID == s.Events() && n.Text == err.Error() }) {
-			t.Errorf("want a note that reports the memory limit, but the last note is %+v", notes[len(notes)-1])
+			t.Errorf("want the note %q at event %d, but the last notes are %+v", err, s.Events(), notes[max(0, len(notes)-3):])
 		}
 		c := s.Clone()
 		if c.Full() == nil {
 			t.Error("the clone's Full() = nil, want the memory limit error")
 		}
-		expect.Equal(t, "the clone's digest", c.Digest(), s.Digest())
+		expect.Equal(t, "the clone's digest, compared with the stopped original's", c.Digest(), s.Digest())
 		ends = append(ends, s.Digest())
 	}
 	if ends[0] != ends[1] {
-		t.Errorf("two runs end with the digests %x, want the same", ends)
+		t.Errorf("two runs of one scenario end with the digests %x, want them to stop at the same event", ends)
 	}
 }
 

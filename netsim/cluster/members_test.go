@@ -47,9 +47,9 @@ func TestDemoteMakesAVoterALearnerIfAQuorumRemains(t *testing.T) {
 			}
 			before := s.Stats().Committed
 			s.Advance(3 * time.Second)
-			expect.Equal(t, "servers", onStage(s), c.standings)
+			expect.Equal(t, "the servers' membership", onStage(s), c.standings)
 			expect.Contains(t, "narration", text(s, 0), c.sentence)
-			expect.Equal(t, "the cluster still commits", s.Stats().Committed > before, c.serves)
+			expect.Equal(t, fmt.Sprintf("the cluster still commits (from entry %d to %d in 3 s)", before, s.Stats().Committed), s.Stats().Committed > before, c.serves)
 			expect.Len(t, "unfinished changes", s.Unfinished(), c.unfinished)
 			if v := s.Final(); !v.OK() {
 				t.Errorf("got the violations %+v, want none", v.Violations)
@@ -67,9 +67,7 @@ func TestDemoteNeedsAVoterAndKeepsOne(t *testing.T) {
 		"demote s9":          "s9 is not a voter: the voters are S1 and S2",
 		"demote s1 s2 force": "no voter would remain without S1 and S2",
 	} {
-		if _, err := s.Do(line); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("action %q: got the error %v, want one containing %q", line, err, want)
-		}
+		wantRefusal(t, s, line, want)
 	}
 }
 
@@ -77,23 +75,25 @@ func TestTheJudgeAcceptsDemotionsDuringFaults(t *testing.T) {
 	seeds := slow.Count(5, 20)
 	demoted := 0
 	for seed := range uint64(seeds) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		s := open(t, config(func(c *script.Config) {
-			c.Seed, c.Clients, c.Snapshot = seed, 1, int(seed%2)*500
-			c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause}
-		}), cluster.Options{Narrate: true})
-		for range 20 {
-			s.Advance(350 * time.Millisecond)
-			form := []string{"demote s%d", "demote s%d joint", "demote leader s%d", "promote s%d", "promote s%d joint"}[random.IntN(5)]
-			_, _ = s.Do(fmt.Sprintf(form, 1+random.IntN(5))) // many do not fit the configuration
-		}
-		s.Advance(4 * time.Second)
-		if v := s.Final(); !v.OK() {
-			t.Errorf("seed %d: got the violations %+v, want none", seed, v.Violations)
-		}
-		demoted += strings.Count(onStage(s), "learner")
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			s := open(t, config(func(c *script.Config) {
+				c.Seed, c.Clients, c.Snapshot = seed, 1, int(seed%2)*500
+				c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause}
+			}), cluster.Options{Narrate: true})
+			for range 20 {
+				s.Advance(350 * time.Millisecond)
+				form := []string{"demote s%d", "demote s%d joint", "demote leader s%d", "promote s%d", "promote s%d joint"}[random.IntN(5)]
+				_, _ = s.Do(fmt.Sprintf(form, 1+random.IntN(5))) // many do not fit the configuration
+			}
+			s.Advance(4 * time.Second)
+			if v := s.Final(); !v.OK() {
+				t.Errorf("got the violations %+v, want none", v.Violations)
+			}
+			demoted += strings.Count(onStage(s), "learner")
+		})
 	}
 	if demoted < seeds {
-		t.Errorf("demoted servers: got %v, want at least %v", demoted, seeds)
+		t.Errorf("%d runs end with %d learners in all, want at least %[1]d to show that demotions happen", seeds, demoted)
 	}
 }

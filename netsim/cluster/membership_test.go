@@ -37,7 +37,7 @@ func wantMembers(t *testing.T, s *cluster.Session, want string) {
 	t.Helper()
 	if got := membersOf(s); got != want {
 		text, _ := told(s, 0)
-		t.Fatalf("the members are %s, want %s:\n%s", got, want, text)
+		t.Fatalf("at %v, the members (voters + learners) are %q, want %q; narration:\n%s", s.Now(), got, want, text)
 	}
 	if v := s.Judge().Quick(); !v.OK() {
 		t.Fatalf("got the violations %+v, want none", v.Violations)
@@ -74,8 +74,8 @@ func TestServerJoinsAsALearnerAndIsPromoted(t *testing.T) {
 	var v cluster.View
 	s.View(&v)
 	s6 := &v.Servers[5]
-	expect.Equal(t, "S6's commit index", s6.Raft.Commit, v.Servers[0].Raft.Commit)
-	expect.Equal(t, "S6's keys", len(s6.KV.Keys), 1)
+	expect.Equal(t, "S6's commit index, compared with the leader's", s6.Raft.Commit, v.Servers[0].Raft.Commit)
+	expect.Len(t, "S6's keys after catching up", s6.KV.Keys, 1)
 	expect.Len(t, "pending changes", v.Changes, 0)
 	expect.Equal(t, "the membership is settled", v.Settled, true)
 	do(t, s, "transfer s6")
@@ -127,8 +127,10 @@ func TestARemovedLeaderStepsDownAndTheOthersGoOn(t *testing.T) {
 	wantMembers(t, s, "s2 s3 s4 s5")
 	var v cluster.View
 	s.View(&v)
-	if l := v.Leader(); l == nil || l.ID == 1 {
-		t.Errorf("the leader is %+v, want a server other than S1", l)
+	if l := v.Leader(); l == nil {
+		t.Error("there is no leader after S1's removal, want one of S2 to S5")
+	} else if l.ID == 1 {
+		t.Error("the view's leader is the removed S1, want one of S2 to S5")
 	}
 	if v.Servers[0].Raft.Role == raft.Leader {
 		t.Error("S1 still leads after its removal, want it to step down")
@@ -143,7 +145,9 @@ func TestUncommittedChangeIsRetriedAtTheNextLeader(t *testing.T) {
 	wantMembers(t, s, "s1 s2 s3 s4")
 	var v cluster.View
 	s.View(&v)
-	if v.Leader().ID == 1 {
+	if l := v.Leader(); l == nil {
+		t.Error("there is no leader after S1 was cut off, want a new one")
+	} else if l.ID == 1 {
 		t.Error("S1 still leads after it was cut off, want another leader")
 	}
 	do(t, s, "heal")
@@ -190,7 +194,7 @@ func TestRemoveCancelsAPendingAdd(t *testing.T) {
 	do(t, s, "crash s1 s2 s3", "add s6 s7", "remove s6", "restart all")
 	pass(s, 2000)
 	if got := membersOf(s); !strings.HasSuffix(got, "+ s7") {
-		t.Errorf("the members are %s, want s7 as the only learner", got)
+		t.Errorf("after `add s6 s7` and `remove s6`, the members (voters + learners) are %q, want s7 as the only learner", got)
 	}
 }
 
@@ -240,17 +244,19 @@ func TestInvalidMembershipChangesAreRefused(t *testing.T) {
 		{"crash s2 s3 s4 s5 leader", "remove leader", "there is no leader at 300ms: name a server, or wait for an election"},
 		{"add s6|pass", "transfer s6", "s6 is not a voter, so it cannot lead: name a voter"},
 	} {
-		s := led(t)
-		for before := range strings.SplitSeq(c.before, "|") {
-			if before == "pass" {
-				pass(s, 1000)
-			} else if before != "" {
-				do(t, s, before)
+		t.Run(c.want, func(t *testing.T) {
+			s := led(t)
+			for before := range strings.SplitSeq(c.before, "|") {
+				if before == "pass" {
+					pass(s, 1000)
+				} else if before != "" {
+					do(t, s, before)
+				}
 			}
-		}
-		if _, err := s.Do(c.line); err == nil || err.Error() != c.want {
-			t.Errorf("after %q, action %q: got the error %v, want %q", c.before, c.line, err, c.want)
-		}
+			if _, err := s.Do(c.line); err == nil || err.Error() != c.want {
+				t.Errorf("after %q, action %q: got the error %v, want %q", c.before, c.line, err, c.want)
+			}
+		})
 	}
 	if text, err := led(t).Do("promote all"); text != "There is no learner" {
 		t.Errorf("promote all: got %q and the error %v, want \"There is no learner\"", text, err)
@@ -272,7 +278,7 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 	pass(s, 6000)
 	again := open(t, s.Scenario().Config, cluster.Options{}, s.Scenario().Steps...)
 	pass(again, 6000)
-	expect.Equal(t, "the replay's digest", again.Digest(), s.Digest())
+	expect.Equal(t, "the replay's digest, compared with the original's", again.Digest(), s.Digest())
 	expect.Len(t, "steps that the replay skipped", again.Skipped(), 0)
 	if string(s.AppendState(nil)) != string(again.AppendState(nil)) {
 		t.Error("the replay's state differs from the original's, want them equal")
@@ -287,7 +293,7 @@ func TestChangesOfMembershipReplay(t *testing.T) {
 		}
 	}
 	pass(clone, 6000)
-	expect.Equal(t, "the clone's digest", clone.Digest(), s.Digest())
+	expect.Equal(t, "the clone's digest after the same actions, compared with the original's", clone.Digest(), s.Digest())
 	if v := s.Final(); !v.OK() {
 		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
@@ -352,8 +358,8 @@ func TestAChangeThatCostsTheQuorumIsRefusedUnlessForced(t *testing.T) {
 	expect.Equal(t, "the unfinished action", left[0].Step.Action.Verb(), "remove")
 	expect.Contains(t, "why the removal is unfinished", left[0].Err.Error(), "S3 does not reply")
 	pass(s, 11_000)
-	if left = s.Unfinished(); len(left) != 1 || !strings.Contains(left[0].Err.Error(), "abandoned after 10s") {
-		t.Errorf("after 11 s: got the unfinished changes %+v, want one that was abandoned after 10s", left)
+	if left = s.Unfinished(); expect.Len(t, "unfinished changes after 11 s", left, 1) {
+		expect.Contains(t, "why the removal is unfinished after 11 s", left[0].Err.Error(), "abandoned after 10s")
 	}
 	do(t, s, "remove s2 force")
 	pass(s, 11_100)

@@ -41,7 +41,7 @@ func TestNarrationDescribesEvents(t *testing.T) {
 		for _, w := range want {
 			i := strings.Index(text[at:], w)
 			if i < 0 {
-				t.Errorf("narration up to %d ms: want %q after the first %d bytes of\n%s", until, w, at, text)
+				t.Errorf("narration up to %d ms: want %q after the mark <HERE> in\n%s<HERE>%s", until, w, text[:at], text[at:])
 				return
 			}
 			at += i + len(w)
@@ -151,17 +151,19 @@ func TestARefusedAppendSaysWhy(t *testing.T) {
 
 // The narration gives no reason for a commit for machines that need no persistence yet.
 func TestCommitsHaveNoReasonIfDurabilityIsNotJudged(t *testing.T) {
-	for _, judged := range [][]check.Property{nil, {check.ElectionSafety, check.LogMatching}} {
-		code := ours()
-		code.Judged = judged
-		s, err := cluster.Open(code, &script.Scenario{Config: config(nil)}, cluster.Options{Narrate: true})
-		if err != nil {
-			t.Fatalf("judging %v: opening the run: %v", judged, err)
-		}
-		pass(s, 1000)
-		text, _ := told(s, 0)
-		expect.Contains(t, fmt.Sprintf("judging %v: narration", judged), text, " commits entry 1")
-		expect.Equal(t, fmt.Sprintf("judging %v: a commit gives its reason", judged), strings.Contains(text, "acknowledged"), judged == nil)
+	for name, judged := range map[string][]check.Property{"all properties": nil, "without durability": {check.ElectionSafety, check.LogMatching}} {
+		t.Run(name, func(t *testing.T) {
+			code := ours()
+			code.Judged = judged
+			s, err := cluster.Open(code, &script.Scenario{Config: config(nil)}, cluster.Options{Narrate: true})
+			if err != nil {
+				t.Fatalf("opening the run: %v", err)
+			}
+			pass(s, 1000)
+			text, _ := told(s, 0)
+			expect.Contains(t, "narration", text, " commits entry 1")
+			expect.Equal(t, `the narration explains a commit with "acknowledged"`, strings.Contains(text, "acknowledged"), judged == nil)
+		})
 	}
 }
 
@@ -211,15 +213,18 @@ func TestCausesLeadToAViolation(t *testing.T) {
 		}
 		t.Logf("checking seed %d", seed)
 		chain := s.Causes(v.Event, 12)
-		if len(chain) < 2 || chain[len(chain)-1].ID != v.Event {
-			t.Fatalf("the chain of event %d is %+v, want at least two events that end with it", v.Event, chain)
+		if len(chain) < 2 {
+			t.Fatalf("Causes of the violation's event %d = %+v, want at least two events", v.Event, chain)
 		}
+		expect.Equal(t, "the chain's last event, compared with the violation's", chain[len(chain)-1].ID, v.Event)
 		var words []string
 		for i := range chain {
 			words = append(words, cluster.Describe(&chain[i]))
-			if i > 0 && (chain[i].Cause != chain[i-1].ID || chain[i].At < chain[i-1].At) {
-				t.Errorf("event %d has the cause %d and the time %v, want the cause %d and at least %v",
-					chain[i].ID, chain[i].Cause, chain[i].At, chain[i-1].ID, chain[i-1].At)
+			if i > 0 && chain[i].Cause != chain[i-1].ID {
+				t.Errorf("%q has the cause %d, want the chain's previous event %d", words[i], chain[i].Cause, chain[i-1].ID)
+			}
+			if i > 0 && chain[i].At < chain[i-1].At {
+				t.Errorf("%q happens at %v, want it no earlier than its cause at %v", words[i], chain[i].At, chain[i-1].At)
 			}
 		}
 		t.Logf("%s\n%s", v.Text, strings.Join(words, "\n"))
@@ -259,9 +264,9 @@ func TestAMessageToAServerThatIsDownIsLost(t *testing.T) {
 	var down int
 	s := open(t, config(nil), cluster.Options{Observe: func(r *netsim.Record) {
 		if r.Why == netsim.LostDown {
-			if down++; r.Kind != netsim.Lost || !strings.Contains(cluster.Describe(r), "to S1 (down): ") {
-				t.Errorf("got %q for %+v, want a message lost on its way \"to S1 (down)\"", cluster.Describe(r), r)
-			}
+			down++
+			expect.Equal(t, "record kind of a message to the crashed S1", r.Kind, netsim.Lost)
+			expect.Contains(t, "description of a message to the crashed S1", cluster.Describe(r), "to S1 (down): ")
 		}
 	}})
 	pass(s, 1000)
@@ -270,7 +275,7 @@ func TestAMessageToAServerThatIsDownIsLost(t *testing.T) {
 	if down == 0 {
 		t.Error("messages sent to the crashed server: got 0, want at least 1")
 	}
-	expect.Equal(t, "lost messages", s.Stats().Lost, uint64(down))
+	expect.Equal(t, "Stats().Lost, compared with the messages to the crashed S1", s.Stats().Lost, uint64(down))
 }
 
 func TestLongValueIsShortenedAtACharacterBoundary(t *testing.T) {
@@ -282,8 +287,11 @@ func TestLongValueIsShortenedAtACharacterBoundary(t *testing.T) {
 		s.Advance(time.Second)
 	}
 	text, _ := told(s, 0)
-	if !utf8.ValidString(text) || strings.Contains(text, `\x`) {
-		t.Errorf("the narration splits a character, want only whole ones:\n%s", text)
+	if !utf8.ValidString(text) {
+		t.Errorf("the narration is invalid UTF-8, want each ä kept whole:\n%q", text)
+	}
+	if strings.Contains(text, `\x`) {
+		t.Errorf("the narration has a \\x escape, want each ä kept whole:\n%s", text)
 	}
 	expect.Equal(t, "shortened results in the narration", strings.Count(text, `C1 is done: get x returned "...`), 2)
 }

@@ -16,7 +16,7 @@ func TestOtherDataOverwritesAnEntryOfTheSameTerm(t *testing.T) {
 	d.store(new(chunkPool), save("a"))
 	for data, want := range map[string]int{"a": 0, "b": 1} {
 		if got, _ := overwritten(nil).after(&d, save(data)); len(got) != want {
-			t.Errorf("saving %q over the entry \"a\" overwrites %v, want %d entries", data, got, want)
+			t.Errorf("saving the data %q over \"a\" at the same index and term overwrites %d entries, want %d: %+v", data, len(got), want, got)
 		}
 	}
 }
@@ -42,12 +42,14 @@ func TestEntriesAreBeingOverwrittenUntilTheWriteEnds(t *testing.T) {
 		{"a save of the whole log", 1, entries(1, 2, 3), []raft.Index{3}},
 		{"a save of the vote", 0, nil, nil},
 	} {
-		var got []raft.Index
-		for _, e := range overwriting(&d, []raft.Save{{From: c.from}}, &raft.Status{First: 1, Log: c.memory}) {
-			got = append(got, e.Index)
-		}
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%s overwrites the indexes %v, want %v", c.name, got, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			var got []raft.Index
+			for _, e := range overwriting(&d, []raft.Save{{From: c.from}}, &raft.Status{First: 1, Log: c.memory}) {
+				got = append(got, e.Index)
+			}
+			if !slices.Equal(got, c.want) {
+				t.Errorf("saving the log %+v from index %d over the terms [1 2 2] overwrites the indexes %v, want %v", c.memory, c.from, got, c.want)
+			}
+		})
 	}
 }

@@ -26,5 +26,8 @@ func TestMachineFunctionsAreRecognized(t *testing.T) {
 	} {
 		expect.Equal(t, fmt.Sprintf("OfMachine(%q)", name), OfMachine(name), want)
 	}
-	expect.Equal(t, "Place", Place(module+"/tests/exercises/wrong/program/01-election/a.(*node).stand", "/x/y/node.go", 12), "node.go:12, in (*node).stand")
+}
+
+func TestPlaceOmitsTheDirectoryAndThePackage(t *testing.T) {
+	expect.Equal(t, "Place of a method at /x/y/node.go:12", Place(module+"/tests/exercises/wrong/program/01-election/a.(*node).stand", "/x/y/node.go", 12), "node.go:12, in (*node).stand")
 }

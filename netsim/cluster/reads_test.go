@@ -10,7 +10,6 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -21,18 +20,18 @@ func TestEveryReadModeIsLinearizable(t *testing.T) {
 	for _, by := range allReads {
 		t.Run(by.String(), func(t *testing.T) {
 			for seed := uint64(1); seed <= uint64(slow.Count(2, 10)); seed++ {
-				cfg := config(func(c *script.Config) {
-					c.Seed, c.Reads, c.Keys = seed, by, 3
-					c.Loss, c.Duplicate, c.Reorder = netsim.Percent(2), netsim.Percent(1), netsim.Percent(1)
-					c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause, script.FaultDisk}
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+					cfg := config(func(c *script.Config) {
+						c.Seed, c.Reads, c.Keys = seed, by, 3
+						c.Loss, c.Duplicate, c.Reorder = netsim.Percent(2), netsim.Percent(1), netsim.Percent(1)
+						c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause, script.FaultDisk}
+					})
+					s, v := run(t, cfg)
+					wantLinearizable(t, v)
+					if s.Stats().Gets == 0 {
+						t.Error("no Get finished, want some to check")
+					}
 				})
-				s, v := run(t, cfg)
-				if !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d: got the verdict %+v, want OK and linearizable", seed, v)
-				}
-				if s.Stats().Gets == 0 {
-					t.Errorf("seed %d: Gets: got 0, want at least 1", seed)
-				}
 			}
 		})
 	}
@@ -41,22 +40,22 @@ func TestEveryReadModeIsLinearizable(t *testing.T) {
 // A Get adds a log entry only with `reads log`.
 func TestGetsWithoutTheLogLeaveNoEntries(t *testing.T) {
 	for _, by := range allReads {
-		s, v := run(t, config(func(c *script.Config) { c.Reads = by }))
-		st := s.Stats()
-		writes := st.Puts + st.Appends
-		if !v.OK() || v.Linearizable != check.Yes {
-			t.Errorf("reads %v: got the verdict %+v, want OK and linearizable", by, v)
-		}
-		if st.Gets < 500 {
-			t.Errorf("reads %v: Gets: got %v, want at least 500", by, st.Gets)
-		}
-		extra := uint64(st.Committed) - writes
-		if by == kv.ReadsByLog && extra < st.Gets {
-			t.Errorf("reads %v: got %d entries besides the writes, want one for each of %d Gets", by, extra, st.Gets)
-		}
-		if by != kv.ReadsByLog && extra > 10 {
-			t.Errorf("reads %v: got %d entries besides the writes, want at most 10", by, extra)
-		}
+		t.Run("reads "+by.String(), func(t *testing.T) {
+			s, v := run(t, config(func(c *script.Config) { c.Reads = by }))
+			st := s.Stats()
+			writes := st.Puts + st.Appends
+			wantLinearizable(t, v)
+			if st.Gets < 500 {
+				t.Errorf("Gets finished in 10 s: got %v, want at least 500", st.Gets)
+			}
+			extra := uint64(st.Committed) - writes
+			if by == kv.ReadsByLog && extra < st.Gets {
+				t.Errorf("got %d entries besides the writes, want one for each of %d Gets", extra, st.Gets)
+			}
+			if by != kv.ReadsByLog && extra > 10 {
+				t.Errorf("got %d entries besides the writes, want at most 10", extra)
+			}
+		})
 	}
 }
 
@@ -86,7 +85,7 @@ func TestIndexReadIsNarratedAndShown(t *testing.T) {
 	if len(l.KV.Reading) != 1 {
 		t.Fatalf("got %d reads pending in the service, want 1: %+v", len(l.KV.Reading), l.KV.Reading)
 	}
-	expect.Equal(t, "the read is confirmed", l.KV.Reading[0].Confirmed, false)
+	expect.Equal(t, "the read is confirmed before any follower has replied", l.KV.Reading[0].Confirmed, false)
 	expect.Equal(t, "the lease timer is running", l.Lease.Running, false)
 	wait(s, 50)
 	text, _ := told(s, 0)
@@ -130,21 +129,21 @@ func TestLeaseReadIsNarratedAndShown(t *testing.T) {
 // A pending Get is lost with its server, and the client retries at another one.
 func TestPendingReadIsRetriedAtAnotherServer(t *testing.T) {
 	for _, line := range []string{"crash s1", "isolate s1", "pause s1"} {
-		s := reading(t, kv.ReadsByIndex)
-		do(t, s, "get c1 x")
-		wait(s, 6)
-		do(t, s, line)
-		wait(s, 1500)
-		if s.Busy(1) {
-			t.Errorf("after %s the Get is not answered within 1.5 s, want an answer from another server", line)
-		}
-		if line == "crash s1" {
-			do(t, s, "restart s1")
-		}
-		wait(s, 500)
-		if v := s.Final(); !v.OK() || v.Linearizable != check.Yes {
-			t.Errorf("%s: got the verdict %+v, want OK and linearizable", line, v)
-		}
+		t.Run(line, func(t *testing.T) {
+			s := reading(t, kv.ReadsByIndex)
+			do(t, s, "get c1 x")
+			wait(s, 6)
+			do(t, s, line)
+			wait(s, 1500)
+			if s.Busy(1) {
+				t.Errorf("after %s the Get is not answered within 1.5 s, want an answer from another server", line)
+			}
+			if line == "crash s1" {
+				do(t, s, "restart s1")
+			}
+			wait(s, 500)
+			wantLinearizable(t, s.Final())
+		})
 	}
 }
 
@@ -158,7 +157,7 @@ func TestReadModeChangesAreClonedAndReplayed(t *testing.T) {
 		wait(c, 200)
 		wait(s, 200)
 		if c.Digest() != s.Digest() {
-			t.Fatalf("after %q: the clone's digest: got %v, want %v", line, c.Digest(), s.Digest())
+			t.Fatalf("after %q: the clone's digest: got %v, want the original's %v", line, c.Digest(), s.Digest())
 		}
 		if string(c.AppendState(nil)) != string(s.AppendState(nil)) {
 			t.Fatalf("after %q: the clone's state differs from the original's, want them equal", line)
@@ -166,17 +165,14 @@ func TestReadModeChangesAreClonedAndReplayed(t *testing.T) {
 	}
 	var v cluster.View
 	s.View(&v)
+	expect.Equal(t, "the run's read mode after `reads lease`", v.Reads, kv.ReadsByLease)
 	for i := range v.Servers {
-		if v.Servers[i].KV.Reads != kv.ReadsByLease || v.Reads != kv.ReadsByLease {
-			t.Errorf("S%d reads by %v, the run by %v, want lease for both", i+1, v.Servers[i].KV.Reads, v.Reads)
-		}
+		expect.Equal(t, fmt.Sprintf("S%d's read mode after `reads lease`", i+1), v.Servers[i].KV.Reads, kv.ReadsByLease)
 	}
-	if v := s.Final(); !v.OK() || v.Linearizable != check.Yes {
-		t.Errorf("got the verdict %+v, want OK and linearizable", v)
-	}
+	wantLinearizable(t, s.Final())
 	again := open(t, s.Scenario().Config, cluster.Options{}, s.Scenario().Steps...)
 	again.AdvanceTo(s.Now())
-	expect.Equal(t, "the replay's digest", again.Digest(), s.Digest())
+	expect.Equal(t, "the replay's digest, compared with the original's", again.Digest(), s.Digest())
 }
 
 // deaf is a Raft that ignores Read events, as a student's may.
@@ -203,15 +199,15 @@ func TestRaftWithoutReadIndexAnswersGetsOnlyThroughTheLog(t *testing.T) {
 	wait(s, 1000)
 	do(t, s, "put c2 x a")
 	wait(s, 300)
-	expect.Equal(t, "the Get is waiting", s.Busy(1), true)
+	expect.Equal(t, "the Get is waiting under `reads index`", s.Busy(1), true)
 	expect.Equal(t, "the Put is waiting", s.Busy(2), false)
 	if st := s.Stats(); st.Retries < 4 {
-		t.Errorf("retries: got %v, want at least 4", st.Retries)
+		t.Errorf("retries of the unanswered Get: got %v, want at least 4", st.Retries)
 	}
 	do(t, s, "reads log")
 	wait(s, 500)
 	expect.Equal(t, "the Get is waiting after `reads log`", s.Busy(1), false)
-	expect.Equal(t, "violations", fmt.Sprint(s.Judge().Violations()), "[]")
+	expect.Len(t, "violations", s.Judge().Violations(), 0)
 }
 
 func wait(s *cluster.Session, ms time.Duration) { s.Advance(ms * time.Millisecond) }

@@ -15,28 +15,33 @@ func TestRecordsAgreeWithNetsimTrace(t *testing.T) {
 		want netsim.Trace
 	}
 	for _, limit := range []int{1, 3, 128, 256, 1000} {
-		all := []*pair{{newRecords(limit), netsim.NewTrace(limit)}}
-		for round := range 40 {
-			for i, p := range all {
-				for range netsim.Draw(uint64(limit), netsim.DomainUser, uint64(round), uint64(i), 0) % 400 {
-					r := netsim.Record{ID: p.want.Last() + 1, Key: uint64(i)}
-					*p.got.next() = r
-					p.want.Add(&r)
+		t.Run(fmt.Sprint("limit ", limit), func(t *testing.T) {
+			all := []*pair{{newRecords(limit), netsim.NewTrace(limit)}}
+			for round := range 40 {
+				for i, p := range all {
+					for range netsim.Draw(uint64(limit), netsim.DomainUser, uint64(round), uint64(i), 0) % 400 {
+						r := netsim.Record{ID: p.want.Last() + 1, Key: uint64(i)}
+						*p.got.next() = r
+						p.want.Add(&r)
+					}
 				}
-			}
-			if from := all[round%len(all)]; len(all) < 12 {
-				all = append(all, &pair{from.got.clone(), from.want.Clone()})
-			}
-			for i, p := range all {
-				for id := range p.want.Last() + 2 {
-					got, ok := p.got.get(id)
-					want, wantOK := p.want.Get(id)
-					if ok != wantOK || ok && *got != *want {
-						t.Fatalf("limit %d, round %d, world %d: get(%d) = %v, %v; want %v, %v", limit, round, i, id, got, ok, want, wantOK)
+				if from := all[round%len(all)]; len(all) < 12 {
+					all = append(all, &pair{from.got.clone(), from.want.Clone()})
+				}
+				for i, p := range all {
+					for id := range p.want.Last() + 2 {
+						got, ok := p.got.get(id)
+						want, wantOK := p.want.Get(id)
+						if ok != wantOK {
+							t.Fatalf("round %d, clone %d: get(%d) finds a record: got %t, want %t as in netsim.Trace", round, i, id, ok, wantOK)
+						}
+						if ok && *got != *want {
+							t.Fatalf("round %d, clone %d: get(%d) = %+v, want netsim.Trace's %+v", round, i, id, *got, *want)
+						}
 					}
 				}
 			}
-		}
+		})
 	}
 }
 
@@ -58,8 +63,11 @@ func TestKeptRecordsAreTheNewest(t *testing.T) {
 				for more := range 300 {
 					for id := range l.last + 1 {
 						r, ok := l.get(id)
-						if want := id > 0 && int(l.last-id) < min(kept+more, 1024); ok != want || ok && r.ID != id {
-							t.Fatalf("after %d more records: get(%d) = %+v, %t; want found = %t, with that ID if found", more, id, r, ok, want)
+						if want := id > 0 && int(l.last-id) < min(kept+more, 1024); ok != want {
+							t.Fatalf("after %d more records (limit 1024): get(%d) finds a record: got %t, want %t", more, id, ok, want)
+						}
+						if ok && r.ID != id {
+							t.Fatalf("after %d more records: get(%d) returns record %d, want %[2]d", more, id, r.ID)
 						}
 					}
 					add()

@@ -13,7 +13,8 @@ import (
 func TestAnyLeaderViolatesSafetyAfterAllDisksAreWiped(t *testing.T) {
 	for servers := 1; servers <= 5; servers++ {
 		for winner := 1; winner <= servers; winner++ {
-			scenario := fmt.Sprintf(`servers %d
+			t.Run(fmt.Sprintf("s%d of %d servers", winner, servers), func(t *testing.T) {
+				scenario := fmt.Sprintf(`servers %d
 latency 1ms
 workload none
 for 1s
@@ -24,14 +25,15 @@ at 200ms restart all
 at 201ms timeout s%[2]d
 at 360ms timeout s%[2]d
 `, servers, winner)
-			if _, v := play(t, scenario); v.Safety {
-				t.Errorf("%sgot the verdict %+v, want a safety violation", scenario, v)
-			}
+				if _, v := play(t, scenario); v.Safety {
+					t.Errorf("got the verdict %+v, want a safety violation, because the leader lacks the committed Put in\n%s", v, scenario)
+				}
+			})
 		}
 	}
 }
 
-func TestASecondVoteIsExplainedAndReportedOnce(t *testing.T) {
+func TestASecondVoteIsExplained(t *testing.T) {
 	const split = `servers 2
 latency 1ms
 workload none
@@ -46,9 +48,11 @@ at 10ms timeout s1 s2
 	if !slices.ContainsFunc(v.Violations, explains) {
 		t.Errorf("got the violations %+v, want one that says why S2's vote does not count", v.Violations)
 	}
+}
 
+func TestASecondVoteIsReportedOnce(t *testing.T) {
 	const wiped = "servers 3\nlatency 1ms\nworkload none\nfor 2s\nat 10ms timeout s1\nat 100ms wipe all\nat 200ms restart all\nat 201ms timeout s2\n"
-	_, v = play(t, wiped)
+	_, v := play(t, wiped)
 	seen := map[string]bool{}
 	for _, x := range v.Violations {
 		if seen[x.Text] {

@@ -34,38 +34,48 @@ func TestRefusalInTheViewMatchesTheRequestAndTheLog(t *testing.T) {
 	kinds := map[string]int{}
 	for seed := range slow.Count(8, 200) {
 		off := []string{"", "", "election-restriction", "append-consistency-check"}[seed%4]
-		sc, err := script.Parse(strings.NewReader(fmt.Sprintf(unequalLogs, seed+1, off)), "refusals")
-		if err != nil {
-			t.Fatalf("seed %d, without %q: parsing the scenario: %v", seed+1, off, err)
-		}
-		var event netsim.Record
-		s, err := cluster.Open(ours(), sc, cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { event = *r }})
-		if err != nil {
-			t.Fatalf("seed %d, without %q: opening the scenario: %v", seed+1, off, err)
-		}
-		t.Logf("checking seed %d", seed+1)
-		var v cluster.View
-		before := map[raft.ID]cluster.Refusal{}
-		for !s.AdvanceWithin(netTime(3*time.Second), 1) {
-			s.View(&v)
-			for i := range v.Servers {
-				server := &v.Servers[i]
-				r := server.Refusal
-				if r.From != raft.None && r != before[server.ID] {
-					kinds[checkNewRefusal(t, server, &event)]++
-				}
-				if r.PrevIndex > 0 && termOf(server, r.PrevIndex) != r.OwnTerm || r.From != raft.None && r.Term != server.Raft.Term {
-					t.Fatalf("seed %d, event %d: S%d in term %d has the stale refusal %+v, want one that fits its current term and log", seed+1, v.Events, server.ID, server.Raft.Term, r)
-				}
-				if r.Vote.Server != raft.None && off == "election-restriction" {
-					t.Fatalf("seed %d: S%d has the refusal %+v, want no comparison of logs without election-restriction", seed+1, server.ID, r)
-				}
-				before[server.ID] = r
+		t.Run(fmt.Sprintf("seed %d without %q", seed+1, off), func(t *testing.T) {
+			sc, err := script.Parse(strings.NewReader(fmt.Sprintf(unequalLogs, seed+1, off)), "refusals")
+			if err != nil {
+				t.Fatalf("parsing the scenario: %v", err)
 			}
-		}
+			var event netsim.Record
+			s, err := cluster.Open(ours(), sc, cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { event = *r }})
+			if err != nil {
+				t.Fatalf("opening the scenario: %v", err)
+			}
+			var v cluster.View
+			before := map[raft.ID]cluster.Refusal{}
+			for !s.AdvanceWithin(netTime(3*time.Second), 1) {
+				s.View(&v)
+				for i := range v.Servers {
+					server := &v.Servers[i]
+					r := server.Refusal
+					if r.From != raft.None && r != before[server.ID] {
+						kinds[checkNewRefusal(t, server, &event)]++
+					}
+					checkRefusalIsCurrent(t, server, v.Events, off)
+					before[server.ID] = r
+				}
+			}
+		})
 	}
 	if len(kinds) != 3 {
 		t.Errorf("the runs have only the refusals %v, want three kinds: of a vote, and of an AppendEntries with and without an entry at PrevIndex", kinds)
+	}
+}
+
+// checkRefusalIsCurrent compares a server's refusal with its log, its term and the rule that is off.
+func checkRefusalIsCurrent(t *testing.T, s *cluster.ServerView, event netsim.EventID, off string) {
+	r := &s.Refusal
+	if r.PrevIndex > 0 && termOf(s, r.PrevIndex) != r.OwnTerm {
+		t.Fatalf("event %d: S%d's refusal has OwnTerm = %d, want %d, the term of its entry %d", event, s.ID, r.OwnTerm, termOf(s, r.PrevIndex), r.PrevIndex)
+	}
+	if r.From != raft.None && r.Term != s.Raft.Term {
+		t.Fatalf("event %d: S%d's refusal is from term %d, want its current term %d", event, s.ID, r.Term, s.Raft.Term)
+	}
+	if r.Vote.Server != raft.None && off == "election-restriction" {
+		t.Fatalf("event %d: S%d refuses a vote with %q, want no comparison of logs without election-restriction", event, s.ID, r.Vote.Reason)
 	}
 }
 
@@ -82,12 +92,12 @@ func checkNewRefusal(t *testing.T, s *cluster.ServerView, event *netsim.Record) 
 	t.Helper()
 	r := s.Refusal
 	if raft.ID(event.Node) != s.ID || raft.ID(event.Peer) != r.From {
-		t.Fatalf("S%d has the refusal %+v, whose servers don't match the event %+v", s.ID, r, event)
+		t.Fatalf("S%d has newly refused S%d, want the event's receiver %d and sender %d: %+v", s.ID, r.From, event.Node, event.Peer, event)
 	}
 	switch m := event.Payload.(type) {
 	case *raft.AppendEntries:
 		if m.PrevIndex == r.PrevIndex && m.PrevTerm == r.PrevTerm && r.OwnTerm != r.PrevTerm {
-			return fmt.Sprint("has an entry: ", r.OwnTerm > 0)
+			return fmt.Sprint("AppendEntries, entry at PrevIndex=", r.OwnTerm > 0)
 		}
 	case *raft.RequestVote:
 		last, term := s.Raft.Last(), termOf(s, s.Raft.Last())
@@ -97,6 +107,6 @@ func checkNewRefusal(t *testing.T, s *cluster.ServerView, event *netsim.Record) 
 			return "vote"
 		}
 	}
-	t.Fatalf("S%d has the refusal %+v, which the request %+v doesn't justify", s.ID, r, event.Payload)
+	t.Fatalf("S%d has the refusal %+v for the %T %+[3]v, want it to give a mismatch at PrevIndex, or a more up-to-date log before any vote", s.ID, r, event.Payload)
 	return ""
 }

@@ -30,7 +30,7 @@ func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
 			if l.Recognized <= l.Event {
 				t.Errorf("event that recognized the retry: got %v, want one after the loss in event %v", l.Recognized, l.Event)
 			}
-			expect.Equal(t, "event that repeated the write", l.Repeated, 0)
+			expect.Equal(t, "event that repeated the write (0 for none)", l.Repeated, 0)
 			expect.Equal(t, "the client still waits", l.Waits, false)
 			expect.Equal(t, "another reply is to be lost", s.LosesReply(), false)
 			for _, want := range []string{"S1's reply to C%d is lost", ", a follower, answers C%d from its session table"} {
@@ -43,11 +43,11 @@ func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
 func TestALostReplyDoublesAnAppendWithoutTheSessionTable(t *testing.T) {
 	s := playAndCheck(t, staged+"without session-table\nat 0s timeout s1\nat 1s lose reply\nat 1s fire 3 x from A\nat 2s expect value x ABCA")
 	expect.Equal(t, "replies from the session table", s.Stats().AnsweredFromSession, 0)
-	expect.Equal(t, "event that recognized the retry", s.LostReply().Recognized, 0)
+	expect.Equal(t, "event that recognized the retry (0 for none)", s.LostReply().Recognized, 0)
 	if len(s.Judge().Violations()) == 0 {
 		t.Fatal("got no violation, want one for the repeated Append")
 	}
-	expect.Equal(t, "event that repeated the write", s.LostReply().Repeated, s.Judge().Violations()[0].Event)
+	expect.Equal(t, "event that repeated the write, compared with the violation's", s.LostReply().Repeated, s.Judge().Violations()[0].Event)
 }
 
 func TestManyLostRepliesDoNotViolateProgress(t *testing.T) {
@@ -88,7 +88,7 @@ at 3s promote s4 s5`), 0)
 func TestAStoredFileWithLostRepliesKeepsItsMeaning(t *testing.T) {
 	file, err := os.ReadFile("testdata/format4-lose-reply.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample: %v", err)
 	}
 	s := playAndCheck(t, string(file))
 	expect.Equal(t, "format", s.Scenario().Format(), 4)
@@ -103,8 +103,5 @@ at 1.05s crash all
 at 1.05s without leader-noop leader-stickiness
 at 1.05s restart all
 at 1.05s timeout s2`), 0)
-	commit, skip := strings.Index(got, "S2 commits entry 3"), strings.Index(got, "skips duplicate entry 3: C1's request 1 took effect in entry 2")
-	if commit < 0 || skip < commit {
-		t.Errorf("want S2's commit of entry 3 and then the skipped duplicate, got:\n%s", got)
-	}
+	wantInOrder(t, got, "S2 commits entry 3", "skips duplicate entry 3: C1's request 1 took effect in entry 2")
 }

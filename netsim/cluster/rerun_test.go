@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -133,14 +134,13 @@ func TestRerunFindsTheRulesThatChangeAStep(t *testing.T) {
 				r := test.rerun.clone()
 				probe := rerunProbe(&r, machine, &test.rules)
 				if !slices.Equal(r.differences, test.differences) {
-					t.Errorf("got the differences %v, want %v", r.differences, test.differences)
+					t.Errorf("disabled rules that would change a step: got %+v, want %+v", r.differences, test.differences)
 				}
 				if !slices.Equal(r.departures, test.departures) {
-					t.Errorf("got the departures %v, want %v", r.departures, test.departures)
+					t.Errorf("events in which the bug changes a step: got %v, want %v", r.departures, test.departures)
 				}
-				if probe.steps != 3 || probe.count != 0 {
-					t.Errorf("the machine itself made %d steps, %d with the rule on; want 3 and 0", probe.steps, probe.count)
-				}
+				expect.Equal(t, "steps of the original machine (reruns must use copies)", probe.steps, 3)
+				expect.Equal(t, `steps of the original machine with the disabled rule "state" on`, probe.count, 0)
 			})
 		}
 	}

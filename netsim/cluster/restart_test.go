@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/litter"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/kv/server"
@@ -79,9 +80,9 @@ func TestSharingDataAtARestartDoesNotChangeTheRun(t *testing.T) {
 			var x, y cluster.View
 			a.View(&x)
 			b.View(&y)
-			expect.Equal(t, "digest with sharing", a.Digest(), b.Digest())
+			expect.Equal(t, "digest with sharing, compared with the run without", a.Digest(), b.Digest())
 			if !reflect.DeepEqual(x, y) {
-				t.Errorf("after %d entries, the view with sharing differs from the one without, want them equal", a.Stats().Committed)
+				t.Errorf("after %d entries, the views with and without sharing differ in %v, want them equal", a.Stats().Committed, litter.Differences(x, y))
 			}
 			if x, y := a.Final(), b.Final(); !reflect.DeepEqual(x, y) {
 				t.Errorf("with sharing, the verdict is %+v\nwant the same as without: %+v", x, y)

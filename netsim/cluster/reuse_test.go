@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/litter"
@@ -10,13 +11,15 @@ import (
 // World.View overwrites a view field by field, so it must know each new field.
 func TestAReusedViewKeepsNoOldData(t *testing.T) {
 	for _, situation := range situations {
-		s := reach(t, situation)
-		var got, want cluster.View
-		litter.Fill(&got)
-		s.View(&got)
-		s.View(&want)
-		if old := litter.Differences(got, want); len(old) > 0 {
-			t.Errorf("after %q, a reused view has old data in %v, want it equal to a fresh view", situation, old)
-		}
+		t.Run(fmt.Sprint("after ", situation), func(t *testing.T) {
+			s := reach(t, situation)
+			var got, want cluster.View
+			litter.Fill(&got)
+			s.View(&got)
+			s.View(&want)
+			if old := litter.Differences(got, want); len(old) > 0 {
+				t.Errorf("a reused view has old data in %v, want it equal to a fresh view", old)
+			}
+		})
 	}
 }

@@ -1,9 +1,11 @@
 package cluster_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -27,6 +29,29 @@ func wantNoSkippedSteps(t testing.TB, s *cluster.Session) {
 	t.Helper()
 	for _, skipped := range s.Skipped() {
 		t.Errorf("seed %d: the step %q was skipped, want it performed: %v", s.Config().Seed, skipped.Step, skipped.Err)
+	}
+}
+
+// wantNoViolation checks that a verdict is OK.
+func wantNoViolation(t testing.TB, v check.Verdict) {
+	t.Helper()
+	if !v.OK() {
+		t.Errorf("the checkers found a violation, want none: %+v", v)
+	}
+}
+
+// wantLinearizable checks that a verdict is OK, and that the history is known to be linearizable.
+func wantLinearizable(t testing.TB, v check.Verdict) {
+	t.Helper()
+	wantNoViolation(t, v)
+	expect.Equal(t, "verdict on linearizability", v.Linearizable, check.Yes)
+}
+
+// wantInOrder checks that a narration contains both texts, and which of them comes first.
+func wantInOrder(t testing.TB, narration, first, second string) {
+	t.Helper()
+	if expect.Contains(t, "narration", narration, first, second) && strings.Index(narration, second) < strings.Index(narration, first) {
+		t.Errorf("narration: want %q before %q, got:\n%s", first, second, narration)
 	}
 }
 

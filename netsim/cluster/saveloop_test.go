@@ -1,10 +1,12 @@
 package cluster_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -36,31 +38,34 @@ func TestOnlyEndlessSavesAtOneInstantStopANode(t *testing.T) {
 		{"a burst", 0, 0, maxSaves - 1, 1, noEntry, false},
 		{"time passes", time.Microsecond, 0, 1, 1, noEntry, false},
 	} {
-		var seq raft.SaveSeq
-		code := puppets(func(id raft.ID, ev raft.Event, out *raft.Effects) {
-			count := c.atSaved
-			if _, isStart := ev.(*raft.Start); isStart {
-				count = c.atStart
-				for i := 1; id == 2 && i <= c.backlog; i++ {
-					out.Saves = append(out.Saves, saveOfNoOp(raft.SaveSeq(i), raft.Index(i)))
+		t.Run(c.name, func(t *testing.T) {
+			var seq raft.SaveSeq
+			code := puppets(func(id raft.ID, ev raft.Event, out *raft.Effects) {
+				count := c.atSaved
+				if _, isStart := ev.(*raft.Start); isStart {
+					count = c.atStart
+					for i := 1; id == 2 && i <= c.backlog; i++ {
+						out.Saves = append(out.Saves, saveOfNoOp(raft.SaveSeq(i), raft.Index(i)))
+					}
 				}
+				for ; id == 1 && count > 0 && seq < maxSaves; count-- {
+					seq++
+					out.Saves = append(out.Saves, saveOfNoOp(seq, c.index(seq)))
+				}
+			})
+			s := openCode(t, code, config(func(cfg *script.Config) { cfg.Disk = c.disk }), cluster.Options{Trace: -1})
+			for !s.AdvanceTo(netsim.Time(10 * time.Millisecond)) {
 			}
-			for ; id == 1 && count > 0 && seq < maxSaves; count-- {
-				seq++
-				out.Saves = append(out.Saves, saveOfNoOp(seq, c.index(seq)))
-			}
-		})
-		s := openCode(t, code, config(func(cfg *script.Config) { cfg.Disk = c.disk }), cluster.Options{Trace: -1})
-		for !s.AdvanceTo(netsim.Time(10 * time.Millisecond)) {
-		}
 
-		stopped := false
-		for _, v := range s.Judge().Violations() {
-			stopped = stopped || (v.Property == check.Contract && strings.Contains(v.Text, "endless loop of saves"))
-		}
-		if finished := seq == maxSaves; stopped != c.stopped || finished == c.stopped {
-			t.Errorf("%s: S1 made %d of %d Saves, with the violations %+v; want it stopped early for an endless loop = %t", c.name, seq, maxSaves, s.Judge().Violations(), c.stopped)
-		}
+			stopped := false
+			for _, v := range s.Judge().Violations() {
+				stopped = stopped || (v.Property == check.Contract && strings.Contains(v.Text, "endless loop of saves"))
+			}
+			if stopped != c.stopped {
+				t.Errorf("S1 is stopped for an endless loop of saves: got %t, want %t; violations: %+v", stopped, c.stopped, s.Judge().Violations())
+			}
+			expect.Equal(t, fmt.Sprintf("S1 finished its Saves (%d of %d)", seq, maxSaves), seq == maxSaves, !c.stopped)
+		})
 	}
 }
 
@@ -81,7 +86,7 @@ func TestAStoppedChainOfSavesDoesNotRaiseTheLimit(t *testing.T) {
 
 	for id := raft.ID(1); id <= 3; id++ {
 		if got := saves[id]; got < 1000 || got > 1100 {
-			t.Errorf("S%d was stopped after %d Saves, want 1000 to 1100", id, got)
+			t.Errorf("S%d was stopped after %d Saves, want 1000 to 1100, however long the logs of the servers stopped before it", id, got)
 		}
 	}
 }

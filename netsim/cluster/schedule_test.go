@@ -17,37 +17,40 @@ import (
 func TestScheduledFaultsHappenAndAreHealed(t *testing.T) {
 	for _, family := range []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause} {
 		for _, servers := range []int{1, 2, 5} {
-			cfg := config(func(c *script.Config) {
-				c.Servers, c.Faults, c.For, c.Loss = servers, []script.Fault{family}, 20*time.Second, netsim.Percent(1)
-			})
-			s := open(t, cfg, cluster.Options{Trace: -1})
-			hurt := 0
-			var v cluster.View
-			for at := 100; at < 16_000; at += 100 {
-				pass(s, at)
-				s.View(&v)
-				if len(v.Network.Cuts) > 0 || slices.ContainsFunc(v.Servers, func(sv cluster.ServerView) bool { return !sv.Up || sv.Paused }) {
-					hurt++
+			t.Run(fmt.Sprintf("%s, %d servers", family, servers), func(t *testing.T) {
+				cfg := config(func(c *script.Config) {
+					c.Servers, c.Faults, c.For, c.Loss = servers, []script.Fault{family}, 20*time.Second, netsim.Percent(1)
+				})
+				s := open(t, cfg, cluster.Options{Trace: -1})
+				hurt := 0
+				var v cluster.View
+				for at := 100; at < 16_000; at += 100 {
+					pass(s, at)
+					s.View(&v)
+					if len(v.Network.Cuts) > 0 || slices.ContainsFunc(v.Servers, func(sv cluster.ServerView) bool { return !sv.Up || sv.Paused }) {
+						hurt++
+					}
 				}
-			}
-			if hurt < 30 && (servers > 1 || family != script.FaultPartition) {
-				t.Errorf("%s, %d servers: a fault is active at %d of 159 moments, want at least 30", family, servers, hurt)
-			}
-			if n := len(s.Skipped()); n > len(s.Scenario().Steps)/3 {
-				t.Errorf("%s, %d servers: %d steps were skipped, %d done, want at most a third as many skipped", family, servers, n, len(s.Scenario().Steps))
-			}
-			pass(s, 16_000)
-			s.View(&v)
-			if len(v.Network.Cuts) > 0 {
-				t.Errorf("%s, %d servers, after healing: got the cuts %v, want none", family, servers, v.Network.Cuts)
-			}
-			expect.Equal(t, fmt.Sprintf("%s, %d servers, after healing: loss", family, servers), v.Network.Loss, 0)
-			if slices.ContainsFunc(v.Servers, func(sv cluster.ServerView) bool { return !sv.Up || sv.Paused }) {
-				t.Errorf("%s, %d servers, after healing: a server is still down or paused, want all running", family, servers)
-			}
-			if len(s.Ahead()) != 0 {
-				t.Errorf("%s, %d servers: got the steps %v after healing, want none", family, servers, s.Ahead())
-			}
+				if hurt < 30 && (servers > 1 || family != script.FaultPartition) {
+					t.Errorf("a fault is active at %d of 159 moments, want at least 30", hurt)
+				}
+				if n := len(s.Skipped()); n > len(s.Scenario().Steps)/3 {
+					t.Errorf("%d steps were skipped, %d done, want at most a third as many skipped", n, len(s.Scenario().Steps))
+				}
+				pass(s, 16_000)
+				s.View(&v)
+				if len(v.Network.Cuts) > 0 {
+					t.Errorf("after healing: got the cuts %v, want none", v.Network.Cuts)
+				}
+				expect.Equal(t, "after healing: loss", v.Network.Loss, 0)
+				for _, sv := range v.Servers {
+					expect.Equal(t, fmt.Sprintf("after healing: %v is up", sv.ID), sv.Up, true)
+					expect.Equal(t, fmt.Sprintf("after healing: %v is paused", sv.ID), sv.Paused, false)
+				}
+				if len(s.Ahead()) != 0 {
+					t.Errorf("got the steps %v after healing, want none", s.Ahead())
+				}
+			})
 		}
 	}
 }
@@ -66,7 +69,7 @@ func TestScheduleDependsOnTheSeedButNotOnClientsOrLinks(t *testing.T) {
 	expect.Equal(t, "schedule with other clients and links", words(cluster.Schedule(cfg)), want)
 	cfg.Seed++
 	if got := words(cluster.Schedule(cfg)); got == want {
-		t.Error("another seed gives the same schedule, want a different one")
+		t.Errorf("seeds 3 and 4 give the same schedule, want different ones:\n%s", got)
 	}
 }
 
@@ -81,6 +84,9 @@ func TestOnlyFiniteRunsWithFaultsAreHealed(t *testing.T) {
 			t.Errorf("%s: got the schedule %v, want none", name, got)
 		}
 	}
+}
+
+func TestHealingTimeDependsOnTheLengthOfTheRun(t *testing.T) {
 	for length, want := range map[time.Duration]time.Duration{
 		time.Second: 0, 2 * time.Second: 0, 5 * time.Second: 3 * time.Second, 60 * time.Second: 48 * time.Second,
 	} {
@@ -108,20 +114,21 @@ func TestEveryKindOfFaultHasItsOwnSchedule(t *testing.T) {
 		"clock":     0x4552cc4e74e4e4c,
 	}
 	for _, kind := range keywords.Faults {
-		cfg := config(func(c *script.Config) { c.Faults, c.For = []script.Fault{script.Fault(kind)}, time.Minute })
-		if _, err := cluster.Open(ours(), &script.Scenario{Config: cfg}, cluster.Options{}); err != nil {
-			t.Errorf("faults %s: Open failed: %v", kind, err)
-			continue
-		}
+		t.Run(kind, func(t *testing.T) {
+			cfg := config(func(c *script.Config) { c.Faults, c.For = []script.Fault{script.Fault(kind)}, time.Minute })
+			if _, err := cluster.Open(ours(), &script.Scenario{Config: cfg}, cluster.Options{}); err != nil {
+				t.Fatalf("opening the run: %v", err)
+			}
 
-		var steps []byte
-		for cfg.Seed = 1; cfg.Seed <= 20; cfg.Seed++ {
-			cfg.Servers = int(cfg.Seed)
-			steps = fmt.Appendln(steps, cluster.Schedule(cfg))
-		}
-		if got := netsim.Digest(steps); got != digests[kind] {
-			t.Errorf("faults %s: the schedules have the digest %#x, want %#x, because saved runs depend on them", kind, got, digests[kind])
-		}
+			var steps []byte
+			for cfg.Seed = 1; cfg.Seed <= 20; cfg.Seed++ {
+				cfg.Servers = int(cfg.Seed)
+				steps = fmt.Appendln(steps, cluster.Schedule(cfg))
+			}
+			if got := netsim.Digest(steps); got != digests[kind] {
+				t.Errorf("the schedules have the digest %#x, want %#x, because saved runs depend on them", got, digests[kind])
+			}
+		})
 	}
 }
 

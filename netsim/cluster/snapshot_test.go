@@ -57,12 +57,15 @@ func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 			from = p
 		}
 	}
+	if from == nil {
+		t.Fatalf("the leader's peers are %+v, want S5 among them", v.Leader().Raft.Peers)
+	}
 	late := &v.Servers[4].Raft
 	expect.Equal(t, "S5's state at the leader", from.State, raft.PeerSnapshot)
 	expect.Equal(t, "index of the snapshot being sent", from.Snapshot.Index, m.LastIndex)
 	expect.Equal(t, "index of the snapshot being received", late.Incoming.Index, m.LastIndex)
 	if late.Have == 0 {
-		t.Error("bytes that S5 has: got 0, want at least 1")
+		t.Error("snapshot bytes that S5 has: got 0, want at least 1")
 	}
 	l := &v.Leader().Raft
 	if l.Snapshot.Index == 0 {
@@ -71,14 +74,14 @@ func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 	expect.Equal(t, "the leader's first index", l.First, l.Snapshot.Index+1)
 	expect.Equal(t, "the leader's Entry(First-1), which is compacted", l.Entry(l.First-1), nil)
 	if l.Last() < l.Commit {
-		t.Errorf("the leader's last index: got %v, want at least %v", l.Last(), l.Commit)
+		t.Errorf("the leader's last index: got %v, want at least its commit index %v", l.Last(), l.Commit)
 	}
 	s.Advance(2 * time.Second)
 	s.View(&v)
 	a, b := &v.Servers[0], &v.Servers[4]
-	expect.Equal(t, "S5's applied index", b.Raft.Applied, a.Raft.Applied)
-	expect.Equal(t, "S5's keys", fmt.Sprint(b.KV.Keys), fmt.Sprint(a.KV.Keys))
-	expect.Equal(t, "S5's sessions", fmt.Sprint(b.KV.Sessions), fmt.Sprint(a.KV.Sessions))
+	expect.Equal(t, "S5's applied index after the transfer, compared with S1's", b.Raft.Applied, a.Raft.Applied)
+	expect.Equal(t, "S5's keys after the transfer, compared with S1's", fmt.Sprint(b.KV.Keys), fmt.Sprint(a.KV.Keys))
+	expect.Equal(t, "S5's sessions after the transfer, compared with S1's", fmt.Sprint(b.KV.Sessions), fmt.Sprint(a.KV.Sessions))
 	text, _ := told(s, 0)
 	expect.Contains(t, "narration", text,
 		"S1 compacts entries 1-", " into a snapshot of ",
@@ -86,9 +89,7 @@ func TestSnapshotInFlightIsNarratedAndShown(t *testing.T) {
 		"S5 gets chunk 2 of ", "S5 gets the last chunk of the snapshot",
 		"S5 installs a snapshot of entries 1-",
 	)
-	if v := s.Final(); !v.OK() {
-		t.Errorf("got the verdict %+v, want OK", v)
-	}
+	wantNoViolation(t, s.Final())
 }
 
 func TestServerRestartsFromItsSnapshot(t *testing.T) {
@@ -106,16 +107,14 @@ func TestServerRestartsFromItsSnapshot(t *testing.T) {
 	do(t, s, "restart s2")
 	s.View(&v)
 	up := &v.Servers[1]
-	expect.Equal(t, "the restarted S2's applied index", up.KV.Applied, index)
+	expect.Equal(t, "the restarted S2's applied index, compared with its snapshot's", up.KV.Applied, index)
 	if len(up.KV.Keys) == 0 {
 		t.Error("the restarted S2's keys: got 0, want at least 1")
 	}
 	text, _ := told(s, 0)
 	expect.Contains(t, "narration", text, fmt.Sprintf("S2 starts from its snapshot, which covers entries 1-%d", index))
 	s.Advance(time.Second)
-	if v := s.Final(); !v.OK() {
-		t.Errorf("got the verdict %+v, want OK", v)
-	}
+	wantNoViolation(t, s.Final())
 }
 
 // badSaves requests an invalid save after its log is compacted.
@@ -143,25 +142,27 @@ func TestASnapshotThatCannotBeSavedStopsTheServer(t *testing.T) {
 		"its snapshot covers the log up to": {From: 2},
 		"but its log ends at":               {From: 900},
 	} {
-		code := ours()
-		node := code.Raft.New
-		code.Raft.New = func() raft.Machine { return &badSaves{Machine: node(), save: save} }
-		s, err := cluster.Open(code, &script.Scenario{Config: config(func(c *script.Config) { c.Snapshot = 200 })}, cluster.Options{})
-		if err != nil {
-			t.Fatalf("save %+v: opening the run: %v", save, err)
-		}
-		s.Advance(3 * time.Second)
-		vs := s.Judge().Violations()
-		if len(vs) == 0 {
-			t.Fatalf("save %+v: got no violations, want some", save)
-		}
-		expect.Equal(t, fmt.Sprintf("save %+v: violated property", save), vs[0].Property, check.Contract)
-		expect.Contains(t, fmt.Sprintf("save %+v: the violation", save), vs[0].Text, want)
+		t.Run(want, func(t *testing.T) {
+			code := ours()
+			node := code.Raft.New
+			code.Raft.New = func() raft.Machine { return &badSaves{Machine: node(), save: save} }
+			s, err := cluster.Open(code, &script.Scenario{Config: config(func(c *script.Config) { c.Snapshot = 200 })}, cluster.Options{})
+			if err != nil {
+				t.Fatalf("opening the run: %v", err)
+			}
+			s.Advance(3 * time.Second)
+			vs := s.Judge().Violations()
+			if len(vs) == 0 {
+				t.Fatal("got no violation, want a contract violation for the invalid Save")
+			}
+			expect.Equal(t, "violated property", vs[0].Property, check.Contract)
+			expect.Contains(t, "the violation", vs[0].Text, want)
+		})
 	}
 }
 
 // S3 falls behind with a fully compacted log, while S1 and S2 commit one more entry.
-func TestSnapshotIsNarratedAfterItsCommit(t *testing.T) {
+func TestNarrationPutsCompactionAfterTheCommitAndCountsCompactedEntries(t *testing.T) {
 	s := open(t, config(func(c *script.Config) {
 		c.Servers, c.Clients, c.Workload, c.Snapshot = 3, 1, script.NoWorkload, 100
 		c.Latency = netsim.Exactly(5 * time.Millisecond)
@@ -171,10 +172,7 @@ func TestSnapshotIsNarratedAfterItsCommit(t *testing.T) {
 	do(t, s, "append c1 x "+strings.Repeat("a", 120))
 	pass(s, 450)
 	text, _ := told(s, 0)
-	commit, fold := strings.Index(text, "S1 commits entry 2:"), strings.Index(text, "S1 compacts entries 1-2 into")
-	if commit < 0 || fold < commit {
-		t.Errorf("want S1's commit of entry 2 and then its compaction, got:\n%s", text)
-	}
+	wantInOrder(t, text, "S1 commits entry 2:", "S1 compacts entries 1-2 into")
 	do(t, s, "isolate s3")
 	do(t, s, "append c1 x b")
 	pass(s, 750)
@@ -186,5 +184,5 @@ func TestSnapshotIsNarratedAfterItsCommit(t *testing.T) {
 	do(t, s, "timeout s3")
 	pass(s, 930)
 	text, _ = told(s, 0)
-	expect.Contains(t, "narration", text, "both logs end in term 1, but its own is longer (3 > 2)")
+	expect.Contains(t, "narration of a vote request from S3, whose log is all compacted", text, "both logs end in term 1, but its own is longer (3 > 2)")
 }

@@ -3,7 +3,6 @@ package cluster_test
 import (
 	"fmt"
 	"os"
-	"reflect"
 	"regexp"
 	"testing"
 
@@ -17,7 +16,7 @@ func format7(t *testing.T) string {
 	t.Helper()
 	file, err := os.ReadFile("testdata/format7-hide-press.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample: %v", err)
 	}
 	return string(file)
 }
@@ -30,7 +29,7 @@ func TestEachStopOfFormat7HasItsHiddenParts(t *testing.T) {
 	}
 	want := []script.Parts{script.PartTerms | script.PartLogs | script.PartTools, script.PartTools, 0}
 	expect.DeepEqual(t, "hidden parts by stop", hidden, want)
-	expect.Equal(t, "format", s.Scenario().Format(), 7)
+	expect.Equal(t, "the sample's format", s.Scenario().Format(), 7)
 }
 
 func TestHideAndPressChangeNeitherTheRunNorItsStops(t *testing.T) {
@@ -39,7 +38,7 @@ func TestHideAndPressChangeNeitherTheRunNorItsStops(t *testing.T) {
 		servers []cluster.ServerView
 		stops   []string
 	}
-	play := func(file string, seed int) (o outcome) {
+	play := func(t *testing.T, file string, seed int) (o outcome) {
 		settings := fmt.Sprintf("seed %d\nloss 10%%\nreorder 10%%\nservers 3", seed)
 		s := toEnd(openText(t, regexp.MustCompile("servers 3").ReplaceAllLiteralString(file, settings)))
 		var v cluster.View
@@ -58,8 +57,11 @@ func TestHideAndPressChangeNeitherTheRunNorItsStops(t *testing.T) {
 		t.Fatal("found no hide or press line in the sample, want some to remove")
 	}
 	for seed := range 10 {
-		if with, without := play(staged, seed), play(plain, seed); !reflect.DeepEqual(with, without) {
-			t.Errorf("seed %d: with hide and press, got\n%+v\nwant the same as without them\n%+v", seed, with, without)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			with, without := play(t, staged, seed), play(t, plain, seed)
+			expect.Equal(t, "statistics with hide and press, compared with a run without", with.stats, without.stats)
+			expect.DeepEqual(t, "servers with hide and press, compared with a run without", with.servers, without.servers)
+			expect.DeepEqual(t, "stops with hide and press, compared with a run without", with.stops, without.stops)
+		})
 	}
 }

@@ -30,15 +30,17 @@ func openIdle(t *testing.T, code cluster.Code, scenario string) *cluster.Session
 
 func TestActionDoesNotRepeatThePreviousEventsNote(t *testing.T) {
 	for seed := range 5 {
-		s := openIdle(t, ours(), fmt.Sprintf("seed %d\nservers 3\nat 500ms isolate leader", seed))
-		for s.Now() < ms(1500) && s.Step() {
-			_, next := s.Notes(0)
-			do(t, s, "without fast-backup", "with fast-backup")
-			if notes, _ := s.Notes(next); len(notes) != 2 {
-				t.Fatalf("seed %d, %v: want only the two actions, got:\n%s", seed, s.Now(), text(s, next))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			s := openIdle(t, ours(), fmt.Sprintf("seed %d\nservers 3\nat 500ms isolate leader", seed))
+			for s.Now() < ms(1500) && s.Step() {
+				_, next := s.Notes(0)
+				do(t, s, "without fast-backup", "with fast-backup")
+				if notes, _ := s.Notes(next); len(notes) != 2 {
+					t.Fatalf("at %v: got %d notes, want one each for `without fast-backup` and `with fast-backup`:\n%s", s.Now(), len(notes), text(s, next))
+				}
 			}
-		}
-		wantNoSkippedSteps(t, s)
+			wantNoSkippedSteps(t, s)
+		})
 	}
 }
 
@@ -47,21 +49,23 @@ func TestRemovedLeaderCommitsBeforeItStepsDown(t *testing.T) {
 	for seed := range 40 {
 		change := []string{"remove s1", "demote s1", "remove s1 joint", "remove s1 s2"}[seed%4]
 		scenario := fmt.Sprintf("seed %d\nservers %d\nat 10ms timeout s1\nat 500ms %s", seed, 3+seed%5, change)
-		notesOf := func(scenario string) []cluster.Note {
-			s := openIdle(t, ours(), scenario)
-			pass(s, 600)
-			notes, _ := s.Notes(0)
-			return notes
-		}
-		got := notesOf(scenario)
-		want := notesOf("without removed-leader-steps-down\n" + scenario)
+		t.Run(fmt.Sprintf("seed %d, %d servers, %s", seed, 3+seed%5, change), func(t *testing.T) {
+			notesOf := func(scenario string) []cluster.Note {
+				s := openIdle(t, ours(), scenario)
+				pass(s, 600)
+				notes, _ := s.Notes(0)
+				return notes
+			}
+			got := notesOf(scenario)
+			want := notesOf("without removed-leader-steps-down\n" + scenario)
 
-		i := slices.IndexFunc(got, func(n cluster.Note) bool { return n.Says == cluster.SaysLeaderStepsDown })
-		if i < 0 {
-			t.Fatalf("scenario %q: no note says that a leader steps down, want one for S1", scenario)
-		}
-		expect.Contains(t, scenario+": the note before the step-down", got[i-1].Text, "S1 commits entry", "a majority")
-		expect.Equal(t, scenario+": the commit note, compared with a run whose leader stays", got[i-1].Text, want[i-1].Text)
+			i := slices.IndexFunc(got, func(n cluster.Note) bool { return n.Says == cluster.SaysLeaderStepsDown })
+			if i < 0 {
+				t.Fatal("no note says that a leader steps down, want one for S1")
+			}
+			expect.Contains(t, "the note before the step-down", got[i-1].Text, "S1 commits entry", "a majority")
+			expect.Equal(t, "the commit note, compared with a run whose leader stays", got[i-1].Text, want[i-1].Text)
+		})
 	}
 }
 
@@ -100,10 +104,12 @@ func TestOnlyAnOppositeRequestCancelsAWaitingChange(t *testing.T) {
 		"demote s2 s3;promote s3": "s1 voter, s2 learner, s3 voter",
 		"remove s2;add s2":        voters,
 	} {
-		s := openIdle(t, ours(), "servers 3")
-		do(t, s, strings.Split(requests, ";")...)
-		s.Advance(2 * time.Second)
-		expect.Equal(t, "the members after "+requests, onStage(s), want)
+		t.Run(requests, func(t *testing.T) {
+			s := openIdle(t, ours(), "servers 3")
+			do(t, s, strings.Split(requests, ";")...)
+			s.Advance(2 * time.Second)
+			expect.Equal(t, "the members 2 s later", onStage(s), want)
+		})
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 func playLock(t *testing.T, without ...string) (s *cluster.Session, notes, told string) {
 	text, err := os.ReadFile("testdata/format5-cas.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample: %v", err)
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), "sample")
 	if err != nil {
@@ -55,16 +55,18 @@ func TestRetriedSwapGetsItsFirstResult(t *testing.T) {
 		t.Errorf("got the violations %+v, want none", v.Violations)
 	}
 	expect.Equal(t, "linearizable", v.Linearizable, check.Yes)
-	if !s.Expectations()[0].OK {
-		t.Errorf("the file's expectation failed: %+v", s.Expectations()[0])
+	if len(s.Expectations()) == 0 {
+		t.Error("no expectation was checked, want the sample's")
+	} else if e := s.Expectations()[0]; !e.OK {
+		t.Errorf("the sample's line `at %v expect %v` failed: %s", e.At, e.Fact, e.Actual)
 	}
 	h := s.Judge().KeyHistory("lock")
 	h.Work(1 << 20)
 	if len(h.Order) != 3 {
-		t.Fatalf("got %d operations in the order, want 3: %+v", len(h.Order), h.Order)
+		t.Fatalf("got %d operations in the lock's linearization, want 3: %+v", len(h.Order), h.Order)
 	}
-	expect.Equal(t, "value after two operations", h.ValueAfter(2), "client 1")
-	expect.Equal(t, "value after three operations", h.ValueAfter(3), "free")
+	expect.Equal(t, "the lock's value after two operations", h.ValueAfter(2), "client 1")
+	expect.Equal(t, "the lock's value after three operations", h.ValueAfter(3), "free")
 	expect.Equal(t, "the second operation swapped", h.Operation(1).Swapped, false)
 }
 
@@ -72,9 +74,10 @@ func TestRetriedSwapThatComparesAgainViolatesLinearizability(t *testing.T) {
 	s, _, told := playLock(t, "keep-swap-result")
 	expect.Contains(t, "explanation", told, "the compare-and-swap failed", "compares again")
 	v := s.Judge().Quick().Violations
-	if len(v) != 1 || v[0].Property != check.Linearizability {
-		t.Fatalf("the violations are %+v, want one of linearizability", v)
+	if len(v) != 1 {
+		t.Fatalf("without keep-swap-result: got the violations %+v, want one", v)
 	}
+	expect.Equal(t, "violated property", v[0].Property, check.Linearizability)
 	expect.Contains(t, "the violation", v[0].Text, `C1's cas "lock" "" "client 1", which failed`)
 	h := s.Judge().KeyHistory("lock")
 	h.Work(1 << 20)

@@ -69,51 +69,53 @@ func storm(t *testing.T, seed uint64, until int) (steps []script.Step) {
 func TestConcurrentClonesDoNotAffectEachOther(t *testing.T) {
 	// The first seed has snapshots and a missing rule. TestConcurrentClonesContinueIdentically has narration.
 	for _, seed := range []uint64{6, 5, 4, 3, 2, 1}[:slow.Count(1, 6)] {
-		cfg := config(func(c *script.Config) {
-			c.Seed, c.For, c.Clients = seed, 20*time.Second, 12
-			c.Loss, c.Duplicate, c.Reorder = netsim.Percent(3), netsim.Percent(3), netsim.Percent(3)
-			c.Snapshot = []int{0, 400, 5000, 60000}[seed%4]
-			if seed%3 == 0 {
-				c.Without = []string{[]string{"truncate-on-conflict", "truncate-only-on-conflict", "snapshot-keeps-later-entries", "compacted-prefix-matches", "append-consistency-check"}[seed/3%5]}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			cfg := config(func(c *script.Config) {
+				c.Seed, c.For, c.Clients = seed, 20*time.Second, 12
+				c.Loss, c.Duplicate, c.Reorder = netsim.Percent(3), netsim.Percent(3), netsim.Percent(3)
+				c.Snapshot = []int{0, 400, 5000, 60000}[seed%4]
+				if seed%3 == 0 {
+					c.Without = []string{[]string{"truncate-on-conflict", "truncate-only-on-conflict", "snapshot-keeps-later-entries", "compacted-prefix-matches", "append-consistency-check"}[seed/3%5]}
+				}
+			})
+			opt := cluster.Options{Narrate: seed%5 == 0, VerifyMessages: true}
+			const end = 7000
+			straight := open(t, cfg, opt, storm(t, seed, end)...)
+			pass(straight, end)
+			s := open(t, cfg, opt, storm(t, seed, end)...)
+			var wg sync.WaitGroup
+			var mu sync.Mutex
+			var done []*cluster.Session
+			var run func(c *cluster.Session, depth int)
+			run = func(c *cluster.Session, depth int) {
+				wg.Go(func() {
+					var v cluster.View
+					at := int(time.Duration(c.Now()) / time.Millisecond)
+					if depth > 0 {
+						pass(c, at+(end-at)/2)
+						c.View(&v)
+						run(c.Clone(), depth-1)
+					}
+					pass(c, end)
+					c.View(&v)
+					mu.Lock()
+					done = append(done, c)
+					mu.Unlock()
+				})
+			}
+			for at := 500; at < end; at += 500 {
+				pass(s, at) // while clones are running
+				run(s.Clone(), int(seed+uint64(at/500))%3)
+			}
+			pass(s, end)
+			wg.Wait()
+			want := straight.AppendState(nil)
+			for i, c := range append(done, s) {
+				expect.Equal(t, fmt.Sprintf("without %v, clone %d: digest, compared with the uncloned run's", cfg.Without, i), c.Digest(), straight.Digest())
+				if !bytes.Equal(c.AppendState(nil), want) {
+					t.Errorf("without %v, clone %d: its state differs from the uncloned run's, want them equal", cfg.Without, i)
+				}
 			}
 		})
-		opt := cluster.Options{Narrate: seed%5 == 0, VerifyMessages: true}
-		const end = 7000
-		straight := open(t, cfg, opt, storm(t, seed, end)...)
-		pass(straight, end)
-		s := open(t, cfg, opt, storm(t, seed, end)...)
-		var wg sync.WaitGroup
-		var mu sync.Mutex
-		var done []*cluster.Session
-		var run func(c *cluster.Session, depth int)
-		run = func(c *cluster.Session, depth int) {
-			wg.Go(func() {
-				var v cluster.View
-				at := int(time.Duration(c.Now()) / time.Millisecond)
-				if depth > 0 {
-					pass(c, at+(end-at)/2)
-					c.View(&v)
-					run(c.Clone(), depth-1)
-				}
-				pass(c, end)
-				c.View(&v)
-				mu.Lock()
-				done = append(done, c)
-				mu.Unlock()
-			})
-		}
-		for at := 500; at < end; at += 500 {
-			pass(s, at) // while clones are running
-			run(s.Clone(), int(seed+uint64(at/500))%3)
-		}
-		pass(s, end)
-		wg.Wait()
-		want := straight.AppendState(nil)
-		for i, c := range append(done, s) {
-			expect.Equal(t, fmt.Sprintf("seed %d, without %v, clone %d: digest", seed, cfg.Without, i), c.Digest(), straight.Digest())
-			if !bytes.Equal(c.AppendState(nil), want) {
-				t.Errorf("seed %d, without %v, clone %d: its state differs from the uncloned run's, want them equal", seed, cfg.Without, i)
-			}
-		}
 	}
 }

@@ -181,10 +181,10 @@ func TestEveryVerbDoesWhatItsTraitsSay(t *testing.T) {
 				}
 			}
 			if !performed {
-				t.Fatal("no example has an effect in any situation: add a situation")
+				t.Fatal("no example has an effect in any situation: add one that fits this verb to the variable situations")
 			}
 			if declared := script.TraitsOf(examples[0]); declared != observed {
-				t.Errorf("its entry in package script has the traits %+v, but its examples show %+v", declared, observed)
+				t.Errorf("script.TraitsOf = %+v, want the observed effects of the verb's examples, %+v", declared, observed)
 			}
 		})
 	}
@@ -227,7 +227,7 @@ func (o *outcome) checkNames(a script.Action) (mistakes []string) {
 		}
 	}
 	if len(selected) > 0 && len(serverName.FindAllString(subject, -1)) != len(inLine) {
-		mistakes = append(mistakes, fmt.Sprintf("script.Clause has the subject %q, want all its servers", subject))
+		mistakes = append(mistakes, fmt.Sprintf("script.Clause has the subject %q, want all its servers %v", subject, inLine))
 	}
 	return mistakes
 }
@@ -237,24 +237,28 @@ func (o *outcome) checkDisturbance(a script.Action) []string {
 	switch cluster.Disturbance(a) {
 	case 0:
 		if len(o.changed) > 0 || o.disrupts || o.traits != (script.Traits{}) {
-			return []string{"it is listed as harmless, but changes servers or links: list it as a fault"}
+			return []string{"the table of verbs lists it as harmless, want a fault, because it changes servers or links: " + o.effects()}
 		}
 	case liveness.Degradation:
 		if o.disrupts || o.traits.Restarts || o.traits.Mends {
-			return []string{"it is listed as a degradation, but can start an election: list it as a fault"}
+			return []string{"the table of verbs lists it as a degradation, want a fault, because it can start an election: " + o.effects()}
 		}
 	}
 	return nil
+}
+
+func (o *outcome) effects() string {
+	return fmt.Sprintf("changed servers %v, changed a pause, clock or election timer: %t, traits %+v", o.changed, o.disrupts, o.traits)
 }
 
 // checkIgnores compares the prediction of Ignores with the effect.
 func (o *outcome) checkIgnores(a script.Action) []string {
 	changes := len(o.changed) > 0 || o.disrupts || o.traits != (script.Traits{})
 	if o.ignored && changes {
-		return []string{"its plan returns errNoEffect, but it has an effect"}
+		return []string{"Ignores = true (its plan returns errNoEffect), want false, because it has an effect: " + o.effects()}
 	}
 	if findsNoServer := script.ServersOf(a).All && len(o.note.Named.Servers()) == 0; findsNoServer && !o.ignored {
-		return []string{"it finds no server, but its plan does not return the error of World.targets"}
+		return []string{"Ignores = false, want true, because it finds no server: its plan must return the error of World.targets"}
 	}
 	return nil
 }

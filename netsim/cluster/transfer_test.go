@@ -83,15 +83,17 @@ func TestInvalidTransfersAreRefused(t *testing.T) {
 		{"pause s1", "transfer s3", "the leader s1 is paused: resume it first"},
 		{"isolate s2|transfer s2", "transfer s3", "s1 is transferring leadership to s2: wait until the transfer completes or times out"},
 	} {
-		s := led(t)
-		for before := range strings.SplitSeq(c.before, "|") {
-			if before != "" {
-				do(t, s, before)
+		t.Run(c.want, func(t *testing.T) {
+			s := led(t)
+			for before := range strings.SplitSeq(c.before, "|") {
+				if before != "" {
+					do(t, s, before)
+				}
 			}
-		}
-		if _, err := s.Do(c.line); err == nil || err.Error() != c.want {
-			t.Errorf("after %q, action %q: got the error %v, want %q", c.before, c.line, err, c.want)
-		}
+			if _, err := s.Do(c.line); err == nil || err.Error() != c.want {
+				t.Errorf("after %q, action %q: got the error %v, want %q", c.before, c.line, err, c.want)
+			}
+		})
 	}
 }
 
@@ -100,20 +102,22 @@ func TestInvalidTransfersAreRefused(t *testing.T) {
 
 func TestRejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 	for without, term := range map[string]raft.Term{"": 1, "pre-vote": 0} {
-		s := led(t, strings.Fields(without)...)
-		do(t, s, "isolate s5")
-		pass(s, 2000)
-		do(t, s, "heal")
-		pass(s, 2600)
-		if term != 0 {
-			wantLeader(t, s, 1, term)
-			continue
-		}
-		var v cluster.View
-		s.View(&v)
-		if s1 := &v.Servers[0].Raft; s1.Term < 3 {
-			t.Errorf("without %s, S1 is in term %d, want at least 3", without, s1.Term)
-		}
+		t.Run(fmt.Sprint("pre-vote=", without == ""), func(t *testing.T) {
+			s := led(t, strings.Fields(without)...)
+			do(t, s, "isolate s5")
+			pass(s, 2000)
+			do(t, s, "heal")
+			pass(s, 2600)
+			if term != 0 {
+				wantLeader(t, s, 1, term)
+				return
+			}
+			var v cluster.View
+			s.View(&v)
+			if s1 := &v.Servers[0].Raft; s1.Term < 3 {
+				t.Errorf("without %s, S1 is in term %d, want at least 3, because the isolated S5 kept raising its term", without, s1.Term)
+			}
+		})
 	}
 }
 
@@ -154,15 +158,17 @@ func TestRulesOfUnsupportedFeaturesAreNotOffered(t *testing.T) {
 	code := ours()
 	code.Raft.Rules = append(code.Raft.Rules, raft.Rule{Name: "idle", Needs: "something that no world asks for"})
 	names, rules := code.RuleNames(), code.Rules()
-	expect.Equal(t, "number of rules, compared with their names", len(rules), len(names))
-	expect.Equal(t, "number of offered rules", len(rules), len(code.Raft.Rules)+len(code.Server.Rules)+len(code.Client.Rules)-1)
+	if len(rules) != len(names) {
+		t.Fatalf("Rules() has %d rules, want one for each of the %d RuleNames() %q", len(rules), len(names), names)
+	}
+	expect.Equal(t, "number of offered rules (all but the unsupported one)", len(rules), len(code.Raft.Rules)+len(code.Server.Rules)+len(code.Client.Rules)-1)
 	for i, r := range rules {
-		expect.Equal(t, fmt.Sprintf("rule %d: name", i), r.Name, names[i])
+		expect.Equal(t, fmt.Sprintf("Rules()[%d].Name, compared with RuleNames()", i), r.Name, names[i])
 		if r.Name == "idle" {
 			t.Errorf("rule %d: the unsupported rule \"idle\" is offered, want it left out", i)
 		}
 	}
 	if _, err := cluster.Open(code, &script.Scenario{Config: config(func(c *script.Config) { c.Without = []string{"idle"} })}, cluster.Options{}); err == nil {
-		t.Error("Open accepts `without idle`, want an error")
+		t.Error("Open accepts `without idle`, want an error, because that rule needs an unsupported feature")
 	}
 }

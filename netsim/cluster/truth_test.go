@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -8,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/testdata/hunted"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -93,7 +95,7 @@ func TestNarrationMakesOnlyTrueClaims(t *testing.T) {
 						n = append(n, k)
 					}
 					if seen[i]++; !c.holds(&before, &after, n) {
-						t.Fatalf("seed %d, %v: the note %q is false (claim: %s)", seed, notes[0].At, notes[0].Text, c.name)
+						t.Fatalf("seed %d, %v: the note %q claims that %s, but the views before and after its event disagree", seed, notes[0].At, notes[0].Text, c.name)
 					}
 				}
 			}
@@ -132,21 +134,23 @@ func TestALeaderIsNotSaidToSendAnEntryThatItHasCompacted(t *testing.T) {
 
 func TestAReadWithoutConfirmationIsNarratedAsSuch(t *testing.T) {
 	for _, without := range [][]string{nil, {"confirm-before-read"}} {
-		var events strings.Builder
-		s := open(t, config(func(c *script.Config) {
-			c.Workload, c.Reads, c.Without = script.NoWorkload, kv.ReadsByIndex, without
-		}), cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { events.WriteString(cluster.Describe(r)) }})
-		s.Advance(time.Second)
-		_, from := s.Notes(0)
-		do(t, s, "get c1 x")
-		s.Advance(500 * time.Millisecond)
-		got, confirms := text(s, from), without == nil
-		if mentions := strings.Contains(got+events.String(), "majority"); mentions != confirms {
-			t.Errorf("without %v: a majority is mentioned: got %t, want %t:\n%s", without, mentions, confirms, got)
-		}
-		if strings.Contains(got, "without asking another server") == confirms {
-			t.Errorf("without %v: want \"without asking another server\" if and only if the rule is off, got:\n%s", without, got)
-		}
+		t.Run(fmt.Sprint("confirm-before-read=", without == nil), func(t *testing.T) {
+			var events strings.Builder
+			s := open(t, config(func(c *script.Config) {
+				c.Workload, c.Reads, c.Without = script.NoWorkload, kv.ReadsByIndex, without
+			}), cluster.Options{Narrate: true, Observe: func(r *netsim.Record) { events.WriteString(cluster.Describe(r)) }})
+			s.Advance(time.Second)
+			_, from := s.Notes(0)
+			do(t, s, "get c1 x")
+			s.Advance(500 * time.Millisecond)
+			got, confirms := text(s, from), without == nil
+			if mentions := strings.Contains(got+events.String(), "majority"); mentions != confirms {
+				t.Errorf("a majority is mentioned: got %t, want %t:\n%s", mentions, confirms, got)
+			}
+			if strings.Contains(got, "without asking another server") == confirms {
+				t.Errorf("want \"without asking another server\" if and only if the rule is off, got:\n%s", got)
+			}
+		})
 	}
 }
 
@@ -163,7 +167,7 @@ func TestACandidateThatOnlyAdoptsATermStartsNoElection(t *testing.T) {
 		t.Errorf("the narration lacks %q:\n%s", want, got)
 	}
 	if strings.Contains(got, "pre-vote") {
-		t.Errorf("want no pre-vote in the narration, got:\n%s", got)
+		t.Errorf("the narration mentions a pre-vote, want none, because that rule is off:\n%s", got)
 	}
 }
 
@@ -177,8 +181,12 @@ func TestTheNarrationGivesNoRuleAsAReasonWhileItIsOff(t *testing.T) {
 		{"expire-through-log", "least recently used", "evicts session"},
 		{"votes-count-for-their-term", "", "it also counts the vote"},
 	} {
-		if got := text(toEnd(openText(t, hunted.Without(t, c.rule))), 0); c.untrue != "" && strings.Contains(got, c.untrue) || !strings.Contains(got, c.want) {
-			t.Errorf("without %s, want %q and not %q in the narration:\n%s", c.rule, c.want, c.untrue, got)
-		}
+		t.Run("without "+c.rule, func(t *testing.T) {
+			got := text(toEnd(openText(t, hunted.Without(t, c.rule))), 0)
+			expect.Contains(t, "narration", got, c.want)
+			if c.untrue != "" && strings.Contains(got, c.untrue) {
+				t.Errorf("the narration says %q, want that only while the rule is on:\n%s", c.untrue, got)
+			}
+		})
 	}
 }

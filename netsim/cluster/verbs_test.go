@@ -17,7 +17,7 @@ func TestEveryActionOfTheLanguageHasAVerb(t *testing.T) {
 			}
 			v := verbOf(a)
 			if v.plan == nil {
-				t.Fatalf("%q: the table of verbs lacks %T", line, a)
+				t.Fatalf("verbOf(%q) has no plan, want an entry for %T in the table of verbs", line, a)
 			}
 			used[fmt.Sprintf("%T", a)] = true
 		}

@@ -26,7 +26,7 @@ func TestReusedJoinedLogEqualsItsConcatenatedPieces(t *testing.T) {
 			log = append(log, pool[4*rng.IntN(3):][:rng.IntN(4)])
 		}
 		if got, want := j.join(log), slices.Concat(log...); !reflect.DeepEqual(got, want) {
-			t.Fatalf("round %d: join(%v) = %v, want %v", round, log, got, want)
+			t.Fatalf("call %d on one joinedLog: join(%+v) =\n%+v, want the concatenation\n%+v", round+1, log, got, want)
 		}
 	}
 }

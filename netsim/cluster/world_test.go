@@ -18,11 +18,8 @@ func netTime(d time.Duration) netsim.Time { return netsim.Time(d) }
 func TestAQuietClusterServesItsClients(t *testing.T) {
 	s, v := run(t, config(nil))
 	st := s.Stats()
-	if !v.OK() {
-		t.Fatalf("got the verdict %+v, want OK", v)
-	}
-	expect.Equal(t, "linearizable", v.Linearizable, check.Yes)
-	expect.Equal(t, "progress", v.Progress, check.Yes)
+	wantLinearizable(t, v)
+	expect.Equal(t, "verdict on progress", v.Progress, check.Yes)
 	if st.Puts+st.Appends+st.Gets < 1000 {
 		t.Errorf("operations in 10 s: got %v, want at least 1000", st.Puts+st.Appends+st.Gets)
 	}
@@ -31,16 +28,18 @@ func TestAQuietClusterServesItsClients(t *testing.T) {
 
 func TestClusterStaysCorrectUnderRandomFaults(t *testing.T) {
 	for seed := uint64(1); seed <= uint64(slow.Count(4, 20)); seed++ {
-		s, v := run(t, config(func(c *script.Config) {
-			c.Seed = seed
-			c.Loss, c.Duplicate, c.Reorder = netsim.Percent(5), netsim.Percent(2), netsim.Percent(2)
-			c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause}
-		}))
-		if !v.OK() {
-			t.Errorf("seed %d: got the verdict %+v, want OK; the statistics are %+v", seed, v, s.Stats())
-		}
-		expect.Equal(t, fmt.Sprintf("seed %d: linearizable", seed), v.Linearizable, check.Yes)
-		expect.Equal(t, fmt.Sprintf("seed %d: progress", seed), v.Progress, check.Yes)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			s, v := run(t, config(func(c *script.Config) {
+				c.Seed = seed
+				c.Loss, c.Duplicate, c.Reorder = netsim.Percent(5), netsim.Percent(2), netsim.Percent(2)
+				c.Faults = []script.Fault{script.FaultCrash, script.FaultPartition, script.FaultPause}
+			}))
+			if !v.OK() {
+				t.Errorf("got the verdict %+v, want no violation; the statistics are %+v", v, s.Stats())
+			}
+			expect.Equal(t, "verdict on linearizability", v.Linearizable, check.Yes)
+			expect.Equal(t, "verdict on progress", v.Progress, check.Yes)
+		})
 	}
 }
 

@@ -14,11 +14,11 @@ func TestStandardNormalizesTypedAnswers(t *testing.T) {
 		{"“log  matching”", 7, " election restriction"},
 		{"log matching", 7, "`election-restriction`"},
 	} {
-		expect.Equal(t, fmt.Sprintf("standard form of %+v", typed), typed.Standard(), Answer{"log matching", 7, "election-restriction"})
+		expect.Equal(t, fmt.Sprintf("standard form of %#v", typed), typed.Standard(), Answer{"log matching", 7, "election-restriction"})
 	}
 	for _, p := range check.Properties() {
 		if got := (Answer{Property: p}).Standard(); got.Property != p {
-			t.Errorf("%q is read as %q, want it unchanged", p, got.Property)
+			t.Errorf("Standard changes the property name %q to %q, want it unchanged", p, got.Property)
 		}
 	}
 }

@@ -79,11 +79,14 @@ func checkRange(t *testing.T, r Range, records []netsim.Record, from, to netsim.
 		if e == nil && (want.At < from || want.At > to || want.ID > r.End.Events) {
 			continue
 		}
-		if e == nil || e.ID > r.End.Events {
-			t.Fatalf("from %v to %v: event %d is %+v, want it present and no later than event %d", from, to, want.ID, e, r.End.Events)
+		if e == nil {
+			t.Fatalf("the range from %v to %v lacks event %d at %v, want every event in it", from, to, want.ID, want.At)
+		}
+		if e.ID > r.End.Events {
+			t.Fatalf("the range from %v to %v has event %d, want none after its end at event %d", from, to, e.ID, r.End.Events)
 		}
 		if got, want := (identity{e.ID, e.Cause, e.At, e.Node}), (identity{want.ID, want.Cause, want.At, want.Node}); got != want {
-			t.Fatalf("from %v to %v: got the event %+v, want %+v", from, to, got, want)
+			t.Fatalf("from %v to %v: got the event %+v, want the uninterrupted run's %+v", from, to, got, want)
 		}
 	}
 }
@@ -133,7 +136,7 @@ func TestViewsStayWithinARecording(t *testing.T) {
 	expect.Equal(t, "last event of the histories' replay", h.replay.Events(), end.Events)
 	expect.Equal(t, "linearizable", h.Shown.Linearizable, check.Yes)
 	if len(h.Shown.Order) == 0 {
-		t.Error("operations in the order: got 0, want at least 1")
+		t.Error("the shown history's linearization is empty, want the recording's operations")
 	}
 }
 
@@ -168,10 +171,10 @@ func TestConeAgreesWithTheHappenedBeforeGraph(t *testing.T) {
 		for id := 1; id < len(records); id++ {
 			got := c.Relation(netsim.EventID(id))
 			if (got != Concurrent) != related[id] {
-				t.Fatalf("seen from event %d: the event %+v has the relation %s, want causally related = %t", of, records[id], names[got], related[id])
+				t.Fatalf("seen from event %d: the event %+v has the relation %s, but the graph has a path between them: %t; want Concurrent exactly if it has none", of, records[id], names[got], related[id])
 			}
 			if got == Past && id > of || got == Future && id < of {
-				t.Fatalf("seen from event %d: event %d has the relation %s, want the opposite direction in time", of, id, names[got])
+				t.Fatalf("seen from event %d: event %d has the relation %s, want Past only for earlier events and Future only for later ones", of, id, names[got])
 			}
 		}
 	}
@@ -185,7 +188,7 @@ func TestAbandonedOperationIsListedAsExpired(t *testing.T) {
 		t.Fatalf("got %d finished operations, want 2: %+v", len(done), done)
 	}
 	expect.Equal(t, "c1's Put expired", done[0].Result.Expired, false)
-	expect.Equal(t, "c2's Put expired", done[1].Result.Expired, true)
+	expect.Equal(t, "c2's Put via the crashed s1 expired", done[1].Result.Expired, true)
 	expect.Equal(t, "start of c2's Put", done[1].Invoked, 2*second)
 }
 
@@ -196,10 +199,12 @@ func TestSidesOfGroupsNodesByPartition(t *testing.T) {
 		"bridge s3":                        "[0 0 0 0 0] [0 0]",
 		"cut s1 -> s2":                     "[0 0 0 0 0] [0 0]",
 	} {
-		s := SidesOf(open("clients 2\nat 0s "+line, 1, travel.Options{}).Session().World)
-		if got := fmt.Sprint(s[1:6], s[ClientNode(1):ClientNode(3)]); got != want {
-			t.Errorf("%s: the sides of the servers and the clients are %s, want %s", line, got, want)
-		}
+		t.Run(line, func(t *testing.T) {
+			s := SidesOf(open("clients 2\nat 0s "+line, 1, travel.Options{}).Session().World)
+			if got := fmt.Sprint(s[1:6], s[ClientNode(1):ClientNode(3)]); got != want {
+				t.Errorf("the sides of the servers and the clients are %s, want %s (a side is named by its lowest server; 0 is none)", got, want)
+			}
+		})
 	}
 }
 
@@ -215,28 +220,30 @@ func TestPairComparesFuturesThatForkAtTheFirstEvent(t *testing.T) {
 		}
 		s := must(cluster.Open(code, first, cluster.Options{}))
 		s.AdvanceTo(at)
-		expect.Equal(t, fmt.Sprintf("the other future at %v: digest", at), p.Views[0].Digest, s.Digest())
+		expect.Equal(t, fmt.Sprintf("the other future at %v: digest, compared with a run without the crash", at), p.Views[0].Digest, s.Digest())
 		expect.Equal(t, fmt.Sprintf("the other future at %v: time", at), p.Views[0].Now, at)
 	}
 	h := p.First[1]
-	expect.Equal(t, "current future", p.Current, 1)
+	expect.Equal(t, "index of the current future", p.Current, 1)
 	expect.Equal(t, "first differing event", h.Event, 2)
 	expect.Contains(t, "text of the first differing event", h.Text, "crash")
 	expect.Equal(t, "shared entries", p.Shared, 0)
 	for what, want := range map[string]string{"Leader": "none", "Committed": "nothing", "Terms": "0 on all", "Crashed": "S1 S2 S3", "Answered": "0 operations"} {
 		if !slices.ContainsFunc(p.Differences, func(d Difference) bool { return d.What == what && d.Values[1].Text == want }) {
-			t.Errorf("want %q to be %q in the second future, got the differences %v", what, want, p.Differences)
+			t.Errorf("want %q to be %q in the second future, got the differences %+v", what, want, p.Differences)
 		}
 	}
 }
 
 func TestASplitHasTheCutLinksOfEveryClient(t *testing.T) {
 	for _, id := range []kv.ClientID{1, 7, script.MaxClients} {
-		s := splitOf(open(fmt.Sprintf("clients %d\nworkload none\nat 0s cut s1 -> c%[1]d", id), 1, travel.Options{}).Session().World)
-		n := ClientNode(id)
-		expect.Equal(t, fmt.Sprintf("cut s1 -> c%d: the link is cut", id), s.Cut(1, n), true)
-		expect.Equal(t, fmt.Sprintf("cut s1 -> c%d: the reverse link is cut", id), s.Cut(n, 1), false)
-		expect.Equal(t, fmt.Sprintf("cut s1 -> c%d: the link to the previous node is cut", id), s.Cut(1, n-1), false)
+		t.Run(fmt.Sprintf("cut s1 -> c%d", id), func(t *testing.T) {
+			s := splitOf(open(fmt.Sprintf("clients %d\nworkload none\nat 0s cut s1 -> c%[1]d", id), 1, travel.Options{}).Session().World)
+			n := ClientNode(id)
+			expect.Equal(t, "the link is cut", s.Cut(1, n), true)
+			expect.Equal(t, "the reverse link is cut", s.Cut(n, 1), false)
+			expect.Equal(t, "the link to the previous node is cut", s.Cut(1, n-1), false)
+		})
 	}
 }
 
@@ -251,7 +258,7 @@ func TestPairDescribesAFutureWithAllServersDown(t *testing.T) {
 		for goTo(run, at).Session().View(&v); !p.Load(run, &v, Other(run, nil), 100); {
 		}
 		if !slices.ContainsFunc(p.Differences, func(d Difference) bool { return d.What == what && d.Values[1].Text == want }) {
-			t.Errorf("want %q to be %q in the second future, got the differences %v", what, want, p.Differences)
+			t.Errorf("want %q to be %q in the second future, got the differences %+v", what, want, p.Differences)
 		}
 	}
 	wantDifference(3*second, "C1", "gave up on x=b")
@@ -270,18 +277,20 @@ at 2s put c2 bad 1
 at 4s get c1 bad`
 	run := open(stale, 5*second, travel.Options{})
 	for key, want := range map[string]check.Answer{"bad": check.No, "good": check.Unknown} {
-		var h Histories
-		finish := func() {
-			for !h.Load(run, run.End(), "", 500) {
+		t.Run("followed by a "+key+" key", func(t *testing.T) {
+			var h Histories
+			finish := func() {
+				for !h.Load(run, run.End(), "", 500) {
+				}
 			}
-		}
-		finish()
-		// A real search that gives up takes too long for this test.
-		h.Shown.Linearizable = check.Unknown
-		h.search = &keySearch{judge: h.replay.Judge(), current: h.Shown, remaining: []string{key}}
-		h.Shown = nil
-		if finish(); h.Shown.Linearizable != want {
-			t.Errorf("an undecided key followed by the key %q: linearizable is %s, want %s", key, h.Shown.Linearizable, want)
-		}
+			finish()
+			// A real search that gives up takes too long for this test.
+			h.Shown.Linearizable = check.Unknown
+			h.search = &keySearch{judge: h.replay.Judge(), current: h.Shown, remaining: []string{key}}
+			h.Shown = nil
+			if finish(); h.Shown.Linearizable != want {
+				t.Errorf("the shown history's Linearizable = %s, want %s (only the bad key has a stale read)", h.Shown.Linearizable, want)
+			}
+		})
 	}
 }

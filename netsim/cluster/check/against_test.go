@@ -8,6 +8,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -54,10 +55,10 @@ func TestViolationNamesTheContradictedEvent(t *testing.T) {
 			}
 			a := v.Against
 			if a.Event == 0 || a.Event > v.Event {
-				t.Errorf("the violation cites event %d, want 1 to %d", a.Event, v.Event)
+				t.Errorf("the violation cites event %d, want one from 1 up to its own event %d", a.Event, v.Event)
 			}
 			if a.At == 0 || a.At > v.At {
-				t.Errorf("the violation cites the time %v, want one after 0 and up to %v", a.At, v.At)
+				t.Errorf("the violation cites the time %v, want one after 0 and up to its own time %v", a.At, v.At)
 			}
 		})
 	}
@@ -66,9 +67,11 @@ func TestViolationNamesTheContradictedEvent(t *testing.T) {
 // A fault of a single server contradicts no earlier event.
 func TestSingleServerViolationCitesNoEarlierEvent(t *testing.T) {
 	for _, name := range []string{"a vote that is not durable", "the commit index goes back", "a leader rewrites its log"} {
-		if v := firstViolation(t, name); v.Against != (Against{}) {
-			t.Errorf("%s: %q cites %+v, want no earlier event", name, v.Text, v.Against)
-		}
+		t.Run(name, func(t *testing.T) {
+			if v := firstViolation(t, name); v.Against != (Against{}) {
+				t.Errorf("%q cites %+v, want no earlier event", v.Text, v.Against)
+			}
+		})
 	}
 }
 
@@ -82,11 +85,11 @@ func TestClonedJudgeCitesEventsFromBeforeTheClone(t *testing.T) {
 	p.send(2, 3, &raft.AppendEntries{Term: 1})
 	c.At(p.now+9, p.event+9)
 	c.Sent(2, 3, &raft.AppendEntries{Term: 1})
-	if v := p.j.Violations(); len(v) != 1 || v[0].Against.Text != "S1 began to lead term 1" {
-		t.Errorf("the original has the violations %+v, want one violation that cites S1's leadership", v)
+	if v := p.j.Violations(); expect.Len(t, "the original's violations after a second leader in term 1", v, 1) {
+		expect.Equal(t, "the event that the original cites", v[0].Against.Text, "S1 began to lead term 1")
 	}
-	if v := c.Violations(); len(v) != 2 || v[1].Against.Text != "S1 began to lead term 1" {
-		t.Errorf("the clone has the violations %+v, want two violations, the second citing S1's leadership", v)
+	if v := c.Violations(); expect.Len(t, "the clone's violations (a planted one and the second leader)", v, 2) {
+		expect.Equal(t, "the event that the clone cites", v[1].Against.Text, "S1 began to lead term 1")
 	}
 }
 
@@ -117,6 +120,9 @@ func TestAWrongResultCitesOnlyAnOperationThatConflictsWithIt(t *testing.T) {
 			}
 			relaxed = append(relaxed, &r)
 		}
+		if read == nil || cited == nil {
+			t.Fatalf("seed %d: %q cites %q, want both to be operations in the key's history", seed, v.Text, v.Against.Text)
+		}
 		citations[cited.kind]++
 
 		result := string(read.tail[:read.tailLen])
@@ -133,6 +139,6 @@ func TestAWrongResultCitesOnlyAnOperationThatConflictsWithIt(t *testing.T) {
 		}
 	}
 	if len(citations) != 3 {
-		t.Errorf("got the citations %v, want some of Gets, Puts and Appends", citations)
+		t.Errorf("the counts of cited operations by kind are %v, want some of Gets, Puts and Appends", citations)
 	}
 }
