@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -29,17 +30,17 @@ var cases = slices.Concat(raftCases, serviceCases, followerCases, transferCases)
 
 func TestEachCheckerCatchesItsViolationAndNoLegalRun(t *testing.T) {
 	for _, c := range cases {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(c.name+"/broken run", func(t *testing.T) {
 			p := led()
 			c.broken(p)
-			t.Log("checking the broken run")
 			wantOnly(t, p.j, c.want...)
 			if v := p.j.Final(); v.OK() {
 				t.Errorf("the verdict on the broken run is OK, want a violation of %q", c.want)
 			}
-			p = led()
+		})
+		t.Run(c.name+"/legal run", func(t *testing.T) {
+			p := led()
 			c.legal(p)
-			t.Log("checking the legal run")
 			wantOnly(t, p.j)
 			if v := p.j.Final(); !v.OK() {
 				t.Errorf("the verdict on the legal run is %+v, want OK", v)
@@ -64,7 +65,7 @@ func TestEveryPropertyHasACase(t *testing.T) {
 func TestPropertiesListsAllThatAreDeclared(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "types.go", nil, 0)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing types.go: %v", err)
 	}
 	var declared []Property
 	ast.Inspect(file, func(n ast.Node) bool {
@@ -86,8 +87,11 @@ func TestPropertiesListsAllThatAreDeclared(t *testing.T) {
 	listed := Properties()
 	slices.Sort(declared)
 	slices.Sort(listed)
-	if len(declared) == 0 || !slices.Equal(declared, listed) {
-		t.Errorf("types.go declares %q, but Properties() lists %q", declared, listed)
+	if len(declared) == 0 {
+		t.Fatal("found no Property constants in types.go, want them declared there")
+	}
+	if !slices.Equal(declared, listed) {
+		t.Errorf("Properties() differs from the constants in types.go:\n got %q\nwant %q", listed, declared)
 	}
 }
 
@@ -102,7 +106,5 @@ func TestViolationHasTimeServerAndProperty(t *testing.T) {
 		Text:    "S2 sent AppendEntries in term 1, but S1 was already that term's leader",
 		Against: Against{led, "S1 began to lead term 1"},
 	}
-	if got := p.j.Violations(); len(got) != 1 || got[0] != want {
-		t.Errorf("violations are %+v, want %+v", got, want)
-	}
+	expect.DeepEqual(t, "violations after S2 sent AppendEntries in S1's term", p.j.Violations(), []Violation{want})
 }

@@ -28,6 +28,6 @@ func TestCloneIgnoresLaterSnapshotsOfTheOriginal(t *testing.T) {
 	known := len(c.Violations())
 	c.Installed(3, &raft.Snapshot{Index: 12, Term: 1, Data: []byte("state"), Config: raft.Config{Voters: []raft.ID{1, 2, 3}}})
 	for _, v := range c.Violations()[known:] {
-		t.Errorf("installing a valid snapshot on the clone: got the violation %q, want none", v.Text)
+		t.Errorf("the clone installs the valid snapshot at index 12 after the original compacted at index 3: got the violation %q, want none", v.Text)
 	}
 }

@@ -19,7 +19,7 @@ func TestWriteAppliedAfterItsClientsNextWriteIsUndecided(t *testing.T) {
 	p.propose(1, 1, raft.EntryCommand, early)
 	p.replicate(1, 1, 2, 3)
 	p.apply(len(p.logs[1]), 1)
-	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Unknown)
+	expect.Equal(t, "Quick().Linearizable after C1's first Put was applied behind its second", p.j.Quick().Linearizable, Unknown)
 	// Each server decides whether its session table skips the command, so the judge can
 	// no longer check their stores.
 	p.j.Store(1, &kv.ServerStatus{Applied: raft.Index(len(p.logs[1])), Keys: []kv.KeyValue{{Key: "x", Value: []byte("a")}}})
@@ -39,7 +39,7 @@ func TestRetriedReadMayReturnTheValueAtItsLastEntry(t *testing.T) {
 	}
 	p.do(1, 2, app("x", "more"), "")
 	p.result(1, sum)
-	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Yes)
+	expect.Equal(t, "Quick().Linearizable after a Get returned the value at the last of its six entries", p.j.Quick().Linearizable, Yes)
 }
 
 func TestSequenceNumbersMayComeInAnyOrder(t *testing.T) {
@@ -56,10 +56,10 @@ func TestSequenceNumbersMayComeInAnyOrder(t *testing.T) {
 	}
 	expect.Equal(t, "operation of the unused sequence number 41", c.seqs.numberOf(41), 0)
 	wantOnly(t, p.j)
-	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Yes)
+	expect.Equal(t, "Quick().Linearizable after five Appends with unordered sequence numbers", p.j.Quick().Linearizable, Yes)
 }
 
-func TestMisbehavingClientsAreNamed(t *testing.T) {
+func TestContractViolationDescribesTheInvalidCall(t *testing.T) {
 	for _, c := range []struct {
 		want string
 		do   func(p *play)
@@ -82,13 +82,14 @@ func TestMisbehavingClientsAreNamed(t *testing.T) {
 		{"unknown kind 9", func(p *play) { p.j.Invoked(1, kv.Op{Kind: 9}) }},
 		{"there is no server S7", func(p *play) { p.j.Crashed(7) }},
 	} {
-		p := led()
-		c.do(p)
-		t.Logf("checking the case %q", c.want)
-		wantOnly(t, p.j, Contract)
-		if vs := p.j.Violations(); len(vs) != 1 || !strings.Contains(vs[0].Text, c.want) {
-			t.Errorf("got the violations %+v, want exactly one, containing %q", vs, c.want)
-		}
+		t.Run(c.want, func(t *testing.T) {
+			p := led()
+			c.do(p)
+			wantOnly(t, p.j, Contract)
+			if vs := p.j.Violations(); expect.Len(t, "violations", vs, 1) {
+				expect.Contains(t, "the violation", vs[0].Text, c.want)
+			}
+		})
 	}
 }
 
@@ -102,7 +103,7 @@ func TestTooManyOperationsOfAKeyAreNotSearched(t *testing.T) {
 	expect.Equal(t, "Final().Linearizable with only correct reads", p.j.Final().Linearizable, Yes)
 	p.j.Invoked(2, get("x"))
 	p.j.Returned(2, &kv.Result{Value: []byte("b")})
-	expect.Equal(t, "Final().Linearizable after a wrong read", p.j.Final().Linearizable, Unknown)
+	expect.Equal(t, "Final().Linearizable after a wrong read beyond maxKeyOperations", p.j.Final().Linearizable, Unknown)
 }
 
 func TestLinearizabilityViolationShortensLongValues(t *testing.T) {
@@ -157,7 +158,7 @@ func TestEntryDataModifiedInPlaceIsAViolation(t *testing.T) {
 					}
 				})
 				if has := slices.ContainsFunc(p.j.Violations(), func(v Violation) bool { return v.Property == c.want }); has != written {
-					t.Errorf("data modified = %t: %v violated = %t, want %t; the violations are %v", written, c.want, has, written, p.j.Violations())
+					t.Errorf("entry modified = %t: got the violations %q, want one of %q if and only if it was modified", written, reportOf(p.j), c.want)
 				}
 			}
 		})

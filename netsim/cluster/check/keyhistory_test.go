@@ -42,7 +42,7 @@ func checkOrder(t *testing.T, what string, h *KeyHistory) {
 			t.Fatalf("%s: operation %d of the order, %+v: swapped is %t, want %t", what, k+1, h.Operation(i), r.swapped, equal)
 		}
 		if r.kind == kv.Get && valueOf(state).digest() != r.resultDigest {
-			t.Fatalf("%s: operation %d of the order, %+v: want the result %q", what, k+1, h.Operation(i), state)
+			t.Fatalf("%s: operation %d of the order, %+v: the Get returned %q, want the value at that point, %q", what, k+1, h.Operation(i), h.Operation(i).ResultTail, state)
 		}
 		if h.ValueAfter(k+1) != tailOf(state) {
 			t.Fatalf("%s: operation %d of the order, %+v: value after it: got %q, want %q", what, k+1, h.Operation(i), h.ValueAfter(k+1), tailOf(state))
@@ -51,10 +51,10 @@ func checkOrder(t *testing.T, what string, h *KeyHistory) {
 			t.Fatalf("%s: operation %d of the order, %+v: rank: got %v, want %v", what, k+1, h.Operation(i), c.Rank, k+1)
 		}
 		if c.Point < r.callAt || c.Point > r.retAt {
-			t.Fatalf("%s: operation %d of the order, %+v: its point %v is outside the operation, want it between the call and the return", what, k+1, h.Operation(i), c.Point)
+			t.Fatalf("%s: operation %d of the order, %+v: its linearization point %v is outside the operation, want it between the call and the return", what, k+1, h.Operation(i), c.Point)
 		}
 		if k > 0 && c.Point < h.Calls[h.Order[k-1]].Point {
-			t.Fatalf("%s: operation %d of the order, %+v: its point %v is before the previous operation's, want ascending points", what, k+1, h.Operation(i), c.Point)
+			t.Fatalf("%s: operation %d of the order, %+v: its linearization point %v is before the previous operation's %v, want ascending points", what, k+1, h.Operation(i), c.Point, h.Calls[h.Order[k-1]].Point)
 		}
 	}
 	if i := slices.IndexFunc(h.Calls, func(c Call) bool { return c.Rank == 0 && !c.r.pending() }); i >= 0 {
@@ -64,11 +64,13 @@ func checkOrder(t *testing.T, what string, h *KeyHistory) {
 
 func TestTheOrderOfAKeyExplainsItsResults(t *testing.T) {
 	for seed := range uint64(30) {
-		h := keyHistory(register(rand.New(rand.NewPCG(seed, 1)), 4, 2, 80, seed%2 == 0, false), "key0")
-		if h.Linearizable != Yes {
-			t.Fatalf("seed %d: linearizable is %s (%s), want yes", seed, h.Linearizable, h.Reason)
-		}
-		checkOrder(t, fmt.Sprint("seed ", seed), h)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			h := keyHistory(register(rand.New(rand.NewPCG(seed, 1)), 4, 2, 80, seed%2 == 0, false), "key0")
+			if h.Linearizable != Yes {
+				t.Fatalf("linearizable is %s (%s), want yes", h.Linearizable, h.Reason)
+			}
+			checkOrder(t, "key0", h)
+		})
 	}
 }
 
@@ -89,7 +91,7 @@ func TestTruncatedKeyHistoryIsStillOrdered(t *testing.T) {
 	if h.Linearizable != Yes {
 		t.Fatalf("linearizable: got %v (%s), want %v", h.Linearizable, h.Reason, Yes)
 	}
-	expect.Equal(t, "truncated", h.Truncated, true)
+	expect.Equal(t, "Truncated with more than maxKeyOperations", h.Truncated, true)
 	if len(h.Calls) < maxKeyOperations {
 		t.Errorf("operations kept: got %v, want at least %v", len(h.Calls), maxKeyOperations)
 	}
@@ -157,32 +159,34 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 			t.Fatalf("seed %d, proof %v (%s): Porcupine's verdict on the proof alone: got %v, want %v", seed, h.Proof, h.Reason, got, porcupine.Illegal)
 		}
 		if len(h.Proof) > most {
-			t.Fatalf("seed %d, proof %v (%s): got %d operations, want at most %v: %+v", seed, h.Proof, h.Reason, len(h.Proof), most, h.Proof)
+			t.Fatalf("seed %d, proof %v (%s): got %d operations, want at most %v", seed, h.Proof, h.Reason, len(h.Proof), most)
 		}
 	}
 	for words, n := range rules {
 		if n == 0 {
-			t.Errorf("no reason contains %q, want at least one; the counts are %v", words, rules)
+			t.Errorf("no random history's reason contains %q, want each kind of proof covered; the counts are %v", words, rules)
 		}
 	}
 }
 
 func TestAProofInALongHistoryIsReduced(t *testing.T) {
-	for _, prefix := range []string{"", "a value that is longer than a preview "} {
-		p := led()
-		for i := range 300 {
-			p.invoke(1, put("x", fmt.Sprint(i)))
-			p.result(1, "")
-		}
-		p.invoke(1, put("x", prefix+"a"))
-		p.invoke(2, put("x", prefix+"b"))
-		for _, v := range []string{"a", "a", "b", "b", "a"} { // each Put takes effect only once
-			p.invoke(3, get("x"))
-			p.result(3, prefix+v)
-		}
-		h := keyHistory(p.j, "x")
-		expect.Equal(t, fmt.Sprintf("prefix %q: linearizable", prefix), h.Linearizable, No)
-		expect.DeepEqual(t, fmt.Sprintf("prefix %q: operations in the proof", prefix), h.Proof, []int{303, 305, 306})
+	for name, prefix := range map[string]string{"short values": "", "long values": "a value that is longer than a preview "} {
+		t.Run(name, func(t *testing.T) {
+			p := led()
+			for i := range 300 {
+				p.invoke(1, put("x", fmt.Sprint(i)))
+				p.result(1, "")
+			}
+			p.invoke(1, put("x", prefix+"a"))
+			p.invoke(2, put("x", prefix+"b"))
+			for _, v := range []string{"a", "a", "b", "b", "a"} { // each Put takes effect only once
+				p.invoke(3, get("x"))
+				p.result(3, prefix+v)
+			}
+			h := keyHistory(p.j, "x")
+			expect.Equal(t, "linearizable when Gets return a, a, b, b, a during one Put of each", h.Linearizable, No)
+			expect.DeepEqual(t, "operations in the proof (the Gets are 302 to 306) with the reason "+h.Reason, h.Proof, []int{303, 305, 306})
+		})
 	}
 }
 
@@ -198,7 +202,7 @@ func TestKeySearchGivesUpOnManyConcurrentAppends(t *testing.T) {
 	p.invoke(1, get("x"))
 	p.result(1, result)
 	h := keyHistory(p.j, "x")
-	expect.Equal(t, "linearizable", h.Linearizable, Unknown)
-	expect.DeepEqual(t, "order", h.Order, nil)
-	expect.DeepEqual(t, "proof", h.Proof, nil)
+	expect.Equal(t, "linearizable with 16 concurrent Appends", h.Linearizable, Unknown)
+	expect.DeepEqual(t, "order after giving up", h.Order, nil)
+	expect.DeepEqual(t, "proof after giving up", h.Proof, nil)
 }

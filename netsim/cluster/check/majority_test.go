@@ -68,7 +68,7 @@ func TestMajorityNeedsAServerThatCanWin(t *testing.T) {
 			c.run(p)
 			wantOnly(t, p.j)
 			if got := p.j.Majority(setOf(c.set)); got != c.want {
-				t.Errorf("got Majority(%v) = %t, want %t", c.set, got, c.want)
+				t.Errorf("can %v elect a leader (ConfigOnApply = %t)? Majority = %t, want %t", c.set, c.onApply, got, c.want)
 			}
 		})
 	}

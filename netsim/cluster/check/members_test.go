@@ -142,15 +142,16 @@ var memberCases = []violationCase{
 
 func TestMajoritiesFollowTheConfiguration(t *testing.T) {
 	for _, c := range memberCases {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(c.name+"/broken run", func(t *testing.T) {
 			p := enlarged()
 			c.broken(p)
 			if got := violatedProperties(p.j.Clone()); len(got) == 0 || got[0] != c.want[0] {
-				t.Errorf("in the broken run, the violated properties are %q, want %q first", got, c.want[0])
+				t.Errorf("the violated properties are %q, want %q first", got, c.want[0])
 			}
-			p = enlarged()
+		})
+		t.Run(c.name+"/legal run", func(t *testing.T) {
+			p := enlarged()
 			c.legal(p)
-			t.Log("checking the legal run")
 			wantOnly(t, p.j)
 		})
 	}
@@ -168,13 +169,13 @@ func TestCommittedConfigurationAfterASnapshotMustBeUsed(t *testing.T) {
 		at     raft.Index
 		want   []Property
 	}{
-		{"the latest, which is committed", 3, oldThree, 3, nil},
-		{"the latest, which is not committed", 2, oldThree, 3, nil},
-		{"the snapshot's, while the latest is not committed", 2, first, 2, nil},
-		{"the snapshot's, by its entry's index", 2, first, 0, nil},
-		{"the snapshot's, although a later one is committed", 3, first, 2, []Property{Contract}},
-		{"another one for that entry", 3, newThree, 3, []Property{Contract}},
-		{"none, from a machine without membership changes", 3, raft.Config{}, 0, nil},
+		{"reports the latest configuration, which is committed", 3, oldThree, 3, nil},
+		{"reports the latest configuration, which is not committed", 2, oldThree, 3, nil},
+		{"reports the snapshot's configuration, while the latest is not committed", 2, first, 2, nil},
+		{"reports the snapshot's configuration, by its entry's index", 2, first, 0, nil},
+		{"reports the snapshot's configuration, although a later one is committed", 3, first, 2, []Property{Contract}},
+		{"reports a wrong configuration for the latest entry", 3, newThree, 3, []Property{Contract}},
+		{"reports no configuration, from a machine without membership changes", 3, raft.Config{}, 0, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := enlarged()
@@ -193,35 +194,35 @@ func TestCommittedConfigurationAfterASnapshotMustBeUsed(t *testing.T) {
 func TestProgressNeedsAMajorityOfEveryPossibleConfig(t *testing.T) {
 	p := enlarged()
 	const s1, s2, s3, s4, s5 = 1, 2, 4, 8, 16
-	is := func(when string, set uint32, want bool) {
+	is := func(when string, set []raft.ID, want bool) {
 		t.Helper()
-		if got := p.j.Majority(set); got != want {
-			t.Errorf("%s: Majority(%05b) = %t, want %t (S1 is the lowest bit)", when, set, got, want)
+		if got := p.j.Majority(setOf(set)); got != want {
+			t.Errorf("%s: Majority(%v) = %t, want %t", when, set, got, want)
 		}
 	}
-	is("before the change", s1|s2, true)
-	is("before the change", s1|s4|s5, false)
+	is("with the voters S1, S2, S3", ids(1, 2), true)
+	is("with the voters S1, S2, S3", ids(1, 4, 5), false)
 	before := p.j.Reconfigured()
 	p.configure(1, 1, both)
 	if p.j.Reconfigured() == before {
 		t.Error("Reconfigured() didn't change after a configuration was appended, want it to rise")
 	}
-	is("with the joint configuration appended", s1|s2, false)
-	is("with the joint configuration appended", s1|s2|s4, true)
-	is("with the joint configuration appended", s2|s3, true) // they have not received it
+	is("with the joint configuration appended", ids(1, 2), false)
+	is("with the joint configuration appended", ids(1, 2, 4), true)
+	is("with the joint configuration appended", ids(2, 3), true) // they have not received it
 	if p.j.Members() != s1|s2|s3|s4|s5 {
-		t.Errorf("in joint consensus, Members() = %05b, want 11111", p.j.Members())
+		t.Errorf("in joint consensus, Members() = %05b, want 11111 (S1 to S5)", p.j.Members())
 	}
 	p.replicate(1, 1, 2, 4)
 	p.apply(2, 1)
-	is("with the joint configuration committed", s2|s3, false)
+	is("with the joint configuration committed", ids(2, 3), false)
 	p.configure(1, 1, newThree)
 	p.replicate(1, 1, 4, 5)
 	p.apply(3, 1)
-	is("after the change", s1|s4, true)
-	is("after the change", s2|s3, false)
+	is("after the change to S1, S4, S5", ids(1, 4), true)
+	is("after the change to S1, S4, S5", ids(2, 3), false)
 	if p.j.Members() != s1|s4|s5 {
-		t.Errorf("after the change, Members() = %05b, want 11001", p.j.Members())
+		t.Errorf("after the change, Members() = %05b, want 11001 (S5, S4 and S1)", p.j.Members())
 	}
 	wantOnly(t, p.j)
 }
@@ -236,12 +237,14 @@ func TestASnapshotNamesTheConfigurationThatWasCommitted(t *testing.T) {
 		{"other voters", newThree, []Property{StateMachineSafety}},
 		{"other learners", raft.Config{Voters: oldThree.Voters}, []Property{StateMachineSafety}},
 	} {
-		p := enlarged()
-		p.configure(1, 1, oldThree)
-		p.replicate(1, 1, 2)
-		p.apply(2, 1)
-		p.j.Compacted(1, 2, []byte("state"))
-		p.j.Installed(4, &raft.Snapshot{Index: 2, Term: 1, Config: c.names, Data: []byte("state")})
-		t.Run(c.name, func(t *testing.T) { wantOnly(t, p.j, c.want...) })
+		t.Run(c.name, func(t *testing.T) {
+			p := enlarged()
+			p.configure(1, 1, oldThree)
+			p.replicate(1, 1, 2)
+			p.apply(2, 1)
+			p.j.Compacted(1, 2, []byte("state"))
+			p.j.Installed(4, &raft.Snapshot{Index: 2, Term: 1, Config: c.names, Data: []byte("state")})
+			wantOnly(t, p.j, c.want...)
+		})
 	}
 }

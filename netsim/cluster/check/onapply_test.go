@@ -1,7 +1,6 @@
 package check
 
 import (
-	"strings"
 	"testing"
 
 	"raftarium/raft"
@@ -107,15 +106,13 @@ func TestConfigOnApplyCountsMajoritiesInTheAppliedConfiguration(t *testing.T) {
 			p.j.ConfigOnApply()
 			c.run(p)
 			if got := p.j.Violations(); c.want != "" {
-				if len(got) == 0 || !strings.Contains(got[0].Text, c.want) {
-					t.Errorf("got the violations %v, want the first to contain %q", got, c.want)
-				}
+				wantFirstViolation(t, got, c.want)
 				return
 			}
 			wantOnly(t, p.j)
 			p = enlarged()
 			if c.run(p); len(p.j.Violations()) == 0 {
-				t.Error("the same run without ConfigOnApply has no violation, want one")
+				t.Error("the same run without ConfigOnApply has no violation, want one: otherwise this case doesn't test ConfigOnApply")
 			}
 		})
 	}

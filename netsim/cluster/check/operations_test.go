@@ -3,7 +3,6 @@ package check
 import (
 	"bytes"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -23,23 +22,24 @@ func TestAnAbandonedOperationTakesEffectUntilItsClientMovesOn(t *testing.T) {
 			{"a window that starts after it ends it", 2, 3, "b"},
 			{"a window that contains it keeps it open", 2, 2, "ba"},
 		} {
-			s := newSessionRig(t, sessions, c.window)
-			session := s.register(1, 1)
-			abandoned := s.asks(1, 2, session, "a")
-			s.j.Abandoned(1, 2)
-			next := s.asks(1, 3, session, "b")
-			next.Lowest = c.lowest
-			s.applies(next, kv.Performed{})
-			s.j.Returned(1, &kv.Result{Seq: 3})
-			s.applies(abandoned, kv.Performed{Duplicate: c.want == "b"})
-			s.reads(1, 4, session, c.want)
+			t.Run(fmt.Sprintf("%s, %d sessions", c.name, sessions), func(t *testing.T) {
+				s := newSessionRig(t, sessions, c.window)
+				session := s.register(1, 1)
+				abandoned := s.asks(1, 2, session, "a")
+				s.j.Abandoned(1, 2)
+				next := s.asks(1, 3, session, "b")
+				next.Lowest = c.lowest
+				s.applies(next, kv.Performed{})
+				s.j.Returned(1, &kv.Result{Seq: 3})
+				s.applies(abandoned, kv.Performed{Duplicate: c.want == "b"})
+				s.reads(1, 4, session, c.want)
 
-			t.Logf("checking %q with %d sessions", c.name, sessions)
-			s.want("")
-			h := keyHistory(s.j, "x")
-			expect.Equal(t, fmt.Sprintf("%s, %d sessions: Quick().Linearizable", c.name, sessions), s.j.Quick().Linearizable, Yes)
-			expect.Equal(t, fmt.Sprintf("%s, %d sessions: the abandoned write is pending", c.name, sessions), h.Operation(0).Pending, true)
-			expect.Equal(t, fmt.Sprintf("%s, %d sessions: the abandoned write is in the order", c.name, sessions), h.Calls[0].Rank > 0, c.want == "ba")
+				s.want("")
+				h := keyHistory(s.j, "x")
+				expect.Equal(t, "Quick().Linearizable", s.j.Quick().Linearizable, Yes)
+				expect.Equal(t, "the abandoned write is pending", h.Operation(0).Pending, true)
+				expect.Equal(t, "the abandoned write is in the order", h.Calls[0].Rank > 0, c.want == "ba")
+			})
 		}
 	}
 }
@@ -50,8 +50,10 @@ func TestAbandonedWriteTakesEffectWhenItsEntryIsApplied(t *testing.T) {
 	s.j.Abandoned(1, 1)
 	s.j.At(5, 1)
 	s.applies(abandoned, kv.Performed{})
-	if h := keyHistory(s.j, "x"); h.Calls[0].Rank != 1 || h.Calls[0].Point != 5 {
-		t.Errorf("the write has rank %d at %v, want 1 at 5ns", h.Calls[0].Rank, h.Calls[0].Point)
+	h := keyHistory(s.j, "x")
+	if expect.Len(t, "operations on x", h.Calls, 1) {
+		expect.Equal(t, "the write's position in the order", h.Calls[0].Rank, 1)
+		expect.Equal(t, "the write's linearization point", h.Calls[0].Point, 5)
 	}
 }
 
@@ -152,8 +154,8 @@ func TestDeferredJudgeAdoptsTheRecordedViolationsAndProof(t *testing.T) {
 
 	p.j.Adopt(Violation{Property: ElectionSafety, Text: "recorded"})
 	p.vote(2, 3, 1)
-	if got := p.j.Violations(); len(got) != 1 || got[0].Text != "recorded" {
-		t.Errorf("the violations are %+v, want only the recorded one", got)
+	if got := p.j.Violations(); expect.Len(t, "violations after adopting one", got, 1) {
+		expect.Equal(t, "the adopted violation's text", got[0].Text, "recorded")
 	}
 
 	p.j.AdoptProof([]kv.Command{{Client: 1, Seq: 2, Op: put("x", "a")}, {Client: 2, Seq: 2, Op: get("x")}}, "recorded proof")
@@ -167,12 +169,12 @@ func TestDeferredJudgeAdoptsTheRecordedViolationsAndProof(t *testing.T) {
 	expect.DeepEqual(t, "x's proof", h.Proof, []int{0, 2})
 
 	p.j.OmitOrders("too long")
-	if h := keyHistory(p.j, "w"); h.Linearizable != Unknown || h.Reason != "too long" {
-		t.Errorf("after OmitOrders: linearizable is %s with the reason %q, want unknown and \"too long\"", h.Linearizable, h.Reason)
-	}
-	if h := keyHistory(p.j, "unused"); h.Linearizable != Yes || len(h.Calls) != 0 {
-		t.Errorf("the history of an unused key is %+v, want it linearizable and empty", h)
-	}
+	h = keyHistory(p.j, "w")
+	expect.Equal(t, "w is linearizable after OmitOrders", h.Linearizable, Unknown)
+	expect.Equal(t, "w's reason after OmitOrders", h.Reason, "too long")
+	h = keyHistory(p.j, "unused")
+	expect.Equal(t, "an unused key is linearizable", h.Linearizable, Yes)
+	expect.Len(t, "operations on an unused key", h.Calls, 0)
 }
 
 func TestAProofNamesItsOperationsAndTheirTimes(t *testing.T) {
@@ -204,11 +206,15 @@ func TestAProofNamesItsOperationsAndTheirTimes(t *testing.T) {
 			p.j.Returned(1, &kv.Result{Seq: 1, Swapped: true})
 		}, []int{0}, `C1's compare-and-swap from "z" to "b" *. No order explains this, even if *`},
 	} {
-		p := led()
-		c.run(p)
-		if h := keyHistory(p.j, "x"); !slices.Equal(h.Proof, c.proof) || !matches(h.Reason, c.want) {
-			t.Errorf("%s: the proof is %v: %s\nwant %v: %s", c.name, h.Proof, h.Reason, c.proof, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			p := led()
+			c.run(p)
+			h := keyHistory(p.j, "x")
+			expect.DeepEqual(t, "indices of the proof's operations", h.Proof, c.proof)
+			if !matches(h.Reason, c.want) {
+				t.Errorf("reason (* matches anything):\n got %s\nwant %s", h.Reason, c.want)
+			}
+		})
 	}
 }
 
@@ -221,9 +227,10 @@ func TestAStaleReadAmongManyOverlappingWritesIsProvedWithoutAFullSearch(t *testi
 	p.invoke(1, get("x"))
 	p.result(1, "")
 	h := p.j.KeyHistory("x")
-	if !h.Work(2000) || h.Linearizable != No {
-		t.Errorf("after 2000 steps, linearizable is %q, want a finished search that says no", h.Linearizable)
+	if !h.Work(2000) {
+		t.Fatal("the search is still running after 2000 steps, want it finished")
 	}
+	expect.Equal(t, "linearizable with a stale read", h.Linearizable, No)
 }
 
 func TestOperationWithoutAnEntryIsLinearizedAtItsMidpoint(t *testing.T) {
@@ -232,7 +239,7 @@ func TestOperationWithoutAnEntryIsLinearizedAtItsMidpoint(t *testing.T) {
 	p.idle(second)
 	p.result(1, "")
 	if got := keyHistory(p.j, "x").Calls[0].Point.Duration().Round(milli); got != 500*milli {
-		t.Errorf("the Get takes effect at %v, want 500ms", got)
+		t.Errorf("a Get from 0s to 1s takes effect at %v, want 500ms", got)
 	}
 }
 
@@ -242,7 +249,7 @@ func TestTheWitnessAcceptsTheValueAtTheInvocation(t *testing.T) {
 	p.invoke(2, get("x"))
 	p.do(1, 1, put("x", "b"), "")
 	p.result(2, "a")
-	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Yes)
+	expect.Equal(t, "Quick().Linearizable after a Get missed a concurrent Put", p.j.Quick().Linearizable, Yes)
 }
 
 func TestAFailedSearchNamesTheFirstResultThatNoOrderExplains(t *testing.T) {
@@ -257,7 +264,7 @@ func TestAFailedSearchNamesTheFirstResultThatNoOrderExplains(t *testing.T) {
 	p.j.Returned(1, &kv.Result{Seq: 1}) // it claims that it has not swapped
 	p.do(1, 3, put("x", "later"), "")
 	if got := reportOf(p.j); len(got) == 0 || !matches(got[len(got)-1], `linearizability: key "x": no order of the operations explains C1's cas *`) {
-		t.Errorf("the violations are %q, want the compare-and-swap as the last", got)
+		t.Errorf("the violations are %q, want the last to say that no order explains C1's cas", got)
 	}
 }
 
@@ -273,20 +280,20 @@ func TestThePageOfAHistoryShowsTheValueAfterEachOperation(t *testing.T) {
 	const quote = `\u0026#34;` // in HTML, and then in JSON
 	for _, state := range []string{quote + "one" + quote, quote + "onetwo" + quote, "36 bytes that end in " + quote + strings.Repeat("v", 24) + quote} {
 		if !strings.Contains(page.String(), state) {
-			t.Errorf("the page lacks the state %s", state)
+			t.Errorf("the page lacks the value %s", strings.ReplaceAll(state, quote, `"`))
 		}
 	}
 }
 
 func TestAnAbandonedOperationDoesNotHideAnUnreadableCommand(t *testing.T) {
 	stranger := kv.Command{Client: 9, Seq: 1, Op: put("x", "a")}
-	for _, command := range [][]byte{[]byte("?"), stranger.AppendTo(nil)} {
+	for name, command := range map[string][]byte{"an undecodable command": []byte("?"), "an unknown client's command": stranger.AppendTo(nil)} {
 		p := led()
 		p.invoke(1, put("x", "a"))
 		p.j.Abandoned(1, 1)
 		p.commitCommand(command)
 		if got := p.j.Quick().Linearizable; got != Unknown {
-			t.Errorf("after the command %q, Quick().Linearizable is %s, want unknown", command, got)
+			t.Errorf("after committing %s, Quick().Linearizable is %s, want unknown", name, got)
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 func TestProgressSettingsDeclareTheirOwnFields(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "progress.go", nil, 0)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing progress.go: %v", err)
 	}
 	types := map[string]ast.Expr{}
 	for node := range ast.Preorder(file) {

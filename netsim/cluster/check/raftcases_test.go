@@ -147,7 +147,7 @@ var raftCases = []violationCase{
 		},
 	},
 	{
-		name: "a late leader of an old term", want: []Property{LeaderCompleteness},
+		name: "a late leader of an old term lacks a committed entry", want: []Property{LeaderCompleteness},
 		broken: func(p *play) {
 			// Committed in term 1, before term 3 began. s2 is elected without the entry.
 			p.propose(1, 1, raft.EntryCommand, []byte("?"))
@@ -183,7 +183,7 @@ var raftCases = []violationCase{
 		},
 	},
 	{
-		name: "applied twice", want: []Property{StateMachineSafety},
+		name: "an entry applied twice", want: []Property{StateMachineSafety},
 		broken: func(p *play) {
 			p.j.Applied(3, p.logs[3][:1])
 		},
@@ -194,7 +194,7 @@ var raftCases = []violationCase{
 		},
 	},
 	{
-		name: "applied with a gap", want: []Property{StateMachineSafety},
+		name: "an entry applied with a gap", want: []Property{StateMachineSafety},
 		broken: func(p *play) {
 			p.propose(1, 1, raft.EntryNoOp, nil)
 			p.propose(1, 1, raft.EntryNoOp, nil)
@@ -241,7 +241,7 @@ var raftCases = []violationCase{
 		},
 	},
 	{
-		name: "other entries acknowledged than the leader has", want: []Property{AckDurable},
+		name: "acknowledged entries that differ from the leader's", want: []Property{AckDurable},
 		broken: func(p *play) {
 			p.save(2, raft.HardState{Term: 1, Vote: 1}, 2, noop(0, 2))
 			p.propose(1, 1, raft.EntryNoOp, nil)
@@ -258,7 +258,7 @@ var raftCases = []violationCase{
 	},
 	{
 		// D 10.2.1: a leader may send entries, and even commit them, before its own disk has them.
-		name: "a leader that saves later than it sends", want: []Property{AckDurable},
+		name: "an acknowledgement beyond the unsaved entries that a leader sent", want: []Property{AckDurable},
 		broken: func(p *play) {
 			p.send(1, 2, &raft.AppendEntries{Term: 1, PrevIndex: 1, Entries: []raft.Entry{noop(1, 2)}})
 			p.save(2, p.states[2], 2, noop(1, 2), noop(1, 3))
@@ -312,7 +312,7 @@ var raftCases = []violationCase{
 		},
 	},
 	{
-		name: "applied without a majority", want: []Property{AckDurable},
+		name: "an entry applied without a majority", want: []Property{AckDurable},
 		broken: func(p *play) {
 			p.propose(1, 1, raft.EntryNoOp, nil)
 			p.ask(2, p.states[2], 2, p.logs[1][1])

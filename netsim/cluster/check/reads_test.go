@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"strconv"
 	"testing"
 
@@ -26,17 +25,18 @@ func readsAside() (p *play, write func(c kv.ClientID, op kv.Op)) {
 
 func TestWitnessAcceptsAnyValueDuringAGet(t *testing.T) {
 	for _, value := range []string{"a", "b", "c"} {
-		p, write := readsAside()
-		write(1, put("x", "a"))
-		p.invoke(2, get("x"))
-		write(1, put("x", "b"))
-		write(1, put("y", "other"))
-		write(1, put("x", "c"))
-		p.result(2, value)
-		t.Logf("checking a read of %q", value)
-		wantOnly(t, p.j)
-		expect.Equal(t, fmt.Sprintf("read of %q: Quick().Linearizable", value), p.j.Quick().Linearizable, Yes)
-		expect.Equal(t, fmt.Sprintf("read of %q: Final().Linearizable without the witness", value), withoutWitness(p.j).Final().Linearizable, Yes)
+		t.Run("Get returns "+value, func(t *testing.T) {
+			p, write := readsAside()
+			write(1, put("x", "a"))
+			p.invoke(2, get("x"))
+			write(1, put("x", "b"))
+			write(1, put("y", "other"))
+			write(1, put("x", "c"))
+			p.result(2, value)
+			wantOnly(t, p.j)
+			expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Yes)
+			expect.Equal(t, "Final().Linearizable without the witness", withoutWitness(p.j).Final().Linearizable, Yes)
+		})
 	}
 }
 
@@ -48,14 +48,14 @@ func TestAStaleReadIsCaughtWhenItReturns(t *testing.T) {
 	p.result(2, "a")
 	vs := p.j.Violations()
 	if len(vs) != 1 {
-		t.Fatalf("got %d violations, want 1: %+v", len(vs), vs)
+		t.Fatalf("after Put a, Put b and a Get of a: got %d violations, want 1: %+v", len(vs), vs)
 	}
 	expect.Equal(t, "violated property", vs[0].Property, Linearizability)
 	expect.Contains(t, "the violation", vs[0].Text, `which returned "a"`)
 	v := p.j.Final()
 	expect.Equal(t, "Final().Linearizable", v.Linearizable, No)
-	expect.Equal(t, "violations in the final verdict", len(v.Violations), 1)
-	expect.Equal(t, "Final().Safety", v.Safety, true)
+	expect.Len(t, "violations in the final verdict", v.Violations, 1)
+	expect.Equal(t, "Final().Safety, which a stale read doesn't affect", v.Safety, true)
 }
 
 // Another order may explain a result that the witness does not accept: here, an
@@ -73,7 +73,7 @@ func TestReadInAnotherValidOrderIsNotStale(t *testing.T) {
 	p.replicate(1, 1, 2)
 	p.apply(len(p.logs[1]), 1)
 	p.result(1, "")
-	expect.Equal(t, "Final().Linearizable", p.j.Final().Linearizable, Yes)
+	expect.Equal(t, "Final().Linearizable after the late write is applied", p.j.Final().Linearizable, Yes)
 }
 
 func TestWitnessKeepsOldValuesWhileAGetIsOutstanding(t *testing.T) {
@@ -93,7 +93,7 @@ func TestWitnessKeepsOldValuesWhileAGetIsOutstanding(t *testing.T) {
 	c := p.j.Clone()
 	p.result(2, "seen")
 	expect.Equal(t, "Quick().Linearizable after reading an old but concurrent value", p.j.Quick().Linearizable, Yes)
-	expect.Equal(t, "Final().Linearizable", p.j.Final().Linearizable, Yes)
+	expect.Equal(t, "Final().Linearizable after reading an old but concurrent value", p.j.Final().Linearizable, Yes)
 	if len(p.j.Violations()) != 0 {
 		t.Errorf("got the violations %+v, want none", p.j.Violations())
 	}
@@ -130,8 +130,11 @@ func TestWitnessAcceptsTheValueAtAnyEntryOfAGet(t *testing.T) {
 		}
 		write(-1)
 		p.result(2, strconv.Itoa(answered))
-		if accepted := p.j.Quick().Linearizable == Yes; accepted != (answered < entries) {
-			t.Errorf("a Get returns the value %d: Quick().Linearizable is %s, want yes if and only if the value is below %d", answered, p.j.Quick().Linearizable, entries)
+		switch got := p.j.Quick().Linearizable; {
+		case answered < entries && got != Yes:
+			t.Errorf("a Get returns the value at its entry %d of %d: Quick().Linearizable is %s, want yes", answered+1, entries, got)
+		case answered == entries && got == Yes:
+			t.Error("a Get returns a value overwritten before it began: Quick().Linearizable is yes, want no or unknown")
 		}
 	}
 }

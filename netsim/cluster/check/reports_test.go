@@ -36,7 +36,7 @@ func reportOf(j *Judge) (lines []string) {
 func wantReport(t *testing.T, j *Judge, want ...string) {
 	t.Helper()
 	if got := reportOf(j); !slices.EqualFunc(got, want, matches) {
-		t.Errorf("got %d violations:\n%s\nwant %d (* matches anything):\n%s", len(got), strings.Join(got, "\n"), len(want), strings.Join(want, "\n"))
+		t.Errorf("got %d violations (property @log index: text <- earlier event):\n%s\nwant %d (* matches anything):\n%s", len(got), strings.Join(got, "\n"), len(want), strings.Join(want, "\n"))
 	}
 }
 
@@ -114,7 +114,9 @@ func TestJudgeReportsInvalidVotesAndLeaders(t *testing.T) {
 			p.apply(2, 1)
 		}, lines("leader completeness @2: * but S2, which leads term 2, does not have it <- S2 began to lead term 2", "acknowledged means durable @2: *")},
 	})
+}
 
+func TestDoubleVoteSaysWhetherTheFirstWasForItself(t *testing.T) {
 	for first, want := range map[raft.ID]bool{3: true, 1: false} {
 		p := led()
 		p.vote(3, first, 2)
@@ -133,23 +135,26 @@ func TestASoleVoterLeadsWithoutAMessage(t *testing.T) {
 		"it commits":          func(p *play) { p.apply(1, 1) },
 		"it reports its role": func(p *play) { p.reportLeader(1, 1, raft.None) },
 	} {
-		p := newPlay(1)
-		p.elect(1, 1)
-		sign(p)
-		p.j.Joined(2)
-		p.j.HandedOver(2, 1, 1, 0)
-		t.Logf("checking the case %q", name)
-		wantReport(t, p.j)
-		if got := p.j.Leaders(); got != 1 {
-			t.Errorf("%s: %d terms have had a leader, want 1", name, got)
-		}
+		t.Run(name, func(t *testing.T) {
+			p := newPlay(1)
+			p.elect(1, 1)
+			sign(p)
+			p.j.Joined(2)
+			p.j.HandedOver(2, 1, 1, 0)
+			wantReport(t, p.j)
+			if got := p.j.Leaders(); got != 1 {
+				t.Errorf("%d terms have had a leader, want 1", got)
+			}
 
-		p.save(1, p.states[1], 1, raft.Entry{Term: 1, Index: 1, Data: []byte("other")})
-		if got := violatedProperties(p.j); !slices.Contains(got, LeaderAppendOnly) {
-			t.Errorf("%s: after it rewrote its log, %q are violated, want leader append-only too", name, got)
-		}
+			p.save(1, p.states[1], 1, raft.Entry{Term: 1, Index: 1, Data: []byte("other")})
+			if got := violatedProperties(p.j); !slices.Contains(got, LeaderAppendOnly) {
+				t.Errorf("after it rewrote its log, %q are violated, want leader append-only too", got)
+			}
+		})
 	}
+}
 
+func TestASoleVoterDoesNotLeadWithoutItsOwnVote(t *testing.T) {
 	p := newPlay(1)
 	p.save(1, raft.HardState{Term: 1}, 1, noop(1, 1))
 	p.apply(1, 1)
@@ -350,35 +355,37 @@ func TestJudgeReportsWrongRequestsAndStores(t *testing.T) {
 
 func TestACompareAndSwapReturnsItsResultInTheLog(t *testing.T) {
 	for _, c := range []struct {
+		name    string
 		old     string
 		swapped bool
 		read    string
 		want    []string
 	}{
-		{"a", true, "b", nil},
-		{"z", false, "a", nil},
-		{"a", false, "b", lines(`linearizability: * C1's cas "x" "a" "b", which *`)},
-		{"z", true, "a", lines(`linearizability: * C1's cas "x" "z" "b", which *`)},
+		{"a match swaps", "a", true, "b", nil},
+		{"a mismatch doesn't swap", "z", false, "a", nil},
+		{"a match wrongly reports no swap", "a", false, "b", lines(`linearizability: * C1's cas "x" "a" "b", which *`)},
+		{"a mismatch wrongly reports a swap", "z", true, "a", lines(`linearizability: * C1's cas "x" "z" "b", which *`)},
 	} {
-		p := led()
-		p.do(1, 1, put("x", "a"), "")
-		p.commitCommand(p.invoke(1, kv.Op{Kind: kv.CompareAndSwap, Key: "x", Old: c.old, Value: "b"}))
-		p.j.Returned(1, &kv.Result{Seq: 2, Swapped: c.swapped})
-		p.invoke(2, get("x"))
-		p.result(2, c.read)
+		t.Run(c.name, func(t *testing.T) {
+			p := led()
+			p.do(1, 1, put("x", "a"), "")
+			p.commitCommand(p.invoke(1, kv.Op{Kind: kv.CompareAndSwap, Key: "x", Old: c.old, Value: "b"}))
+			p.j.Returned(1, &kv.Result{Seq: 2, Swapped: c.swapped})
+			p.invoke(2, get("x"))
+			p.result(2, c.read)
 
-		t.Logf("checking a swap from %q that returns %t", c.old, c.swapped)
-		wantReport(t, p.j, c.want...)
-		want := Yes
-		if c.want != nil {
-			want = No // already at the return
-		}
-		if got := p.j.Quick().Linearizable; got != want {
-			t.Errorf("%+v: the quick verdict is %s, want %s", c, got, want)
-		}
-		if _, suspect := p.j.Keys(); len(suspect) != len(c.want) {
-			t.Errorf("%+v: the suspect keys are %q, want %d of them", c, suspect, len(c.want))
-		}
+			wantReport(t, p.j, c.want...)
+			want := Yes
+			if c.want != nil {
+				want = No // already at the return
+			}
+			if got := p.j.Quick().Linearizable; got != want {
+				t.Errorf("Quick().Linearizable is %s, want %s", got, want)
+			}
+			if _, suspect := p.j.Keys(); len(suspect) != len(c.want) {
+				t.Errorf("the suspect keys are %q, want %d of them", suspect, len(c.want))
+			}
+		})
 	}
 }
 
@@ -464,7 +471,11 @@ func TestAFloodOfViolationsKeepsTheFirstOnes(t *testing.T) {
 		p.invoke(2, put("y", "lost"))
 		p.result(2, "")
 	}
-	if got := reportOf(p.j); len(got) != MaxViolations || !matches(got[0], "exactly once @2: S2 executed * again *") {
-		t.Errorf("got %d violations, starting with %q; want %d, the first about S2's repeated execution", len(got), got[:min(1, len(got))], MaxViolations)
+	got := reportOf(p.j)
+	if len(got) != MaxViolations {
+		t.Fatalf("%d violations are kept, want MaxViolations = %d", len(got), MaxViolations)
+	}
+	if want := "exactly once @2: S2 executed * again *"; !matches(got[0], want) {
+		t.Errorf("the first violation is %q, want %q (* matches anything)", got[0], want)
 	}
 }

@@ -183,7 +183,7 @@ var serviceCases = []violationCase{
 		},
 	},
 	{
-		name: "a stall", want: []Property{Progress},
+		name: "a client waits beyond the bound without a fault", want: []Property{Progress},
 		broken: func(p *play) {
 			p.j.Calm(p.j.now.At, 0)
 			p.invoke(1, get("x"))
@@ -255,7 +255,7 @@ var serviceCases = []violationCase{
 		},
 	},
 	{
-		name: "leaders that each probe once", want: []Property{Progress},
+		name: "a stall under successive leaders that each probe once", want: []Property{Progress},
 		broken: func(p *play) {
 			p.j.Patient(true)
 			p.j.Calm(p.j.now.At, 0)
@@ -303,7 +303,7 @@ var serviceCases = []violationCase{
 		},
 	},
 	{
-		name: "invalid Saves", want: []Property{Contract},
+		name: "Saves with wrong indices and sequence numbers", want: []Property{Contract},
 		broken: func(p *play) {
 			p.ask(1, p.states[1], 1<<30, noop(1, 1<<30))
 			p.ask(1, p.states[1], 0, noop(1, 2))

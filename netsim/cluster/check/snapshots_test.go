@@ -1,6 +1,7 @@
 package check
 
 import (
+	"fmt"
 	"math"
 	"testing"
 
@@ -86,7 +87,7 @@ func TestJudgeChecksSnapshotsAgainstTheLog(t *testing.T) {
 		{"a snapshot with another term", []Property{StateMachineSafety}, func(p *play) {
 			p.j.Installed(2, &raft.Snapshot{Index: 4, Term: 2, Data: []byte("aaa")})
 		}},
-		{"an older snapshot", []Property{StateMachineSafety}, func(p *play) {
+		{"installing a snapshot below the applied index", []Property{StateMachineSafety}, func(p *play) {
 			p.j.Installed(1, &upToFour) // it has already applied index 5
 		}},
 		{"a restored store that differs from the log's result", []Property{ExactlyOnce}, func(p *play) {
@@ -120,10 +121,10 @@ func TestJudgeChecksSnapshotsAgainstTheLog(t *testing.T) {
 			p.crash(3)
 			p.j.StartedFrom(3, p.states[3], &raft.Snapshot{Index: 2, Term: 1}, nil)
 		}},
-		{"entries in place of a snapshot", []Property{Contract}, func(p *play) {
+		{"saving entries that overlap the snapshot", []Property{Contract}, func(p *play) {
 			p.cover(3, &upToFour, 4, p.logs[3][3:]...)
 		}},
-		{"entries behind a gap", []Property{Contract}, func(p *play) {
+		{"saving entries with a gap after the snapshot", []Property{Contract}, func(p *play) {
 			p.cover(3, &upToFour, 7, noop(1, 7))
 		}},
 		{"an acknowledgement that a snapshot covers", nil, func(p *play) {
@@ -145,8 +146,7 @@ func TestJudgeChecksSnapshotsAgainstTheLog(t *testing.T) {
 			p := folded()
 			tc.do(p)
 			wantOnly(t, p.j, tc.want...)
-			t.Log("checking a clone of the judge")
-			wantOnly(t, p.j.Clone(), tc.want...)
+			t.Run("cloned judge", func(t *testing.T) { wantOnly(t, p.j.Clone(), tc.want...) })
 		})
 	}
 }
@@ -156,19 +156,21 @@ func TestNoSnapshotMakesTheJudgePanic(t *testing.T) {
 	indices := []raft.Index{0, 1, 4, 5, 6, 1 << 20, maxIndex, 1 << 31, math.MaxUint64}
 	for _, a := range indices {
 		for _, b := range indices {
-			p := folded()
-			s := &raft.Snapshot{Index: a, Data: []byte("aaa")}
-			p.j.Compacted(2, a, s.Data)
-			p.cover(2, s, int(min(b, 1<<31-1)), noop(1, 6))
-			p.cover(2, &raft.Snapshot{Index: b}, 0)
-			p.j.Installed(2, s)
-			p.j.Restored(2, holding("aaa", b))
-			p.j.Applied(2, []raft.Entry{{Index: b, Term: 1}})
-			p.j.Crashed(2)
-			p.j.StartedFrom(2, p.states[2], s, []raft.Entry{noop(1, 5), noop(1, 6)})
-			p.j.StartedFrom(2, p.states[2], &raft.Snapshot{Index: b}, nil)
-			p.j.Installed(2, nil)
-			p.j.Final()
+			t.Run(fmt.Sprintf("indices %d and %d", a, b), func(t *testing.T) {
+				p := folded()
+				s := &raft.Snapshot{Index: a, Data: []byte("aaa")}
+				p.j.Compacted(2, a, s.Data)
+				p.cover(2, s, int(min(b, 1<<31-1)), noop(1, 6))
+				p.cover(2, &raft.Snapshot{Index: b}, 0)
+				p.j.Installed(2, s)
+				p.j.Restored(2, holding("aaa", b))
+				p.j.Applied(2, []raft.Entry{{Index: b, Term: 1}})
+				p.j.Crashed(2)
+				p.j.StartedFrom(2, p.states[2], s, []raft.Entry{noop(1, 5), noop(1, 6)})
+				p.j.StartedFrom(2, p.states[2], &raft.Snapshot{Index: b}, nil)
+				p.j.Installed(2, nil)
+				p.j.Final()
+			})
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -35,7 +36,18 @@ func (p *play) stores(indices ...uint64) {
 	p.eachSecond(func(i uint64) { p.save(3, p.states[3], int(i), p.logs[1][i-1]) }, indices...)
 }
 
-func TestRepeatedRepairStepsDoNotCountAsProgress(t *testing.T) {
+// wantStall checks whether the judge has reported a stall so far.
+func wantStall(t *testing.T, j *Judge, want bool) {
+	t.Helper()
+	switch v := j.Quick(); {
+	case want && v.Progress != No:
+		t.Errorf("the judge reports no stall, want one; its progress verdict is %q", progressText(v))
+	case !want && v.Progress == No:
+		t.Errorf("the judge reports a stall, want none; its progress verdict is %q", progressText(v))
+	}
+}
+
+func TestOnlyNewRepairStepsCountAsProgress(t *testing.T) {
 	fault := func(p *play) { p.require(Duties{Judged: true, From: p.now}) }
 	for name, c := range map[string]struct {
 		steps  func(p *play)
@@ -102,16 +114,16 @@ func TestRepeatedRepairStepsDoNotCountAsProgress(t *testing.T) {
 			p.receives(5, 10, 20, 30, 40, 50)
 		}, false},
 	} {
-		p := ledWith(Config{})
-		p.commitWith(2, 3)
-		for range 8 {
-			p.commitWith(2)
-		}
-		p.require(Duties{Judged: true})
-		c.steps(p)
-		if v := p.j.Quick(); (v.Progress == No) != c.stalls {
-			t.Errorf("%s: progress is %s, want a reported stall = %t", name, progressText(v), c.stalls)
-		}
+		t.Run(name, func(t *testing.T) {
+			p := ledWith(Config{})
+			p.commitWith(2, 3)
+			for range 8 {
+				p.commitWith(2)
+			}
+			p.require(Duties{Judged: true})
+			c.steps(p)
+			wantStall(t, p.j, c.stalls)
+		})
 	}
 }
 
@@ -124,26 +136,24 @@ func TestRefusalsDoNotExcuseAStallOnceTheFollowerHasTheOldEntries(t *testing.T) 
 		p.replicate(1, 1, 3)
 		p.refuses(1, uint64(len(p.logs[1])+1))
 	}
-	if v := p.j.Quick(); v.Progress != No {
-		t.Errorf("progress is %s, want a stall", progressText(v))
-	}
+	wantStall(t, p.j, true)
 }
 
 func TestLogRepairsExcuseAStallForAtMostFourLeadersInARow(t *testing.T) {
 	for leaders, want := range map[raft.Term]bool{4: false, 5: true} {
-		p := ledWith(Config{})
-		p.j.Patient(true)
-		p.j.Calm(p.now, all)
-		p.invoke(1, get("y"))
-		for term := raft.Term(2); term < 2+leaders; term++ {
-			p.elect(1, term, 2)
-			probe := func(i uint64) { p.send(1, 3, &raft.AppendEntries{Term: term, PrevIndex: raft.Index(i)}) }
-			probe(9)
-			p.eachSecond(probe, 8, 7, 6)
-		}
-		if v := p.j.Quick(); (v.Progress == No) != want {
-			t.Errorf("%d leaders: progress is %s, want a reported stall = %t", leaders, progressText(v), want)
-		}
+		t.Run(fmt.Sprintf("%d leaders", leaders), func(t *testing.T) {
+			p := ledWith(Config{})
+			p.j.Patient(true)
+			p.j.Calm(p.now, all)
+			p.invoke(1, get("y"))
+			for term := raft.Term(2); term < 2+leaders; term++ {
+				p.elect(1, term, 2)
+				probe := func(i uint64) { p.send(1, 3, &raft.AppendEntries{Term: term, PrevIndex: raft.Index(i)}) }
+				probe(9)
+				p.eachSecond(probe, 8, 7, 6)
+			}
+			wantStall(t, p.j, want)
+		})
 	}
 }
 
@@ -158,7 +168,7 @@ func TestAFollowersStallCountsFromItsLastStep(t *testing.T) {
 
 	violations := p.j.Violations()
 	got := p.j.AdvancedAt(3)
-	expect.Equal(t, "AdvancedAt(3)", got, want)
+	expect.Equal(t, "AdvancedAt(S3), the time of its first refusal at the lowest index", got, want)
 	if len(violations) != 1 {
 		t.Fatalf("got %d violations, want 1: %+v", len(violations), violations)
 	}
@@ -219,11 +229,11 @@ func TestServerThatAppliesInBatchesStallsOnlyIfItStops(t *testing.T) {
 		"a leader moves":   {leader, 1, []uint64{1, 2, 3, 4, 5, 6}, false},
 		"a leader stops":   {leader, 1, []uint64{1, 2, 2, 2, 2, 2}, true},
 	} {
-		p := c.play()
-		p.applies(c.id, c.indices...)
-		if v := p.j.Quick(); (v.Progress == No) != c.stalls {
-			t.Errorf("%s: progress is %s, want a reported stall = %t", name, progressText(v), c.stalls)
-		}
+		t.Run(name, func(t *testing.T) {
+			p := c.play()
+			p.applies(c.id, c.indices...)
+			wantStall(t, p.j, c.stalls)
+		})
 	}
 }
 
@@ -240,7 +250,7 @@ func TestRepairEndsAtTheLeadersLastEntryBeforeItsElection(t *testing.T) {
 		p.send(3, 1, &raft.AppendEntriesReply{Term: 2, Success: true, Index: raft.Index(index)})
 		want := index > 2 && index <= 9 // the first acknowledgement repairs nothing
 		if got := p.j.Nearer() == p.now; got != want {
-			t.Errorf("index %d: counts as progress of the log repair = %t, want %t", index, got, want)
+			t.Errorf("acknowledging index %d counts as log repair: got %t, want %t (only 3 to 9 count)", index, got, want)
 		}
 	}
 }
@@ -260,7 +270,7 @@ func TestFallingProbesCountAsRepairAfterAHeartbeatAtIndexZero(t *testing.T) {
 		p.send(1, 3, &raft.AppendEntries{Term: 2, PrevIndex: c.index})
 		p.send(3, 1, &raft.AppendEntriesReply{Term: 2, Index: c.index})
 		if got := p.j.Nearer() == p.now; got != c.isStep {
-			t.Errorf("refusal %d, at index %d: counts as progress of the log repair = %t, want %t", i, c.index, got, c.isStep)
+			t.Errorf("refusal %d, at index %d, counts as log repair: got %t, want %t (only a fall to a new lowest index counts)", i+1, c.index, got, c.isStep)
 		}
 	}
 }
@@ -270,18 +280,16 @@ func TestSnapshotChunksCountAsRepairOnlyBeforeTheLeadersFirstCommit(t *testing.T
 	p.j.Patient(true)
 	p.commitWith(2)
 	p.elect(1, 2, 2)
-	check := func(have uint64, want bool) {
+	check := func(what string, have uint64, want bool) {
 		t.Helper()
 		p.chunk(2, have)
-		if got := p.j.Nearer() == p.now; got != want {
-			t.Errorf("a reply with %d bytes of the snapshot: counts as progress of the log repair = %t, want %t", have, got, want)
-		}
+		expect.Equal(t, what+" counts as log repair", p.j.Nearer() == p.now, want)
 	}
 
-	check(10, true)
-	check(10, false)
-	check(20, true)
+	check("the first chunk", 10, true)
+	check("a repeated chunk", 10, false)
+	check("the second chunk", 20, true)
 	p.replicate(1, 2, 2)
 	p.apply(3, 1)
-	check(30, false)
+	check("a chunk after the leader's first commit", 30, false)
 }

@@ -59,10 +59,12 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 			relaxed = append(relaxed, &r)
 		}
 		if got, _ := linearize(relaxed, finalSteps); got != porcupine.Illegal {
-			t.Fatalf("seed %d: Porcupine's verdict on the proof %v (%s) is %s, want Illegal", seed, h.Proof, h.Reason, got)
+			t.Fatalf("seed %d: Porcupine's verdict on the counterexample alone (operations %v: %s) is %s, want Illegal", seed, h.Proof, h.Reason, got)
 		}
 	}
-	if answers[Yes] < 100 || answers[No] < 100 {
-		t.Errorf("the answers are one-sided: %v, want at least 100 each of yes and no", answers)
+	for _, verdict := range []Answer{Yes, No} {
+		if answers[verdict] < 100 {
+			t.Errorf("%d random histories have the verdict %q, want at least 100 to cover it", answers[verdict], verdict)
+		}
 	}
 }

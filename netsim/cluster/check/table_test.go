@@ -34,7 +34,7 @@ func TestClonesOfATableBehaveLikeCopies(t *testing.T) {
 		}
 		for i, want := range models[from] {
 			if got := tableGet(&tables[from], i); got != want {
-				t.Fatalf("round %d, table %d: element %d is %d, want %d", round, from, i, got, want)
+				t.Fatalf("round %d, table %d: element %d is %d, want %d as in a slice with the same edits", round, from, i, got, want)
 			}
 		}
 	}
@@ -53,7 +53,7 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 		tableShareChunk(&b, k, &a, k)
 	}
 	for k, want := range []bool{true, false, true} {
-		expect.Equal(t, fmt.Sprintf("chunk %d is shared", k), chunkArray(&b.chunks[k]) == chunkArray(&a.chunks[k]), want)
+		expect.Equal(t, fmt.Sprintf("chunk %d is shared between two tables that differ only in chunk 1", k), chunkArray(&b.chunks[k]) == chunkArray(&a.chunks[k]), want)
 	}
 	tableTruncate(&b, 10)
 	for range 2 * chunkLen {
@@ -61,7 +61,7 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 	}
 	for i := range a.n {
 		if tableGet(&a, i) != uint64(i) {
-			t.Fatalf("element %d of the other table became %d, want %d", i, tableGet(&a, i), i)
+			t.Fatalf("after rewriting one table, element %d of the other became %d, want %d", i, tableGet(&a, i), i)
 		}
 		want := uint64(1000)
 		if i < 10 {
@@ -90,7 +90,7 @@ func TestMemoryOfACloneIsNotReused(t *testing.T) {
 	}
 	for i := range c.n {
 		if got := tableGet(&c, i); got != uint64(i) {
-			t.Fatalf("element %d of the clone is %d, want %d", i, got, i)
+			t.Fatalf("after the original replaced its chunks and grew, element %d of the clone is %d, want %d", i, got, i)
 		}
 	}
 }

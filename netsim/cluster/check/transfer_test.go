@@ -33,7 +33,7 @@ var transferCases = []violationCase{
 		},
 	},
 	{
-		name: "a transfer that did not happen", want: []Property{Contract},
+		name: "a transfer reported as done before its target campaigned", want: []Property{Contract},
 		broken: func(p *play) { p.j.HandedOver(1, 2, 2, 1) },
 		legal: func(p *play) {
 			p.send(1, 2, &raft.TimeoutNow{Term: 1})
@@ -44,12 +44,12 @@ var transferCases = []violationCase{
 		},
 	},
 	{
-		name: "a transfer to somebody else", want: []Property{Contract},
+		name: "a transfer reported as done with the wrong leader", want: []Property{Contract},
 		broken: func(p *play) { p.j.HandedOver(1, 2, 1, 1) },
 		legal:  func(p *play) { p.j.HandedOver(1, 1, 1, 1) },
 	},
 	{
-		name: "a change of membership that did not happen", want: []Property{Contract},
+		name: "a membership change reported as done but never appended", want: []Property{Contract},
 		broken: func(p *play) { p.j.ChangeDone(1, ids(1, 2), nil) },
 		legal: func(p *play) {
 			p.j.ChangeDone(1, ids(1, 2, 3), nil) // there was nothing to change
@@ -66,7 +66,7 @@ var transferCases = []violationCase{
 		},
 	},
 	{
-		name: "a change of membership that is not committed", want: []Property{Contract},
+		name: "a membership change reported as done before its commit", want: []Property{Contract},
 		broken: func(p *play) {
 			p.configure(1, 1, raft.Config{Voters: ids(1, 2), Learners: ids(3)})
 			p.knows(1, 1)

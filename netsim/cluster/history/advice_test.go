@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 )
 
@@ -71,13 +72,15 @@ func TestFollowingTheAdviceGivesTheRightAnswer(t *testing.T) {
 		{put + "c2 2 3 get X 1", "spell them the same", []string{"X", "x"}, check.Yes},
 		{"client end start op\nc1 1 0 put x 1", "client, start, end", []string{"end start", "start end", "1 0", "0 1"}, check.Yes},
 	} {
-		if got := response(c.text); !strings.Contains(got, c.advice) {
-			t.Errorf("%q: got %q, want the advice %q", c.text, got, c.advice)
-		}
-		corrected := strings.NewReplacer(c.edits...).Replace(c.text)
-		if a := answer(t, corrected); a.Linearizable != c.want {
-			t.Errorf("after following the advice, %q: linearizable is %s, want %s", corrected, a.Linearizable, c.want)
-		}
+		t.Run(c.advice, func(t *testing.T) {
+			if got := response(c.text); !strings.Contains(got, c.advice) {
+				t.Errorf("response to the history %q:\n got %q\nwant the advice %q in it", c.text, got, c.advice)
+			}
+			corrected := strings.NewReplacer(c.edits...).Replace(c.text)
+			if a := answer(t, corrected); a.Linearizable != c.want {
+				t.Errorf("after following the advice, %q: linearizable is %s, want %s", corrected, a.Linearizable, c.want)
+			}
+		})
 	}
 }
 
@@ -97,16 +100,19 @@ func TestThousandsSeparatorsAreNeverCalledDecimalCommas(t *testing.T) {
 
 		want := "remove it from every time, like " + strings.ReplaceAll(grouped, ",", "")
 		if got := response(text); !strings.Contains(got, want) {
-			t.Fatalf("%q: got %q, want the advice %q", text, got, want)
+			t.Fatalf("response to the history %q:\n got %q\nwant the advice %q in it", text, got, want)
 		}
 		if !Is(text) {
-			t.Fatalf("Is(%q) = false, want true", text)
+			t.Fatalf("Is(%q) = false, want it recognized as a history", text)
 		}
 	}
+}
+
+func TestCommaBetweenTimesOrInAValueIsNotAThousandsSeparator(t *testing.T) {
 	for _, text := range []string{"c1 100,200 put x 1", "c1,100,200,put x 1", "c1 [100,200] put x 1", `c1 100 200 put x "1,300"`} {
-		if o := answer(t, text).Ops[0]; o.Start != 100*unit || o.End != 200*unit {
-			t.Errorf("%q: got the times %v and %v, want 100 and 200", text, o.Start, o.End)
-		}
+		o := answer(t, text).Ops[0]
+		expect.Equal(t, fmt.Sprintf("start of %q", text), o.Start, 100*unit)
+		expect.Equal(t, fmt.Sprintf("end of %q", text), o.End, 200*unit)
 	}
 }
 
@@ -125,7 +131,7 @@ func TestTheNameOfAnErrorIsAValueOnlyIfItWasWritten(t *testing.T) {
 			"c1 0 1 put x " + name[:2] + "\nc1 2 3 append x " + name[2:] + get: "Yes",
 		} {
 			if got := response(text); !strings.HasPrefix(got, want) {
-				t.Errorf("%q: got %q, want it to start with %q", text, got, want)
+				t.Errorf("response to the history %q: got %q, want it to start with %q", text, got, want)
 			}
 		}
 	}

@@ -41,10 +41,12 @@ func TestCheckAgreesWithTheSimulationsJudge(t *testing.T) {
 		}
 		got, want := j.Final().Linearizable, h.Check().Linearizable
 		if answers[want]++; got != want {
-			t.Fatalf("seed %d: linearizable is %s for the judge and %s for Check, want them to agree on\n%s", seed, got, want, table(h))
+			t.Fatalf("seed %d: linearizable is %s for the judge and %s for Check, want them to agree on this history (client, start, end, operation):\n%s", seed, got, want, table(h))
 		}
 	}
-	if answers[check.Yes] < 100 || answers[check.No] < 100 {
-		t.Errorf("the answers are one-sided: %v, want at least 100 each of yes and no", answers)
+	for _, verdict := range []check.Answer{check.Yes, check.No} {
+		if answers[verdict] < 100 {
+			t.Errorf("%d random histories have the verdict %q, want at least 100 to cover it", answers[verdict], verdict)
+		}
 	}
 }

@@ -3,7 +3,6 @@ package history
 import (
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
@@ -25,7 +24,7 @@ func TestLaterWritesDoNotChangeTheReason(t *testing.T) {
 		text.WriteString("c2 50 51 get x -> 0\nc1 52 53 put x 0\n")
 		want := answer(t, text.String()).Reason
 		if got := answer(t, text.String()+later.String()).Reason; got != want {
-			t.Errorf("%d writes: with later writes, the reason is %q, want %q as without them", writes, got, want)
+			t.Errorf("stale read after %d writes: 20 later writes change the reason:\n got %q\nwant %q", writes, got, want)
 		}
 	}
 }
@@ -44,8 +43,11 @@ func TestALongHistoryGetsAReason(t *testing.T) {
 	a := h.Check()
 	expect.Len(t, "results in the proof", a.Proof, 1)
 	expect.Contains(t, "reason", a.Reason, want)
+}
 
-	_, err = ReadLong(strings.Repeat("c 0 1 put x 1\n", maxLongOps+1))
+func TestReadLongRefusesTooManyOperations(t *testing.T) {
+	slow.Test(t, "reads a long history")
+	_, err := ReadLong(strings.Repeat("c 0 1 put x 1\n", maxLongOps+1))
 	if err == nil || !strings.HasPrefix(err.Error(), "line 10001: ") {
 		t.Errorf("ReadLong with one operation too many: got the error %v, want one in line 10001", err)
 	}
@@ -77,15 +79,19 @@ func TestStaleReadIsFoundInAHistoryTooHardForAFullSearch(t *testing.T) {
 		{"valid with repeated values", overlapping(2, "put") + rounds(400, -1, 5), check.Unknown},
 		{"valid with many overlaps", overlapping(30, "put") + rounds(400, -1, 400), check.Unknown},
 	} {
-		h, err := ReadLong(c.text)
-		if err != nil {
-			t.Fatalf("%s: ReadLong: %v", c.name, err)
-		}
-		a := h.checkWithin(limit)
-		expect.Equal(t, c.name+": linearizable", a.Linearizable, c.want)
-		if (c.want == check.No) != (len(a.Proof) == 1) {
-			t.Errorf("%s: got the proof %v, want a single result if and only if the answer is no", c.name, a.Proof)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			h, err := ReadLong(c.text)
+			if err != nil {
+				t.Fatalf("ReadLong: %v", err)
+			}
+			a := h.checkWithin(limit)
+			expect.Equal(t, "linearizable within 1% of the search budget", a.Linearizable, c.want)
+			if c.want == check.No {
+				expect.Len(t, "results in the proof", a.Proof, 1)
+			} else if len(a.Proof) == 1 {
+				t.Errorf("operation %d is blamed, want no proof against a valid history", a.Proof[0])
+			}
+		})
 	}
 }
 
@@ -124,19 +130,25 @@ func TestAHistoryWithoutOverlapsAlwaysGetsItsAnswer(t *testing.T) {
 	limit := fullBudget / maxLongOps * budget(2*writes)
 	for _, keys := range []int{1, 4, 50} {
 		for wrong, want := range map[int]check.Answer{-1: check.Yes, writes - 2: check.No} {
-			h, err := ReadLong(sequential(random, writes, keys, wrong))
-			if err != nil {
-				t.Fatalf("%d keys, wrong read %d: ReadLong: %v", keys, wrong, err)
-			}
-			a := h.checkWithin(limit)
-			hasFinals := !slices.ContainsFunc(a.Finals, func(o Outcomes) bool { return !o.Complete })
-			hasReason := len(a.Proof) == 1 && a.Minimal && strings.Contains(a.Reason, "can return only")
-			expect.Equal(t, fmt.Sprintf("%d keys, wrong read %d: linearizable", keys, wrong), a.Linearizable, want)
-			expect.Equal(t, fmt.Sprintf("%d keys, wrong read %d: Decided()", keys, wrong), a.Decided(), true)
-			expect.Equal(t, fmt.Sprintf("%d keys, wrong read %d: the final values are complete", keys, wrong), hasFinals, true)
-			if hasReason != (want == check.No) {
-				t.Errorf("%d keys, wrong read %d: got %d results and the reason %q, want a minimal proof if and only if the answer is no", keys, wrong, len(a.Proof), a.Reason)
-			}
+			t.Run(fmt.Sprintf("%d keys, linearizable %s", keys, want), func(t *testing.T) {
+				h, err := ReadLong(sequential(random, writes, keys, wrong))
+				if err != nil {
+					t.Fatalf("ReadLong: %v", err)
+				}
+				a := h.checkWithin(limit)
+				expect.Equal(t, "linearizable", a.Linearizable, want)
+				expect.Equal(t, "the verdict and all results are decided within the budget", a.Decided(), true)
+				for _, o := range a.Finals {
+					expect.Equal(t, "all final values of "+o.Key+" are listed", o.Complete, true)
+				}
+				if want == check.Yes {
+					expect.Len(t, "results in a proof against a valid history", a.Proof, 0)
+					return
+				}
+				expect.Len(t, "results in the proof", a.Proof, 1)
+				expect.Equal(t, "the proof is minimal", a.Minimal, true)
+				expect.Contains(t, "reason", a.Reason, "can return only")
+			})
 		}
 	}
 }
@@ -148,7 +160,7 @@ func TestALongProofShowsItsEndAndACount(t *testing.T) {
 	}
 	lines := a.Explanation(6)
 	if len(lines) != 10 {
-		t.Fatalf("got %d lines, want 10: %+v", len(lines), lines)
+		t.Fatalf("the explanation of a 50-result proof has %d lines, want 10:\n%s", len(lines), strings.Join(lines, "\n"))
 	}
 	expect.Equal(t, "the line after the heading", lines[1], "  42 earlier results, and")
 	expect.Contains(t, "the last line", lines[9], "=149")

@@ -62,10 +62,13 @@ func TestTiedTimesAgreeWithBruteForce(t *testing.T) {
 		verdicts[a.Linearizable]++
 
 		if got := listedOutcomes(a); !slices.Equal(got, want) {
-			t.Fatalf("seed %d: got the outcomes %v, want %v for\n%v%s", seed, got, want, p, said(a))
+			t.Fatalf("seed %d: got the outcomes %v, want %v (operation=result, key=final value) for\n%v%s", seed, got, want, p, said(a))
 		}
-		if a.Linearizable == check.Yes && (!a.Decided() || p.valid(orderOf(a)) == nil) {
-			t.Fatalf("seed %d: got\n%s\nwant a valid order and complete lists for\n%v", seed, said(a), p)
+		if a.Linearizable == check.Yes && !a.Decided() {
+			t.Fatalf("seed %d: a list of possible results is incomplete, want all complete for\n%v%s", seed, p, said(a))
+		}
+		if a.Linearizable == check.Yes && p.valid(orderOf(a)) == nil {
+			t.Fatalf("seed %d: the order contradicts a result or real time, want a valid one for\n%v%s", seed, p, said(a))
 		}
 		if a.Linearizable == check.No {
 			if fault := p.checkProof(a.Proof); fault != "" {
@@ -73,7 +76,7 @@ func TestTiedTimesAgreeWithBruteForce(t *testing.T) {
 			}
 		}
 		if got := a.decide(fullBudget); got != a.Linearizable {
-			t.Fatalf("seed %d: decide() = %s, want Check's verdict %s", seed, got, a.Linearizable)
+			t.Fatalf("seed %d: decide() = %s, want Check's verdict %s for\n%v", seed, got, a.Linearizable, p)
 		}
 	}
 	t.Log(verdicts)
@@ -94,8 +97,11 @@ func TestASmallBudgetListsOnlyPossibleOutcomesOfTiedTimes(t *testing.T) {
 		for i, got := range slices.Concat(a.Results, a.Finals) {
 			want := all[i].Values
 			hasImpossible := slices.ContainsFunc(got.Values, func(v string) bool { return !slices.Contains(want, v) })
-			if hasImpossible || (got.Complete && len(got.Values) != len(want)) {
-				t.Fatalf("seed %d: a small budget gives the outcomes %+v, want %v or an incomplete subset for\n%s", seed, got, want, a.Text)
+			if hasImpossible {
+				t.Fatalf("seed %d: a small budget lists the values %q, want a subset of %q for\n%s", seed, got.Values, want, a.Text)
+			}
+			if got.Complete && len(got.Values) != len(want) {
+				t.Fatalf("seed %d: a small budget calls the values %q complete, want all of %q for\n%s", seed, got.Values, want, a.Text)
 			}
 		}
 	}
@@ -110,7 +116,7 @@ func TestClientsThatSwitchKeysTogetherNeedOneOrderForAllKeys(t *testing.T) {
 		"c1 0 1 Rx1\nc1 1 2 Wy?\nc2 0 1 Wy2\nc2 1 2 Wx1\nc3 3 4 Ry2": "c1's Put(y,?) must be 2.",
 	} {
 		if got := said(answer(t, text)); !strings.Contains(got, want) {
-			t.Errorf("%q gives %q, want %q in it", text, got, want)
+			t.Errorf("the history %q gets the answer %q, want %q in it", text, got, want)
 		}
 	}
 }
@@ -152,21 +158,26 @@ func recording(r *rand.Rand, maxDelay int) *plainHistory {
 
 func TestRecordingsInMillisecondsGetTheirVerdict(t *testing.T) {
 	for seed := range uint64(slow.Count(8, 100)) {
-		maxDelay := []int{300, 1000, 3000, 10_000}[seed%4]
-		p := recording(rand.New(rand.NewPCG(seed, 47)), maxDelay)
-		a := answer(t, p.String())
-		if a.Linearizable != check.Yes || p.valid(orderOf(a)) == nil {
-			t.Fatalf("seed %d: got %q %s, want a valid order", seed, a.Verdict(), a.Reason)
-		}
-
-		for i, o := range slices.Backward(p.ops) {
-			if o.verb == "get" {
-				p.ops[i].result = `""`
-				break
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			maxDelay := []int{300, 1000, 3000, 10_000}[seed%4]
+			p := recording(rand.New(rand.NewPCG(seed, 47)), maxDelay)
+			a := answer(t, p.String())
+			if a.Linearizable != check.Yes {
+				t.Fatalf("got the verdict %q (%s), want a yes for a correct store", a.Verdict(), a.Reason)
 			}
-		}
-		if a := answer(t, p.String()); a.Linearizable != check.No {
-			t.Fatalf("seed %d: got %q, want a no for a stale read", seed, a.Verdict())
-		}
+			if p.valid(orderOf(a)) == nil {
+				t.Fatalf("the order %v contradicts a result or real time, want a valid one", orderOf(a))
+			}
+
+			for i, o := range slices.Backward(p.ops) {
+				if o.verb == "get" {
+					p.ops[i].result = `""`
+					break
+				}
+			}
+			if a := answer(t, p.String()); a.Linearizable != check.No {
+				t.Fatalf("got %q, want a no for a stale read", a.Verdict())
+			}
+		})
 	}
 }

@@ -195,6 +195,10 @@ func listedOutcomes(a *Answer) []string {
 	return all
 }
 
+var anomalyLabels = [...]string{
+	staleRead: "/staleRead", staleAfterNewer: "/staleAfterNewer", doubledAppend: "/doubledAppend", wrongOrder: "/wrongOrder",
+}
+
 func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 	counts := map[string]int{}
 	for seed := range uint64(slow.Count(200, 30_000)) {
@@ -204,13 +208,16 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			t.Helper()
 			t.Fatalf("seed %d: %s\n%v%s", seed, fmt.Sprintf(format, args...), p, said(a))
 		}
-		if !a.Decided() || (a.Linearizable == check.Yes) != (want != nil) {
-			fail("linearizable is %s, want a complete answer with yes = %t", a.Linearizable, want != nil)
+		if !a.Decided() {
+			fail("the answer is incomplete, want a verdict and all possible results")
+		}
+		if (a.Linearizable == check.Yes) != (want != nil) {
+			fail("linearizable is %s, but trying all orders gives the opposite", a.Linearizable)
 		}
 		if got := listedOutcomes(a); !slices.Equal(got, want) {
-			fail("the outcomes are %v, want %v", got, want)
+			fail("the outcomes are %v, want %v (operation=result, key=final value)", got, want)
 		}
-		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
+		counts[fmt.Sprint(a.Linearizable, anomalyLabels[a.anomaly])]++
 		if part := (refuter{a.History, "x"}).refuteOneGet(fullBudget); part != nil {
 			if wrong := p.checkProof(part.Proof); wrong != "" {
 				fail("the single result %v isn't a proof: %s", part.Proof, wrong)
@@ -220,15 +227,22 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			if wrong := p.checkProof(a.Proof); wrong != "" {
 				fail("the proof %v is wrong: %s", a.Proof, wrong)
 			}
-			if !a.Minimal || !strings.Contains(a.Reason, "can return only") {
-				fail("got Minimal = %t and the reason %q, want a minimal proof that lists the possible results", a.Minimal, a.Reason)
+			if !a.Minimal {
+				fail("the proof %v has Minimal = false, want true", a.Proof)
+			}
+			if want := "can return only"; !strings.Contains(a.Reason, want) {
+				fail("the reason is %q, want %q in it", a.Reason, want)
 			}
 			continue
 		}
 		var order []int
 		for n, s := range a.Order {
-			if order = append(order, s.Op); s.Point < a.Ops[s.Op].Start || s.Point > a.Ops[s.Op].End || n > 0 && s.Point < a.Order[n-1].Point {
-				fail("point %d is at %v, want it within its operation and not before the previous point", n+1, s.Point)
+			order = append(order, s.Op)
+			if o := a.Ops[s.Op]; s.Point < o.Start || s.Point > o.End {
+				fail("linearization point %d is at %v, want it within its operation, %v to %v", n+1, s.Point, o.Start, o.End)
+			}
+			if n > 0 && s.Point < a.Order[n-1].Point {
+				fail("linearization point %d is at %v, want it no earlier than the previous one at %v", n+1, s.Point, a.Order[n-1].Point)
 			}
 		}
 		if p.valid(order) == nil {
@@ -243,7 +257,7 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 		}
 	}
 	if t.Log(counts); len(counts) < 4 {
-		t.Errorf("got the counts by verdict and anomaly number %v, want at least 4 kinds", counts)
+		t.Errorf("got the counts by verdict and anomaly %v, want at least 4 kinds", counts)
 	}
 }
 
@@ -283,13 +297,19 @@ func TestASmallLimitNeverGivesAWrongAnswer(t *testing.T) {
 			unknown++
 			continue
 		}
-		if a.Linearizable != full.Linearizable || a.Minimal && !slices.Equal(a.Proof, full.Proof) {
-			t.Fatalf("seed %d: for\n%sa small limit gives\n%s\nwant the verdict and proof of\n%s", seed, a.Text, said(a), said(full))
+		if a.Linearizable != full.Linearizable {
+			t.Fatalf("seed %d: a small limit gives the verdict %s, want unknown or %s for\n%s", seed, a.Linearizable, full.Linearizable, a.Text)
+		}
+		if a.Minimal && !slices.Equal(a.Proof, full.Proof) {
+			t.Fatalf("seed %d: for\n%sa small limit gives\n%s\nwant the same minimal proof as in\n%s", seed, a.Text, said(a), said(full))
 		}
 		want := append(full.Results, full.Finals...)
 		for i, o := range append(a.Results, a.Finals...) {
-			if o.Complete && len(o.Values) != len(want[i].Values) || slices.ContainsFunc(o.Values, func(v string) bool { return !slices.Contains(want[i].Values, v) }) {
-				t.Fatalf("seed %d: for\n%sa small limit gives the outcomes %+v, want %v or an incomplete subset", seed, a.Text, o, want[i].Values)
+			if o.Complete && len(o.Values) != len(want[i].Values) {
+				t.Fatalf("seed %d: a small limit calls the values %q complete, want all of %q for\n%s", seed, o.Values, want[i].Values, a.Text)
+			}
+			if slices.ContainsFunc(o.Values, func(v string) bool { return !slices.Contains(want[i].Values, v) }) {
+				t.Fatalf("seed %d: a small limit lists the values %q, want a subset of %q for\n%s", seed, o.Values, want[i].Values, a.Text)
 			}
 		}
 	}
@@ -311,15 +331,15 @@ func TestGeneratedQuestionsCoverEachAnomalyAndHaveTheRightAnswer(t *testing.T) {
 			p.ops = append(p.ops, plainOp{start: int(o.Start / unit), end: end, verb: []string{"get", "put", "append"}[o.Kind], key: o.Key, value: o.Value, result: o.Result})
 		}
 		if (p.enumerate() != nil) != (a.Linearizable == check.Yes) {
-			t.Fatalf("question %d: enumeration contradicts the answer:\n%s%s", number, a.Text, said(a))
+			t.Fatalf("question %d: linearizable is %s, but trying all orders gives the opposite:\n%s%s", number, a.Linearizable, a.Text, said(a))
 		}
 		if Generate(number).Text != a.Text {
-			t.Fatalf("question %d: text of a second call: got %v, want %v", number, Generate(number).Text, a.Text)
+			t.Fatalf("question %d: a second Generate gives\n%swant the same text as the first:\n%s", number, Generate(number).Text, a.Text)
 		}
-		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
+		counts[fmt.Sprint(a.Linearizable, anomalyLabels[a.anomaly])]++
 	}
 	if t.Log(counts); len(counts) != 5 {
-		t.Errorf("got the counts by verdict and anomaly number %v, want a yes, and a no for each of the four anomalies", counts)
+		t.Errorf("got the counts by verdict and anomaly %v, want a yes, and a no for each of the four anomalies", counts)
 	}
 }
 

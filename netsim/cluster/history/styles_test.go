@@ -202,17 +202,23 @@ func TestNoStyleIsSilentlyMisread(t *testing.T) {
 			}
 			a := h.Check()
 			sameVerdict := (a.Linearizable == check.Yes) == (want != nil)
-			if s.exact && (!sameVerdict || !slices.Equal(outcomesOf(a), want) || !Is(text)) {
-				t.Fatalf("seed %d, style %q: got the outcomes %v and Is = %t, want %v and true for\n%s%s",
-					seed, s.name, outcomesOf(a), Is(text), want, text, said(a))
+			if s.exact {
+				switch {
+				case !sameVerdict:
+					t.Fatalf("seed %d, style %q: linearizable is %s, but trying all orders gives the opposite for\n%s%s", seed, s.name, a.Linearizable, text, said(a))
+				case !slices.Equal(outcomesOf(a), want):
+					t.Fatalf("seed %d, style %q: got the outcomes %v, want %v (operation=result, key=final value) for\n%s%s", seed, s.name, outcomesOf(a), want, text, said(a))
+				case !Is(text):
+					t.Fatalf("seed %d, style %q: Is = false, want this recognized as a history:\n%s", seed, s.name, text)
+				}
 			}
 			// A diagram that also has a reading with keys keeps it. Its verdict must be right, or name the other.
 			readWithKeys := s.keyless && h.Keys[0] != noKey
 			switch {
 			case readWithKeys && !sameVerdict && !strings.Contains(said(a), "`keys none`"):
-				t.Fatalf("seed %d, %s: the verdict is wrong, want a note that suggests `keys none` for\n%s%s", seed, s.name, text, said(a))
+				t.Fatalf("seed %d, style %q: the verdict is wrong, want a note that suggests `keys none` for\n%s%s", seed, s.name, text, said(a))
 			case !readWithKeys && !slices.Equal(outcomesOf(a), want) && len(h.readingNotes)+len(h.ignoredLines) == 0:
-				t.Fatalf("seed %d, %s: got the outcomes %v, want %v or a note for\n%s%s", seed, s.name, outcomesOf(a), want, text, said(a))
+				t.Fatalf("seed %d, style %q: got the outcomes %v, want %v (operation=result, key=final value) or a note on the reading of\n%s%s", seed, s.name, outcomesOf(a), want, text, said(a))
 			}
 		}
 	}
@@ -254,7 +260,7 @@ func TestAnUnknownValueAgreesWithTryingAllValues(t *testing.T) {
 		}
 		verdicts[a.Linearizable]++
 		if (a.Linearizable == check.Yes) != (possible != nil) {
-			t.Fatalf("seed %d: want a yes if and only if some value fits; the values %v fit\n%s%s", seed, possible, a.Text, said(a))
+			t.Fatalf("seed %d: linearizable is %s, want yes if and only if some value fits `put x ?`; the values %v fit\n%s%s", seed, a.Linearizable, possible, a.Text, said(a))
 		}
 		if possible == nil {
 			continue
@@ -262,11 +268,16 @@ func TestAnUnknownValueAgreesWithTryingAllValues(t *testing.T) {
 		got := a.Results[0].Values
 		undetermined := slices.Contains(got, unknownText)
 		slices.Sort(possible)
-		if undetermined != slices.Contains(possible, "9") || !undetermined && !slices.Equal(got, possible) {
-			t.Fatalf("seed %d: got the possible values %v, want %v for\n%s%s", seed, got, possible, a.Text, said(a))
+		if want := slices.Contains(possible, "9"); undetermined != want {
+			t.Fatalf("seed %d: the Put's value is undetermined: got %t, want %t; the values %v fit (9 stands for any other)\n%s%s", seed, undetermined, want, possible, a.Text, said(a))
+		}
+		if !undetermined && !slices.Equal(got, possible) {
+			t.Fatalf("seed %d: the Put's possible values are %v, want %v for\n%s%s", seed, got, possible, a.Text, said(a))
 		}
 	}
-	if verdicts[check.Yes] < 30 || verdicts[check.No] < 30 {
-		t.Errorf("the answers are one-sided: %v, want at least 30 each of yes and no", verdicts)
+	for _, verdict := range []check.Answer{check.Yes, check.No} {
+		if verdicts[verdict] < 30 {
+			t.Errorf("%d random histories have the verdict %q, want at least 30 to cover it", verdicts[verdict], verdict)
+		}
 	}
 }

@@ -29,10 +29,10 @@ func TestUnixTimestampsGiveTheSameVerdictAsSmallTimes(t *testing.T) {
 
 		want, got := answer(t, small), answer(t, large)
 		if got.Linearizable != want.Linearizable {
-			t.Fatalf("got %q, want %q for\n%s", got.Verdict(), want.Verdict(), large)
+			t.Fatalf("got the verdict %q, want %q as with small times, for\n%s", got.Verdict(), want.Verdict(), large)
 		}
 		if !Is(large) {
-			t.Fatalf("Is(%q) = false, want true", large)
+			t.Fatalf("Is(%q) = false, want it recognized as a history", large)
 		}
 		for i, o := range got.Ops {
 			if times := got.FormatTime(o.Start) + " " + got.FormatTime(o.End); times != written[i] {
@@ -44,7 +44,7 @@ func TestUnixTimestampsGiveTheSameVerdictAsSmallTimes(t *testing.T) {
 
 func TestLargeTimesCountFromTheEarliestAndPrintAsWritten(t *testing.T) {
 	a := answer(t, "c2 1700000000030 - append x 2\nc1 1700000000001 1700000000020 put x 1\nc3 1700000000021 1700000000022 get x -> \"\"")
-	expect.Equal(t, "operations", table(a.History), "c2 29 - Append(x,2)\nc1 0 19 Put(x,1)\nc3 20 21 Get(x)=\"\"\n")
+	expect.Equal(t, "operations (client, start, end), counted from 1700000000001", table(a.History), "c2 29 - Append(x,2)\nc1 0 19 Put(x,1)\nc3 20 21 Get(x)=\"\"\n")
 	expect.Contains(t, "answer", said(a), "from time 1700000000021 to 1700000000022")
 
 	longest := answer(t, "c1 1700000000000000000 1700000000000000002 put x 1\nc2 1700004000000000000 - put x 2\nc3 1700004000000000000 1700004000000000000.5 get x -> 2")
@@ -94,7 +94,7 @@ func TestUpToNineDecimalsAreNeverRounded(t *testing.T) {
 
 		want, got := answer(t, plain), answer(t, precise)
 		if got.Linearizable != want.Linearizable {
-			t.Fatalf("got %q, want %q for\n%s", got.Verdict(), want.Verdict(), precise)
+			t.Fatalf("got the verdict %q, want %q as with whole-number times, for\n%s", got.Verdict(), want.Verdict(), precise)
 		}
 		for i, o := range got.Ops {
 			if times := got.FormatTime(o.Start) + " " + got.FormatTime(o.End); times != written[i] {
@@ -118,7 +118,7 @@ func TestUnusualTimesAndDatesKeepTheirMeaning(t *testing.T) {
 		"c1 1 2 put x 1 # 2025-01-01T11:00:00Z":                 1_000_000,
 	} {
 		if got := answer(t, text).Ops[0].Start; got != want {
-			t.Errorf("%q starts at %d, want %d", text, got, want)
+			t.Errorf("the first operation of %q starts at time %v, want %v", text, got, want)
 		}
 	}
 }
@@ -134,7 +134,7 @@ func TestISOTimesAreRefusedForTheirFormat(t *testing.T) {
 				t.Errorf("Read(%q): got the error %v, want one starting with %q", text, err, want)
 			}
 			if !Is(text) {
-				t.Errorf("Is(%q) = false, want true", text)
+				t.Errorf("Is(%q) = false, want it recognized as a history", text)
 			}
 		}
 	}

@@ -118,10 +118,10 @@ func TestShortRunsReachEachEdgeCaseInEveryReadMode(t *testing.T) {
 		}
 		s, err := driveShortRun(builtin.Code(), &o, seed)
 		if err != nil {
-			t.Fatalf("short run %d: %v", seed, err)
+			t.Fatalf("driving short run %d: %v", seed, err)
 		}
 		if hasFinding(s) {
-			t.Errorf("short run %d has the violations %+v, want none", seed, s.Final().Violations)
+			t.Errorf("short run %d has the violations %+v, want none with correct code", seed, s.Final().Violations)
 		}
 		unreached := edgeStates(s.Config().Reads)
 		eachReading(t, scenarioOf(s), func(r reading) {
@@ -137,7 +137,7 @@ func TestShortRunsReachEachEdgeCaseInEveryReadMode(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(runs)) {
 		t.Logf("%3d runs: %s", runs[name], name)
 		if runs[name] == 0 {
-			t.Errorf("no run of %d seeds has a read with %s; want at least one", seeds, name)
+			t.Errorf("no run of %d seeds delivers a read to a leader in the state %q; want one, or the hunt misses bugs there", seeds, name)
 		}
 	}
 }

@@ -112,7 +112,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 	want := allRuns()
 
 	for halves, place := range []string{"first", "in the middle", "last"} {
-		t.Run(place, func(t *testing.T) {
+		t.Run("inserted "+place, func(t *testing.T) {
 			insert(t, &faultKinds, len(faultKinds)*halves/2, faultKind{name: "marker", fault: markerFault, sequence: markerFault, moves: []move{markerMove}})
 			unnamed := Default(builtin.Code())
 			expect.Equal(t, "an unrestricted hunt's long runs use the new kind", slices.ContainsFunc(longRunsOf(unnamed), hasMarker), true)
@@ -121,11 +121,11 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 
 			got := allRuns()
 			if len(got) != len(want) {
-				t.Fatalf("got %d runs, want %d", len(got), len(want))
+				t.Fatalf("got %d runs after adding a kind and a subject, want %d as before", len(got), len(want))
 			}
 			for i := range want {
 				if got[i] != want[i] {
-					t.Fatalf("run %d is\n%swant it unchanged:\n%s", i, got[i], want[i])
+					t.Fatalf("after adding a kind and a subject, run %d (settings, then steps with times in ns) is\n%swant it unchanged:\n%s", i, got[i], want[i])
 				}
 			}
 		})
@@ -148,12 +148,12 @@ func TestNewKindOnlyReplacesSomeFaults(t *testing.T) {
 		for _, step := range sc.Steps {
 			line := fmt.Sprintln(int64(step.At), step.Action)
 			if step.At < recovery && !hasMarker(line) && !strings.Contains(old, "\n"+line) {
-				t.Fatalf("seed %d gains the step %q, want new steps only of the new kind", seed, line)
+				t.Fatalf("seed %d gains the step `%v` at %v, want new steps only of the new kind", seed, step.Action, step.At)
 			}
 		}
 	}
 	if changed == 0 || changed > len(before)/2 {
-		t.Errorf("%d of %d runs change, want some, and at most half", changed, len(before))
+		t.Errorf("%d of %d runs change when a fault kind is added, want some, and at most half", changed, len(before))
 	}
 }
 
@@ -164,10 +164,16 @@ func TestNewSubjectOnlyAddsRuns(t *testing.T) {
 
 	got := shortRunsOf(t, o)
 	if len(got) <= len(want) {
-		t.Errorf("got %d runs, want more than %d", len(got), len(want))
+		t.Errorf("got %d runs after adding a subject, want more than the previous %d", len(got), len(want))
 	}
-	if !slices.Equal(slices.DeleteFunc(got, hasMarker), want) {
-		t.Error("the runs of the other subjects changed when a subject was added, want them unchanged")
+	got = slices.DeleteFunc(got, hasMarker)
+	if len(got) != len(want) {
+		t.Fatalf("the other subjects have %d runs, want %d as before", len(got), len(want))
+	}
+	for i := range want {
+		if got[i] != want[i] {
+			t.Fatalf("run %d of the other subjects (settings, then steps with times in ns) is\n%swant it unchanged:\n%s", i, got[i], want[i])
+		}
 	}
 }
 
@@ -198,7 +204,7 @@ func TestHuntDrawsOnlyItsKindsAndSubjects(t *testing.T) {
 	all := long + strings.Join(shortRunsOf(t, o), "")
 	for _, verb := range []string{"bridge", "cut", "cas", "expire", "add", "fire"} {
 		if strings.Contains(all, " "+verb+" ") {
-			t.Errorf("a hunt restricted to full disks has the action %s, want none", verb)
+			t.Errorf("a hunt restricted to full disks has the action %q, want none", verb)
 		}
 	}
 }
@@ -215,7 +221,7 @@ func TestTryMakesTheShortRunsOfItsSubjects(t *testing.T) {
 		o := Options{Servers: 3, For: time.Second, Kinds: []string{}, Subjects: c.subjects}
 		trial, err := Try(builtin.Code(), o, 1)
 		if err != nil || trial.ShortRuns != c.want {
-			t.Errorf("subjects %q: got %d short runs and the error %v, want %d", c.subjects, trial.ShortRuns, err, c.want)
+			t.Errorf("Try with the subjects %q and no optional features: got %d short runs and the error %v, want %d", c.subjects, trial.ShortRuns, err, c.want)
 		}
 	}
 }

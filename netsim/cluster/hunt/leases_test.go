@@ -20,7 +20,7 @@ func TestOnlyATimeoutBeforeTheMinimumBreaksLeases(t *testing.T) {
 	} {
 		sc := scenario(t, "election 150ms..10s\n"+steps)
 		if got := breaksLeases(builtin.Code(), sc); got != want {
-			t.Errorf("breaksLeases = %t, want %t for\n%s", got, want, steps)
+			t.Errorf("breaksLeases = %t, want %t with a minimum election timeout of 150ms and\n%s", got, want, steps)
 		}
 	}
 }
@@ -36,14 +36,14 @@ func TestMinimizeAddsNoEarlyTimeoutThatBreaksLeases(t *testing.T) {
 		missing := slow.Count(1, 3)
 		for seed := uint64(0); missing > 0; seed++ {
 			if seed == mostRuns {
-				t.Fatalf("without %s, want %d more failing runs within the first %d short runs", rule, missing, mostRuns)
+				t.Fatalf("without the rule %s, too few of the first %d short runs fail, want %d more to minimize", rule, mostRuns, missing)
 			}
 			if subjectOf(&o, seed).name != "leases" {
 				continue
 			}
 			s, err := driveShortRun(code, &o, seed)
 			if err != nil {
-				t.Fatalf("without %s, short run %d: %v", rule, seed, err)
+				t.Fatalf("without the rule %s, driving short run %d: %v", rule, seed, err)
 			}
 			if !hasFinding(s) {
 				continue
@@ -52,10 +52,10 @@ func TestMinimizeAddsNoEarlyTimeoutThatBreaksLeases(t *testing.T) {
 
 			small, err := Minimize(code, scenarioOf(s), check.Linearizability, DefaultEffort/40, nil)
 			if err != nil {
-				t.Fatalf("without %s, minimizing short run %d: %v", rule, seed, err)
+				t.Fatalf("without the rule %s, minimizing short run %d: %v", rule, seed, err)
 			}
 			if breaksLeases(code, small.Scenario) {
-				t.Errorf("without %s, seed %d gains an early timeout when minimized, want none, because it breaks leases:\n%s", rule, seed, lines(small.Scenario))
+				t.Errorf("without the rule %s, seed %d gains an early timeout when minimized, want none, because it breaks leases:\n%s", rule, seed, lines(small.Scenario))
 			}
 		}
 	}

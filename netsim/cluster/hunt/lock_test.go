@@ -17,7 +17,7 @@ func TestOnlyMachinesThatOptInCompeteForALock(t *testing.T) {
 	}
 	otherServer, otherClient := ours(), ours()
 	otherServer.Server.New, otherClient.Client.New = service.Server().New, service.Client().New
-	expect.Equal(t, "the hunt uses compare-and-swap with our machines", swaps(ours()), true)
-	expect.Equal(t, "the hunt uses compare-and-swap with another server", swaps(otherServer), false)
-	expect.Equal(t, "the hunt uses compare-and-swap with another client", swaps(otherClient), false)
+	expect.Equal(t, "seed 46 uses compare-and-swap with the built-in machines, which opt in", swaps(ours()), true)
+	expect.Equal(t, "seed 46 uses compare-and-swap with a server that doesn't opt in", swaps(otherServer), false)
+	expect.Equal(t, "seed 46 uses compare-and-swap with a client that doesn't opt in", swaps(otherClient), false)
 }

@@ -49,7 +49,7 @@ func TestMinimizedFailureReplaysFromItsFile(t *testing.T) {
 				t.Fatalf("writing the minimized scenario: %v", err)
 			}
 			text := file.String()
-			t.Logf("%d steps, %d runs:\n%s", len(full.Steps), m.Runs, text)
+			t.Logf("minimized from %d steps in %d runs:\n%s", len(full.Steps), m.Runs, text)
 			sc, err := script.Parse(strings.NewReader(text), "small")
 			if err != nil {
 				t.Fatalf("parsing the minimized scenario: %v", err)
@@ -58,11 +58,13 @@ func TestMinimizedFailureReplaysFromItsFile(t *testing.T) {
 			if err != nil {
 				t.Fatalf("replaying the minimized scenario: %v", err)
 			}
-			if v, ok := again.First(); !ok || v != m.First {
-				t.Errorf("the replay's first violation is %+v, want the minimized run's %+v", v, m.First)
+			if v, ok := again.First(); ok {
+				expect.DeepEqual(t, "the replay's first violation, compared with the minimized run's", v, m.First)
+			} else {
+				t.Errorf("the replay has no violation, want %q", m.First.Text)
 			}
-			if n := len(m.Scenario.Steps); n > 8 || n >= len(full.Steps) {
-				t.Errorf("%d of %d steps are left, want fewer than before and at most 8", n, len(full.Steps))
+			if n, most := len(m.Scenario.Steps), min(8, len(full.Steps)-1); n > most {
+				t.Errorf("minimizing left %d of %d steps, want at most %d", n, len(full.Steps), most)
 			}
 			// The disabled rule causes the failure: the run passes with the rule on.
 			sc.Config.Without = nil
@@ -135,7 +137,7 @@ at 100ms append c1 x a via s1`), "test")
 	expect.Contains(t, "minimized scenario", got, "format 3", "when leaders 1")
 	for _, dropped := range []string{"s5", "ask"} {
 		if strings.Contains(got, dropped) {
-			t.Errorf("want no %q in the minimized scenario:\n%s", dropped, got)
+			t.Errorf("the minimized scenario still has %q, want it dropped, because the failure doesn't need it:\n%s", dropped, got)
 		}
 	}
 }
@@ -156,6 +158,6 @@ func TestMinimizeRemovesStepsThatCancelEachOther(t *testing.T) {
 		t.Fatalf("MinimizeFor: %v", err)
 	}
 	if len(m.Scenario.Steps) != 2 {
-		t.Errorf("got the steps %v, want only heal and pause", m.Scenario.Steps)
+		t.Errorf("want only heal and pause, because crash and restart cancel out; the minimized scenario is\n%s", text(t, m.Scenario))
 	}
 }

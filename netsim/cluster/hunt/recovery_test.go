@@ -84,7 +84,7 @@ func TestSubjectFindsItsTargetBug(t *testing.T) {
 				}
 			}
 			if first, _ := trial.First(); first.Property != c.want {
-				t.Errorf("seed %d: the first violation is %+v, want one of %s", trial.Seed, first, c.want)
+				t.Errorf("seed %d: the first violation is of %q (%s), want %q", trial.Seed, first.Property, first.Text, c.want)
 			}
 			if r, err := Run(builtin.Code(), trial.Scenario); err != nil || r.Failed() {
 				t.Errorf("seed %d without the bug: got the violations %+v and the error %v, want neither", trial.Seed, r.Verdict.Violations, err)
@@ -113,10 +113,10 @@ func TestCorrectCodeServesAClientAtTheEndOfARecovery(t *testing.T) {
 		}
 	})
 	if served < runs*8/10 {
-		t.Errorf("runs that end with all clients served: got %v, want at least %v", served, runs*8/10)
+		t.Errorf("runs that end with all clients served: got %d of %d, want at least %d", served, runs, runs*8/10)
 	}
 	if withMinorityDown < runs*3/10 {
-		t.Errorf("runs that end with a server down: got %v, want at least %v", withMinorityDown, runs*3/10)
+		t.Errorf("runs that end with a server down: got %d of %d, want at least %d", withMinorityDown, runs, runs*3/10)
 	}
 }
 
@@ -130,12 +130,15 @@ func TestCombinedSubjectHasTheSettingsAndMovesOfBoth(t *testing.T) {
 	sawFive := false
 	eachShortRun(t, o, 12, func(s *cluster.Session) {
 		sawFive = sawFive || s.Config().Servers == 5
-		if run := describe(s.Scenario()); s.Config().Snapshot == 0 || !hasMarker(run) {
-			t.Errorf("got the run\n%swant a snapshot size from the first subject, and the action `fire 1 marker` from the second", run)
+		if s.Config().Snapshot == 0 {
+			t.Errorf("seed %d has no snapshot size, want one from the subject `snapshots`", s.Config().Seed)
+		}
+		if !hasMarker(describe(s.Scenario())) {
+			t.Errorf("seed %d: want the action `%v` from the subject `marker`, got\n%s", s.Config().Seed, marker, lines(s.Scenario()))
 		}
 	})
 	if !sawFive {
-		t.Error("no run has the five servers of the second subject, want at least one")
+		t.Error("no run has five servers, want some from the subject `marker`")
 	}
 }
 
@@ -156,20 +159,22 @@ func TestOnlyASlowElectionAfterAChangeWithoutPreVoteIsExcused(t *testing.T) {
 		"no change":     {withoutPreVote + start + restart, 3 * time.Second, false},
 		"pre-vote":      {start + change + restart, 3 * time.Second, false},
 	} {
-		code := builtin.Code()
-		correct := code.Raft.New
-		code.Raft.New = func() raft.Machine { return lateStarter{correct(), c.firstTimeout} }
-		s, err := cluster.Open(code, scenario(t, "servers 3\nclients 1\nfor 3s\n"+c.scenario), cluster.Options{})
-		if err != nil {
-			t.Fatalf("%s: opening the scenario: %v", name, err)
-		}
-		s.Advance(s.Config().For)
-		if !hasFinding(s) {
-			t.Fatalf("%s: got no violation, want a stall", name)
-		}
-		if got := isSlowElection(code, s); got != c.want {
-			t.Errorf("%s: isSlowElection = %t, want %t", name, got, c.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			code := builtin.Code()
+			correct := code.Raft.New
+			code.Raft.New = func() raft.Machine { return lateStarter{correct(), c.firstTimeout} }
+			s, err := cluster.Open(code, scenario(t, "servers 3\nclients 1\nfor 3s\n"+c.scenario), cluster.Options{})
+			if err != nil {
+				t.Fatalf("opening the scenario: %v", err)
+			}
+			s.Advance(s.Config().For)
+			if !hasFinding(s) {
+				t.Fatal("got no violation, want a stall")
+			}
+			if got := isSlowElection(code, s); got != c.want {
+				t.Errorf("isSlowElection = %t, want %t with a first timeout after %v in\n%s", got, c.want, c.firstTimeout, c.scenario)
+			}
+		})
 	}
 }
 
@@ -207,13 +212,13 @@ func TestChunksFindALeaderThatNeverRestartsASnapshot(t *testing.T) {
 			}
 			s, err := driveShortRun(code, &o, shortSeed(seed+1, 0))
 			if err != nil {
-				t.Fatalf("seed %d, broken %t: making the short run: %v", seed+1, broken, err)
+				t.Fatalf("seed %d, bug planted = %t: making the short run: %v", seed+1, broken, err)
 			}
 			switch v := s.Final(); {
 			case broken && v.Progress == check.No:
 				found++
 			case !v.OK():
-				t.Errorf("seed %d, broken %t: got %+v, want no violation other than the stall of the broken code", seed+1, broken, v.Violations)
+				t.Errorf("seed %d, bug planted = %t: got the violations %+v, want none other than the stall of the broken code", seed+1, broken, v.Violations)
 			}
 		}
 	}
@@ -228,9 +233,9 @@ func TestFinalRecoveryWithAPausedServerReplaysIdentically(t *testing.T) {
 	o.Subjects = []string{"recovery"}
 	s, err := driveShortRun(builtin.Code(), &o, 1396)
 	if err != nil {
-		t.Fatalf("short run 1396: %v", err)
+		t.Fatalf("driving short run 1396: %v", err)
 	}
 	if r, err := Run(builtin.Code(), scenarioOf(s)); err != nil || r.Digest != s.Digest() {
-		t.Errorf("got the digest %x and the error %v in a replay, want %x", r.Digest, err, s.Digest())
+		t.Errorf("replaying short run 1396 from its scenario: got the digest %x and the error %v, want the original run's digest %x", r.Digest, err, s.Digest())
 	}
 }

@@ -27,13 +27,15 @@ func TestWaitMeterMeasuresTheUsedShareOfTheBound(t *testing.T) {
 		"a new wait starts from nothing":   {[]stretch{{0, 6, hanging}, {7, 11, hanging}}, 25},
 		"overlapping waits share the time": {[]stretch{{0, 3, quick}, {1, 4, quick}}, 75},
 	} {
-		var m waitMeter
-		for _, s := range test.stretches {
-			m.measure(netsim.Time(s.start)*netsim.Time(time.Second), netsim.Time(s.to)*netsim.Time(time.Second), &s.access)
-		}
-		if got := m.used * 100 / wholeBound; got != test.percent {
-			t.Errorf("%s: %d %% of the bound are used, want %d %%", name, got, test.percent)
-		}
+		t.Run(name, func(t *testing.T) {
+			var m waitMeter
+			for _, s := range test.stretches {
+				m.measure(netsim.Time(s.start)*netsim.Time(time.Second), netsim.Time(s.to)*netsim.Time(time.Second), &s.access)
+			}
+			if got := m.used * 100 / wholeBound; got != test.percent {
+				t.Errorf("the wait has used %d%% of its bound, want %d%%", got, test.percent)
+			}
+		})
 	}
 }
 
@@ -60,7 +62,7 @@ func TestWaitNamesTheObstacleThatHeldLongest(t *testing.T) {
 		}
 		got := m.mainObstacle(m.countedFrom, m.measuredTo.Sub(m.countedFrom))
 		if got != want {
-			t.Errorf("obstacles by second %q: the main obstacle is %q, want %q", seconds, got, want)
+			t.Errorf("obstacles %q (a letter per second, space = none, capital = no majority): the main obstacle is %q, want %q", seconds, got, want)
 		}
 	}
 }
