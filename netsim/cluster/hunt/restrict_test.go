@@ -67,9 +67,11 @@ fire 2 x
 		t.Errorf("the restricted scenario is invalid: %v", err)
 	}
 	withClients(c, 0)
-	if got := lines(c); strings.Contains(got, "fire") || strings.Contains(got, "c1") {
-		t.Errorf("with no clients, want no step with fire or c1, got\n%s", got)
+	for _, word := range []string{"fire", "c1"} {
+		if got := lines(c); strings.Contains(got, word) {
+			t.Errorf("with no clients, want no step with %q, got\n%s", word, got)
+		}
 	}
-	expect.Equal(t, "the original's steps", lines(sc), before)
-	expect.Equal(t, "the original's servers", sc.Config.Servers, 5)
+	expect.Equal(t, "the original's steps after restricting its clone", lines(sc), before)
+	expect.Equal(t, "the original's servers after restricting its clone", sc.Config.Servers, 5)
 }

@@ -1,6 +1,7 @@
 package hunt_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -17,40 +18,42 @@ func ours() cluster.Code { return builtin.Code() }
 
 func TestCorrectCodePassesLongRuns(t *testing.T) {
 	slow.Test(t, "makes many random runs")
-	unknown, excused := 0, 0
+	var unknown, excused []uint64
 	const seeds = 60
 	for seed := range uint64(seeds) {
-		r, err := hunt.Run(ours(), hunt.Scenario(hunt.Default(ours()), seed+1))
-		if err != nil {
-			t.Fatalf("running seed %d: %v", seed+1, err)
-		}
-		if r.Failed() {
-			t.Errorf("seed %d: got the violations %+v, want none", r.Seed, r.Verdict.Violations)
-		}
-		if r.Verdict.Linearizable == check.Unknown {
-			unknown++
-		}
-		if r.Verdict.Progress != check.Yes {
-			// A stall during the faults rules out Yes. The majority must still work in the end.
-			excused++
-			sc := hunt.Scenario(hunt.Default(ours()), r.Seed)
-			s, err := cluster.Open(ours(), sc, cluster.Options{Trace: -1})
+		t.Run(fmt.Sprint("seed ", seed+1), func(t *testing.T) {
+			r, err := hunt.Run(ours(), hunt.Scenario(hunt.Default(ours()), seed+1))
 			if err != nil {
-				t.Fatalf("reopening seed %d: %v", r.Seed, err)
+				t.Fatalf("Run: %v", err)
 			}
-			s.Advance(sc.Config.For - hunt.Recovery(sc.Config.For))
-			before := s.Stats().Committed
-			if s.Advance(hunt.Recovery(sc.Config.For)); s.Stats().Committed == before {
-				t.Errorf("seed %d: nothing is committed during the final recovery, want new commits", r.Seed)
+			if r.Failed() {
+				t.Errorf("got the violations %+v, want none", r.Verdict.Violations)
 			}
-		}
+			if r.Verdict.Linearizable == check.Unknown {
+				unknown = append(unknown, r.Seed)
+			}
+			if r.Verdict.Progress != check.Yes {
+				// A stall during the faults rules out Yes. The majority must still work in the end.
+				excused = append(excused, r.Seed)
+				sc := hunt.Scenario(hunt.Default(ours()), r.Seed)
+				s, err := cluster.Open(ours(), sc, cluster.Options{Trace: -1})
+				if err != nil {
+					t.Fatalf("reopening the scenario: %v", err)
+				}
+				s.Advance(sc.Config.For - hunt.Recovery(sc.Config.For))
+				before := s.Stats().Committed
+				if s.Advance(hunt.Recovery(sc.Config.For)); s.Stats().Committed == before {
+					t.Errorf("the commit count stayed at %d during the final recovery, want new commits", before)
+				}
+			}
+		})
 	}
 	// The checkers must reach a verdict on the runs of a hunt.
-	if unknown > seeds/10 {
-		t.Errorf("runs with undecided linearizability: got %v, want at most %v", unknown, seeds/10)
+	if len(unknown) > seeds/10 {
+		t.Errorf("linearizability is undecided for the seeds %v, want at most %d of %d seeds", unknown, seeds/10, seeds)
 	}
-	if excused > seeds/10 {
-		t.Errorf("runs with an excused stall: got %v, want at most %v", excused, seeds/10)
+	if len(excused) > seeds/10 {
+		t.Errorf("progress is unconfirmed for the seeds %v, want at most %d of %d seeds", excused, seeds/10, seeds)
 	}
 }
 
@@ -66,13 +69,15 @@ func TestDisablingAllOptimisationsCausesNoViolation(t *testing.T) {
 		}
 	}
 	for seed := uint64(40); seed < 110; seed++ {
-		r, err := hunt.Run(code, hunt.Scenario(o, seed))
-		if err != nil {
-			t.Fatalf("running seed %d: %v", seed, err)
-		}
-		if r.Failed() {
-			t.Errorf("seed %d: got the violations %+v, want none", r.Seed, r.Verdict.Violations)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r, err := hunt.Run(code, hunt.Scenario(o, seed))
+			if err != nil {
+				t.Fatalf("Run: %v", err)
+			}
+			if r.Failed() {
+				t.Errorf("without the rules %q: got the violations %+v, want none", o.Without, r.Verdict.Violations)
+			}
+		})
 	}
 }
 
@@ -93,7 +98,7 @@ func TestRecoveryRestartsTheLeaderAfterDelayedHeartbeatsAndAMembershipChange(t *
 		checked++
 		want := []string{"crash leader", "restart all"}
 		if got := actions[len(actions)-2:]; !slices.Equal(got, want) {
-			t.Errorf("seed %d ends with %q, want %q", seed, got, want)
+			t.Errorf("seed %d ends with %q, want %q, because the new majority may need the crashed leader", seed, got, want)
 		}
 	}
 	if checked == 0 {

@@ -35,8 +35,8 @@ func TestScenariosAreDeterministicValidAndVaried(t *testing.T) {
 	for seed := range uint64(60) {
 		sc := hunt.Scenario(o, seed)
 		file := text(t, sc)
-		if file != text(t, hunt.Scenario(o, seed)) {
-			t.Errorf("seed %d: two calls give different scenarios, want the same", seed)
+		if again := text(t, hunt.Scenario(o, seed)); again != file {
+			t.Errorf("seed %d: a second call of Scenario gives\n%swant the same as the first:\n%s", seed, again, file)
 		}
 		if seen[file] {
 			t.Errorf("seed %d: an earlier seed has the same scenario, want a new one", seed)
@@ -58,7 +58,7 @@ func TestScenariosAreDeterministicValidAndVaried(t *testing.T) {
 		"loss", "duplicate", "reorder", "disk", "fill", "free", "clock", "fire", "load", "without", "with",
 	} {
 		if !verbs[verb] {
-			t.Errorf("no run has the action %q, want at least one", verb)
+			t.Errorf("no seed's scenario has the action %q, want at least one", verb)
 		}
 	}
 }
@@ -83,31 +83,31 @@ func TestEveryRunEndsWithAHealthyMajority(t *testing.T) {
 		o := hunt.Default(ours())
 		o.Servers, o.Clients, o.For = servers, 2, 8*time.Second
 		for seed := range uint64(12) {
-			sc := hunt.Scenario(o, seed)
-			s, err := cluster.Open(ours(), sc, cluster.Options{Trace: -1})
-			if err != nil {
-				t.Fatalf("%d servers, seed %d: opening the scenario: %v", servers, seed, err)
-			}
-			for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
-			}
-			var v cluster.View
-			s.View(&v)
-			well := 0
-			for i := range v.Servers {
-				if v.Servers[i].Up && !v.Servers[i].Paused {
-					well++
+			t.Run(fmt.Sprintf("%d servers, seed %d", servers, seed), func(t *testing.T) {
+				sc := hunt.Scenario(o, seed)
+				s, err := cluster.Open(ours(), sc, cluster.Options{Trace: -1})
+				if err != nil {
+					t.Fatalf("opening the scenario: %v", err)
 				}
-			}
-			if well < raft.Quorum(servers) {
-				t.Errorf("%d servers, seed %d: running servers at the end: got %v, want at least %v", servers, seed, well, raft.Quorum(servers))
-			}
-			expect.Equal(t, fmt.Sprintf("%d servers, seed %d: message loss at the end", servers, seed), v.Network.Loss, 0)
-			if len(s.Ahead()) > 0 {
-				t.Errorf("%d servers, seed %d: steps left at the end: got %v, want none", servers, seed, s.Ahead())
-			}
-			if verdict := s.Final(); !verdict.OK() {
-				t.Errorf("%d servers, seed %d: got the violations %+v, want none", servers, seed, verdict.Violations)
-			}
+				for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
+				}
+				var v cluster.View
+				s.View(&v)
+				well := 0
+				for i := range v.Servers {
+					if v.Servers[i].Up && !v.Servers[i].Paused {
+						well++
+					}
+				}
+				if well < raft.Quorum(servers) {
+					t.Errorf("running servers at the end: got %d, want a majority of at least %d", well, raft.Quorum(servers))
+				}
+				expect.Equal(t, "message loss at the end", v.Network.Loss, 0)
+				expect.Len(t, "steps left at the end", s.Ahead(), 0)
+				if verdict := s.Final(); !verdict.OK() {
+					t.Errorf("got the violations %+v, want none", verdict.Violations)
+				}
+			})
 		}
 	}
 }
@@ -125,13 +125,13 @@ func TestRecoveryTimeDependsOnTheRunLength(t *testing.T) {
 func TestHuntNeverEnablesADisabledRule(t *testing.T) {
 	o := hunt.Default(ours())
 	if !slices.Contains(o.Spared, "batching") {
-		t.Fatalf("Spared = %v, want batching among them", o.Spared)
+		t.Fatalf("the rules that a hunt switches off and on (Spared) are %q, want batching among them", o.Spared)
 	}
 	o.Without = []string{"batching"}
 	for seed := range uint64(40) {
 		for _, st := range hunt.Scenario(o, seed).Steps {
 			if w, ok := st.Action.(script.With); ok && strings.Contains(w.String(), "batching") {
-				t.Fatalf("seed %d switches batching on again, want it to stay off", seed)
+				t.Fatalf("seed %d has the step %q, want batching to stay off because Options.Without lists it", seed, st)
 			}
 		}
 	}
@@ -146,12 +146,12 @@ func TestNoCrashesUnlessDurabilityIsJudged(t *testing.T) {
 		for _, st := range hunt.Scenario(o, seed).Steps {
 			switch st.Action.Verb() {
 			case "crash", "tear", "restart":
-				t.Fatalf("seed %d has the step %q, want no crashes or restarts", seed, st)
+				t.Fatalf("seed %d has the step %q, want no crashes or restarts, because code that isn't judged on durability may save nothing", seed, st)
 			}
 		}
 	}
 	code.Judged = append(code.Judged, check.AckDurable)
 	if hunt.Default(code).Upright {
-		t.Error("Upright is set although durability is judged, want a hunt with crashes")
+		t.Error("Options.Upright (no crashes) is set although durability is judged, want a hunt with crashes")
 	}
 }

@@ -60,7 +60,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 		}
 		small.Scenario.Config.Without = nil
 		if r, err := Run(code, small.Scenario); err != nil || r.Failed() {
-			t.Errorf("seed %d with all rules on: got the error %v and the violations %+v, want neither", trial.Seed, err, r.Verdict.Violations)
+			t.Errorf("seed %d, minimized and rerun with all rules on: got the error %v and the violations %+v, want neither", trial.Seed, err, r.Verdict.Violations)
 		}
 	}
 }
@@ -75,8 +75,11 @@ func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
 		if hasFinding(s) {
 			t.Fatalf("got the violations %+v, want none in\n%s", s.Final().Violations, &file)
 		}
-		if err != nil || r.Digest != s.Digest() {
-			t.Fatalf("a replay has the digest %x and the error %v, want %x for\n%s", r.Digest, err, s.Digest(), &file)
+		if err != nil {
+			t.Fatalf("replaying the saved scenario: %v\n%s", err, &file)
+		}
+		if r.Digest != s.Digest() {
+			t.Fatalf("the replay's event digest is %x, want the original run's %x for\n%s", r.Digest, s.Digest(), &file)
 		}
 	})
 }
@@ -94,10 +97,10 @@ func TestShortRunsWithoutARecoveryDoNotJudgeProgress(t *testing.T) {
 		}
 		replay, err := Run(builtin.Code(), scenarioOf(s))
 		if err != nil || replay.Verdict.Progress != check.No {
-			t.Fatalf("got the verdict %+v and the error %v in a replay, want a stall", replay.Verdict, err)
+			t.Fatalf("a fully judged replay without retry-elsewhere: progress is %v (error %v), want %v, a stall", replay.Verdict.Progress, err, check.No)
 		}
 		if hasFinding(s) {
-			t.Errorf("a short run got the violations %+v, want no finding", s.Final().Violations)
+			t.Errorf("a short run got the violations %+v, want it to ignore the stall", s.Final().Violations)
 		}
 	})
 }
@@ -116,7 +119,7 @@ func TestShortRunsUseAllFeaturesButOnlyFaultsThatRaftTolerates(t *testing.T) {
 				used["resend of a client"] = true
 			}
 			if line := step.Action.String(); leases && strings.Contains(line, "leader-stickiness") {
-				t.Errorf("seed %d has leases and %q, want leader-stickiness left on", cfg.Seed, line)
+				t.Errorf("seed %d has leases and %q, want leader-stickiness left on, because leases depend on it", cfg.Seed, line)
 			}
 			if leases {
 				used[step.Action.Verb()+" with leases"] = true
@@ -136,7 +139,7 @@ func TestShortRunsUseAllFeaturesButOnlyFaultsThatRaftTolerates(t *testing.T) {
 		"timeout with leases", "clock with leases", "a large write", "crash all",
 	} {
 		if !used[want] {
-			t.Errorf("no run has %q, want at least one", want)
+			t.Errorf("no short run uses the setting or action %q, want at least one", want)
 		}
 	}
 }
@@ -146,16 +149,19 @@ func TestShortRunsUseOnlyFeaturesThatTheCodeSupports(t *testing.T) {
 	o.Features, o.Spared, o.Upright = nil, nil, true
 	eachShortRun(t, o, slow.Count(15, 60), func(s *cluster.Session) {
 		cfg := s.Config()
-		expect.Equal(t, fmt.Sprintf("seed %d: Reads", cfg.Seed), cfg.Reads, kv.ReadsByLog)
-		expect.Equal(t, fmt.Sprintf("seed %d: Snapshot", cfg.Seed), cfg.Snapshot, 0)
-		expect.Equal(t, fmt.Sprintf("seed %d: Sessions", cfg.Seed), cfg.Sessions, 0)
+		expect.Equal(t, fmt.Sprintf("seed %d: read mode for code without features", cfg.Seed), cfg.Reads, kv.ReadsByLog)
+		expect.Equal(t, fmt.Sprintf("seed %d: snapshot threshold for code without features", cfg.Seed), cfg.Snapshot, 0)
+		expect.Equal(t, fmt.Sprintf("seed %d: session limit for code without features", cfg.Seed), cfg.Sessions, 0)
 		if cfg.Window > 1 {
-			t.Errorf("seed %d: Window: got %v, want at most 1", cfg.Seed, cfg.Window)
+			t.Errorf("seed %d: Config.Window for code without features: got %v, want at most 1", cfg.Seed, cfg.Window)
 		}
 		for _, step := range s.Scenario().Steps {
 			forbidden := []string{"cas", "add", "promote", "demote", "remove", "expire", "without"}
-			if script.Crashes(step.Action) || slices.Contains(forbidden, step.Action.Verb()) {
-				t.Errorf("seed %d has the action %q, want no crashes and no actions of unsupported features", cfg.Seed, step.Action)
+			if script.Crashes(step.Action) {
+				t.Errorf("seed %d has the action %q, want no crashes because Options.Upright forbids them", cfg.Seed, step.Action)
+			}
+			if slices.Contains(forbidden, step.Action.Verb()) {
+				t.Errorf("seed %d has the action %q, want none of %q for code without features", cfg.Seed, step.Action, forbidden)
 			}
 		}
 	})
@@ -169,16 +175,18 @@ func TestShortRunsUseOnlyFeaturesThatTheCodeSupports(t *testing.T) {
 
 func TestShortRunsHaveTheGivenServersClientsAndRules(t *testing.T) {
 	for _, size := range []struct{ servers, clients int }{{1, 1}, {2, 0}, {5, 2}, {script.MaxServers, 30}} {
-		o := Default(builtin.Code())
-		o.Servers, o.Clients, o.ExactServers, o.Without = size.servers, size.clients, true, []string{"batching"}
-		eachShortRun(t, o, slow.Count(ShortRuns, 100), func(s *cluster.Session) {
-			cfg := s.Config()
-			expect.Equal(t, fmt.Sprintf("%+v, seed %d: servers", size, cfg.Seed), cfg.Servers, o.Servers)
-			expect.Equal(t, fmt.Sprintf("%+v, seed %d: clients", size, cfg.Seed), cfg.Clients, o.Clients)
-			expect.DeepEqual(t, fmt.Sprintf("%+v, seed %d: disabled rules", size, cfg.Seed), cfg.Without, o.Without)
-			if hasFinding(s) {
-				t.Errorf("%+v, seed %d: got the violations %+v, want none", size, cfg.Seed, s.Final().Violations)
-			}
+		t.Run(fmt.Sprintf("%d servers, %d clients", size.servers, size.clients), func(t *testing.T) {
+			o := Default(builtin.Code())
+			o.Servers, o.Clients, o.ExactServers, o.Without = size.servers, size.clients, true, []string{"batching"}
+			eachShortRun(t, o, slow.Count(ShortRuns, 100), func(s *cluster.Session) {
+				cfg := s.Config()
+				expect.Equal(t, fmt.Sprintf("seed %d: servers", cfg.Seed), cfg.Servers, o.Servers)
+				expect.Equal(t, fmt.Sprintf("seed %d: clients", cfg.Seed), cfg.Clients, o.Clients)
+				expect.DeepEqual(t, fmt.Sprintf("seed %d: disabled rules", cfg.Seed), cfg.Without, o.Without)
+				if hasFinding(s) {
+					t.Errorf("seed %d: got the violations %+v, want none", cfg.Seed, s.Final().Violations)
+				}
+			})
 		})
 	}
 }

@@ -56,17 +56,20 @@ func TestCorrectCodePassesAReducedStall(t *testing.T) {
 			sc.Config.Without = c.without
 			small, err := hunt.Minimize(c.code, sc, check.Progress, hunt.DefaultEffort/40, nil)
 			if err != nil {
-				t.Fatalf("Minimize: %v", err)
+				t.Fatalf("minimizing the stall of a client that never tries another server: %v", err)
 			}
 			if n := len(small.Scenario.Steps); n >= len(sc.Steps) {
-				t.Errorf("minimizing left the steps %v, want fewer than %d", small.Scenario.Steps, len(sc.Steps))
+				t.Errorf("minimizing left the steps %v, want fewer than the original %d", small.Scenario.Steps, len(sc.Steps))
 			}
 
 			control := &script.Scenario{Config: small.Scenario.Config, Steps: small.Scenario.Steps}
 			control.Config.Without = nil
 			r, err := hunt.Run(ours(), control)
-			if err != nil || r.Failed() {
-				t.Errorf("correct code gets the violations %+v and the error %v, want neither in the minimized scenario:\n%s", r.Verdict.Violations, err, text(t, control))
+			if err != nil {
+				t.Fatalf("running correct code on the minimized scenario: %v\n%s", err, text(t, control))
+			}
+			if r.Failed() {
+				t.Errorf("correct code gets the violations %+v, want only the faulty client to fail the minimized scenario:\n%s", r.Verdict.Violations, text(t, control))
 			}
 		})
 	}

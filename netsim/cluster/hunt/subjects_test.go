@@ -6,7 +6,7 @@ import (
 	"raftarium/tests/builtin"
 )
 
-func TestEachSeedHasAllSubjectsByTheirShares(t *testing.T) {
+func TestEachSeedGivesEverySubjectItsShareOfShortRuns(t *testing.T) {
 	o := Default(builtin.Code())
 	for seed := range uint64(30) {
 		runs := map[string]int{}

@@ -79,7 +79,10 @@ func TestExactlyTheSafetyAndLivenessRulesHaveADemonstration(t *testing.T) {
 		}
 	}
 	slices.Sort(want)
-	expect.DeepEqual(t, "rules with a demonstration", lesson.Names(), want)
+	for _, name := range want {
+		expect.Equal(t, "the rule "+name+" has a demonstration", slices.Contains(lesson.Names(), name), true)
+	}
+	expect.DeepEqual(t, "demonstrations, compared with the sorted safety and liveness rules", lesson.Names(), want)
 }
 
 func TestADemonstrationHasAFutureWithoutItsRuleAndOneWithIt(t *testing.T) {
@@ -87,11 +90,15 @@ func TestADemonstrationHasAFutureWithoutItsRuleAndOneWithIt(t *testing.T) {
 		sc := parse(t, text)
 		without, with := sc.Futures[withoutRule], sc.Futures[withRule]
 		expect.Contains(t, "the header", text, "# Without "+rule.Name+": ", "\nwithout "+rule.Name)
-		expect.Equal(t, "the current future", sc.Current, withoutRule)
+		expect.Equal(t, "index of the future that opens first", sc.Current, withoutRule)
 		expect.Equal(t, "the first future's name", without.Name, "without the rule")
 		expect.Equal(t, "the second future's name", with.Name, "with the rule")
 
-		afterFork := with.Steps[script.SharedSteps(with.Steps, without.Steps)].Action
+		shared := script.SharedSteps(with.Steps, without.Steps)
+		if shared == len(with.Steps) {
+			t.Fatalf("the second future has no step of its own, want `with %s`", rule.Name)
+		}
+		afterFork := with.Steps[shared].Action
 		expect.DeepEqual[script.Action](t, "the first action after the fork", afterFork, script.With{Rules: []string{rule.Name}})
 	})
 }
@@ -102,8 +109,11 @@ func TestADemonstrationHasAFewPlainNotes(t *testing.T) {
 		var counts [2]int
 		for _, stop := range notes(t, sc) {
 			counts[stop.Future]++
-			expect.Equal(t, fmt.Sprintf("the note %q is a question or a task", stop.Text), stop.Ask != nil || stop.Task, false)
-			expect.Equal(t, fmt.Sprintf("the note %q comes after the run's end", stop.Text), stop.At.Duration() > sc.Config.For, false)
+			expect.Equal(t, fmt.Sprintf("the note %q is a question", stop.Text), stop.Ask != nil, false)
+			expect.Equal(t, fmt.Sprintf("the note %q is a task", stop.Text), stop.Task, false)
+			if stop.At.Duration() > sc.Config.For {
+				t.Errorf("the note %q is at %v, want it by the run's end at %v", stop.Text, stop.At, sc.Config.For)
+			}
 		}
 		if got := counts[withoutRule]; got < 3 || got > 6 {
 			t.Errorf("got %d notes without the rule, want 3 to 6", got)
@@ -117,14 +127,14 @@ func TestADemonstrationHasAFewPlainNotes(t *testing.T) {
 func TestTheExpectationsHoldInBothFutures(t *testing.T) {
 	forEachDemonstration(t, func(t *testing.T, _ raft.Rule, text string) {
 		first, second, _ := strings.Cut(text, "\nfuture 2 ")
-		expect.Contains(t, "the first future", first, "\n#? ")
-		expect.Contains(t, "the second future", second, "\n#? ")
+		expect.Contains(t, "the first future, which needs an expectation line", first, "\n#? ")
+		expect.Contains(t, "the second future, which needs an expectation line", second, "\n#? ")
 
 		enabled := strings.ReplaceAll(text, "\n#? ", "\n")
 		expect.Equal(t, "`#?` marks that don't start an expectation line", strings.Count(enabled, "#?"), 0)
 		sc := parse(t, enabled)
 		for _, stop := range notes(t, sc) {
-			expect.Equal(t, "the failed expectation near the note "+stop.Text, stop.Failed, "")
+			expect.Equal(t, fmt.Sprintf("the failed expectation near the note %q", stop.Text), stop.Failed, "")
 		}
 		for future := range sc.Futures {
 			for _, skipped := range play(t, sc, future).Skipped() {
@@ -141,7 +151,7 @@ func TestTheFirstFutureViolatesTheRulesProperty(t *testing.T) {
 			got = append(got, v.Property)
 		}
 		if !slices.Contains(got, check.Property(rule.Defends)) {
-			t.Errorf("got violations of %q, want %q among them", got, rule.Defends)
+			t.Errorf("without the rule: got violations of %q, want one of %q, which the rule defends", got, rule.Defends)
 		}
 	})
 }

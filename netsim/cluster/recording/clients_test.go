@@ -19,7 +19,7 @@ import (
 func sample(t *testing.T, kind string) string {
 	text, err := os.ReadFile("testdata/version2-" + kind + ".rec.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample recording: %v", err)
 	}
 	return string(text)
 }
@@ -41,11 +41,12 @@ func eventsOf(t rapid.TB, text string) []tape.Event {
 // playAll returns the sessions at the start and at the end. A clone from the middle must agree.
 func playAll(t rapid.TB, text string) (start, end *cluster.Session) {
 	rec, err := Read(text, "test")
-	if err == nil {
-		end, err = cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true})
-	}
 	if err != nil {
-		t.Fatalf("reading and opening the recording: %v", err)
+		t.Fatalf("reading the recording: %v", err)
+	}
+	end, err = cluster.Open(rec.Code, rec.Scenario, cluster.Options{Narrate: true})
+	if err != nil {
+		t.Fatalf("opening the recording: %v", err)
 	}
 	start = end.Clone()
 	end.AdvanceTo(rec.End.At / 2)
@@ -53,10 +54,10 @@ func playAll(t rapid.TB, text string) (start, end *cluster.Session) {
 	for !end.AdvanceTo(rec.End.At) || !clone.AdvanceTo(rec.End.At) {
 	}
 	if end.Digest() != clone.Digest() {
-		t.Fatalf("digest at the end, compared with a clone's: got %v, want %v", end.Digest(), clone.Digest())
+		t.Fatalf("a clone made halfway through playback ends with the event digest %x, want the original's %x", clone.Digest(), end.Digest())
 	}
 	if strings.Contains(feed(end), " stops: ") {
-		t.Fatalf("a machine stopped during playback:\n%s", feed(end))
+		t.Fatalf("a machine stopped during playback, want no \"stops:\" note in the event log:\n%s", feed(end))
 	}
 	return start, end
 }
@@ -84,37 +85,40 @@ func history(s *cluster.Session, key string) *check.KeyHistory {
 	return h
 }
 
-func wantInOrder(t *testing.T, text string, parts ...string) {
+func wantInOrder(t *testing.T, what, text string, parts ...string) {
 	t.Helper()
 	whole := text
-	for _, part := range parts {
+	for i, part := range parts {
+		if !strings.Contains(whole, part) {
+			t.Fatalf("%s: want %q in it, got:\n%s", what, part, whole)
+		}
 		var found bool
 		if _, text, found = strings.Cut(text, part); !found {
-			t.Fatalf("%q is missing or out of order in:\n%s", part, whole)
+			t.Fatalf("%s: want %q after %q, but it only comes earlier:\n%s", what, part, parts[i-1], whole)
 		}
 	}
 }
 
 func TestALabRecordingShowsTheDoubledAppend(t *testing.T) {
 	start, end := playAll(t, sample(t, "lab"))
-	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 1}),
+	wantInOrder(t, "explanation of C1's append", storyOf(start, end, story.Subject{Client: 1, Seq: 1}),
 		"C1 begins: append", "Number: 25", "proposes entry 1", "S1's reply {Done: true", "Number: 28", "proposes entry 2", "returns")
 	h := history(end, "k")
 	expect.Equal(t, "key k is linearizable", h.Linearizable, check.No)
 	if len(h.Proof) != 2 {
-		t.Fatalf("got %d operations in the proof, want 2: %+v", len(h.Proof), h.Proof)
+		t.Fatalf("got %d operations in the counterexample, want 2: %+v", len(h.Proof), h.Proof)
 	}
-	expect.Equal(t, "result of the proof's Get", h.Operation(h.Proof[1]).ResultTail, "[1][1]")
+	expect.Equal(t, "result of the Get that sees the doubled append", h.Operation(h.Proof[1]).ResultTail, "[1][1]")
 	var v cluster.View
-	if end.View(&v); len(v.Servers[0].KV.Keys)+len(v.Service.Executions) > 0 {
-		t.Errorf("the view has the keys %+v and the executions %+v, want none, because a lab records neither", v.Servers[0].KV.Keys, v.Service.Executions)
-	}
+	end.View(&v)
+	expect.Len(t, "S1's keys, which a lab doesn't record", v.Servers[0].KV.Keys, 0)
+	expect.Len(t, "executions, which a lab doesn't record", v.Service.Executions, 0)
 }
 
 func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
 	start, end := playAll(t, sample(t, "real"))
-	wantInOrder(t, feed(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `returned "a!bc"`, "is stopped")
-	wantInOrder(t, storyOf(start, end, story.Subject{Client: 1, Seq: 2}), "proposes entry", "(2 of 3)", "committed", `x = "a"`, "answers C1")
+	wantInOrder(t, "event log", feed(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `returned "a!bc"`, "is stopped")
+	wantInOrder(t, "explanation of C1's second operation", storyOf(start, end, story.Subject{Client: 1, Seq: 2}), "proposes entry", "(2 of 3)", "committed", `x = "a"`, "answers C1")
 	if strings.Contains(feed(end), "removes") {
 		t.Errorf("the event log says that a server removes entries, want no such note for a restart:\n%s", feed(end))
 	}
@@ -122,18 +126,16 @@ func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
 	expect.Equal(t, "key x is linearizable", h.Linearizable, check.Yes)
 	expect.Equal(t, "x's final value", h.ValueAfter(len(h.Order)), "a!bc")
 	expect.Len(t, "operations on x", h.Calls, 6)
-	if len(end.Skipped()) > 0 {
-		t.Errorf("skipped the steps %v, want none", end.Skipped())
-	}
+	expect.Len(t, "steps skipped during playback", end.Skipped(), 0)
 }
 
 func TestVersion3HasCompareAndSwap(t *testing.T) {
 	text, err := os.ReadFile("testdata/version3-cas.rec.txt") // do not change this file
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample recording: %v", err)
 	}
 	_, end := playAll(t, string(text))
-	wantInOrder(t, feed(end), `cas x "" a succeeded`, `returned "a!bc"`, "cas x a z failed")
+	wantInOrder(t, "event log", feed(end), `cas x "" a succeeded`, `returned "a!bc"`, "cas x a z failed")
 	h := history(end, "x")
 	expect.Equal(t, "key x is linearizable", h.Linearizable, check.Yes)
 	expect.Equal(t, "x's final value", h.ValueAfter(len(h.Order)), "a!bc")
@@ -153,7 +155,7 @@ func TestRefusedPutLeavesLinearizabilityUnknown(t *testing.T) {
 		op(tape.Call, "", tape.Operation{Seq: 2, Key: "k"}),
 		op(tape.Return, "ErrNoKey", tape.Operation{Seq: 2, Status: tape.NoKey}),
 	})))
-	wantInOrder(t, feed(end), "put k v (if version 3: ErrNoKey)")
+	wantInOrder(t, "event log", feed(end), "put k v (if version 3: ErrNoKey)")
 	h := history(end, "k")
 	expect.Equal(t, "key k is linearizable", h.Linearizable, check.Unknown)
 	expect.Len(t, "operations on k", h.Calls, 2)

@@ -2,7 +2,6 @@ package recording
 
 import (
 	"flag"
-	"fmt"
 	"os"
 	"reflect"
 	"slices"
@@ -72,8 +71,15 @@ func TestAnyRunRoundTripsAndPlaysWithoutViolations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		events := anyRun(t)
 		text := strings.ReplaceAll(string(Encode(events)), "\n", "\r\n")
-		if got := eventsOf(t, text); !reflect.DeepEqual(got, events) {
-			t.Fatalf("decoded the events %+v, want %+v", got, events)
+		decoded := eventsOf(t, text)
+		if len(decoded) != len(events) {
+			t.Fatalf("decoded %d events, want the %d encoded ones", len(decoded), len(events))
+		}
+		for i, want := range events {
+			if got := decoded[i]; !reflect.DeepEqual(got, want) {
+				t.Fatalf("event %d after a round trip:\n got %+v, message %+v, state %+v\nwant %+v, message %+v, state %+v",
+					i, got, got.Message, got.State, want, want.Message, want.State)
+			}
 		}
 		rec, err := Read(text, "any")
 		if err != nil {
@@ -85,12 +91,15 @@ func TestAnyRunRoundTripsAndPlaysWithoutViolations(t *testing.T) {
 		}
 		s.AdvanceTo(rec.End.At / 2)
 		clone := s.Clone()
-		if !s.AdvanceTo(rec.End.At) || !clone.AdvanceTo(rec.End.At) {
+		if !s.AdvanceTo(rec.End.At) {
 			t.Fatalf("playback stopped at the violations %v, want none; the notes are\n%s", s.Judge().Violations(), feed(s))
 		}
-		expect.Equal(t, "the clone's digest", clone.Digest(), s.Digest())
+		if !clone.AdvanceTo(rec.End.At) {
+			t.Fatalf("a clone made halfway stopped at the violations %v, want none", clone.Judge().Violations())
+		}
+		expect.Equal(t, "final event digest of a clone made halfway, compared with the original's", clone.Digest(), s.Digest())
 		if skipped := s.Skipped(); len(skipped) > 0 {
-			t.Fatalf("skipped the steps %v, want none", skipped)
+			t.Fatalf("playback skipped the steps %v, want none", skipped)
 		}
 		terms := map[int]int{}
 		for _, e := range events {
@@ -103,10 +112,10 @@ func TestAnyRunRoundTripsAndPlaysWithoutViolations(t *testing.T) {
 		for i, term := range terms {
 			got := &v.Servers[i]
 			if got.Failed != "" {
-				t.Fatalf("server %d failed with %q, want no failure", i, got.Failed)
+				t.Fatalf("%v failed with %q, want no failure", got.ID, got.Failed)
 			}
 			if int(got.Raft.Term) != term {
-				t.Fatalf("server %d: final term: got %v, want %v", i, int(got.Raft.Term), term)
+				t.Fatalf("%v ends in term %d, want its last recorded term, %d", got.ID, got.Raft.Term, term)
 			}
 		}
 	})
@@ -136,18 +145,20 @@ func TestBadFilesNameTheirProblem(t *testing.T) {
 	}
 	prints := repeated(tape.Event{Kind: tape.Print, Text: strings.Repeat("x", 1<<16)}, 5000)
 	evidence := repeated(tape.Event{Kind: tape.Evidence}, maxAnnotations+1)
-	for text, want := range map[string]string{
-		prints:                               "too large",
-		evidence:                             "too large",
-		strings.Replace(good, " 1", " 4", 1): `version "4"`,
-		good[:len(good)-9]:                   "damaged",
-		string(Encode(nil)):                  "damaged",
+	for name, c := range map[string]struct{ text, want string }{
+		"too much printed text": {prints, "too large"},
+		"too many annotations":  {evidence, "too large"},
+		"newer version":         {strings.Replace(good, " 1", " 4", 1), `version "4"`},
+		"truncated":             {good[:len(good)-9], "damaged"},
+		"no events":             {string(Encode(nil)), "damaged"},
 	} {
-		_, err := Read(text, "bad")
-		expect.Equal(t, fmt.Sprintf("%.80q: recognized as a recording", text), Is(text), true)
-		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%.80q: got the error %v, want %q", text, err, want)
-		}
+		t.Run(name, func(t *testing.T) {
+			_, err := Read(c.text, "bad")
+			expect.Equal(t, "Is recognizes the file as a recording", Is(c.text), true)
+			if err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Errorf("Read gives the error %v, want one containing %q", err, c.want)
+			}
+		})
 	}
 }
 
@@ -155,7 +166,7 @@ func TestBadFilesNameTheirProblem(t *testing.T) {
 func TestVersion1PlaysToItsFailure(t *testing.T) {
 	text, err := os.ReadFile("testdata/version1.rec.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the sample recording: %v", err)
 	}
 	rec, err := Read(string(text), "old")
 	if err != nil {
@@ -171,8 +182,8 @@ func TestVersion1PlaysToItsFailure(t *testing.T) {
 		t.Fatalf("got %d violations, want 1: %+v", len(v), v)
 	}
 	expect.Contains(t, "the violation", v[0].Text, "S2 leads term 2 and commits entry 1")
-	if got := s.Digest(); got != 0xa3924c023a12a61e { // links to its moments depend on it
-		t.Errorf("the digest is %#x, want 0xa3924c023a12a61e", got)
+	if got := s.Digest(); got != 0xa3924c023a12a61e {
+		t.Errorf("playback has the event digest %#x, want 0xa3924c023a12a61e, on which existing links to its moments depend", got)
 	}
 }
 
@@ -207,7 +218,7 @@ func TestADuplicateIsMarkedAndLeavesItsSenderAlone(t *testing.T) {
 	v := played(t, voteRequest(1, ""), voteRequest(3, tape.Copy), tape.Event{Kind: tape.Crash}, voteRequest(1, tape.Copy))
 	m := v.InFlight
 	if len(m) != 2 {
-		t.Fatalf("got %d messages in flight, want 2: %+v", len(m), m)
+		t.Fatalf("got %d messages in flight, want 2, the original and the duplicate from before the crash: %+v", len(m), m)
 	}
 	expect.Equal(t, "the original message is marked as a copy", m[0].Copy, false)
 	expect.Equal(t, "the duplicated message is marked as a copy", m[1].Copy, true)
@@ -222,8 +233,8 @@ func TestACompactionMayPrecedeItsApplies(t *testing.T) {
 		tape.Event{Kind: tape.Apply, At: time.Second, N: 2, Text: "b"},
 	)
 	st := v.Servers[0].Raft
-	expect.Equal(t, "commit index", st.Commit, 2)
-	expect.Equal(t, "applied index", st.Applied, 2)
+	expect.Equal(t, "S1's commit index after compacting entry 1", st.Commit, 2)
+	expect.Equal(t, "S1's applied index after compacting entry 1 and then applying 1 and 2", st.Applied, 2)
 	expect.Equal(t, "committed term at index 2", v.Ledger.CommittedTerm(2), 1)
 }
 
@@ -239,7 +250,7 @@ func TestMessagesNeedNoAllocationsOfTheirOwn(t *testing.T) {
 			t.Errorf("reading the encoded events: %v", err)
 		}
 	}); n > messages/10 {
-		t.Errorf("reading took %v allocations, want at most %d", n, messages/10)
+		t.Errorf("reading %d messages took %v allocations, want at most %d", messages, n, messages/10)
 	}
 }
 
@@ -267,7 +278,7 @@ func FuzzTape(f *testing.F) {
 		r.Session().View(&v)
 		for _, s := range v.Servers {
 			if !done {
-				t.Fatal("playback didn't finish within its budget")
+				t.Fatalf("playback didn't finish within %d events", len(data)*tape.MaxServers)
 			}
 			if s.Failed != "" {
 				t.Fatalf("%v failed with %q, want no failure", s.ID, s.Failed)

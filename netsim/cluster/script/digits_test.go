@@ -21,11 +21,13 @@ func TestDigitsThatAreReadAsOneTermGetANote(t *testing.T) {
 		if err != nil {
 			t.Fatalf("parsing %q: %v", text, err)
 		}
-		if slices.Contains(sc.Remarks(), note) != want {
-			t.Errorf("%q: got the remarks %q, want the note on digits: %t", text, sc.Remarks(), want)
-		}
-		if slices.Contains(sc.Warnings(), note) != want {
-			t.Errorf("%q: got the warnings %q, want the note on digits: %t", text, sc.Warnings(), want)
+		for kind, got := range map[string][]string{"remarks": sc.Remarks(), "warnings": sc.Warnings()} {
+			switch has := slices.Contains(got, note); {
+			case want && !has:
+				t.Errorf("Parse(%q) gives the %s %q, want %q among them", text, kind, got, note)
+			case !want && has:
+				t.Errorf("Parse(%q) has %q among its %s, want no such note for unambiguous terms", text, note, kind)
+			}
 		}
 	}
 }

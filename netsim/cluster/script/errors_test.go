@@ -135,12 +135,12 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 	for _, test := range tests {
 		a, err := ParseAction(test.line)
 		if err == nil {
-			t.Errorf("ParseAction(%q) = %#v, want the error %s", test.line, a, test.want)
+			t.Errorf("ParseAction(%.80q) = %#v, want the error %s", test.line, a, test.want)
 		} else if err.Error() != test.want {
 			t.Errorf("error from ParseAction(%.80q):\n got %s\nwant %s", test.line, err, test.want)
 		}
 		if one := new(Error); err != nil && !errors.As(err, &one) {
-			t.Errorf("%q gives a %T, want an *Error", test.line, err)
+			t.Errorf("ParseAction(%.80q) gives an error of type %T, want *Error", test.line, err)
 		}
 	}
 }
@@ -249,14 +249,14 @@ cut.txt:3:12: found the end of the line, but |crash| takes servers, like |crash 
 			sc, err := Parse(strings.NewReader(test.file), "cut.txt")
 			want := strings.ReplaceAll(test.want, "|", "`")
 			if err == nil {
-				t.Fatalf("parsed as %+v, want\n%s", sc, want)
+				t.Fatalf("Parse accepts the file with the steps %v, want the errors\n%s", sc.Steps, want)
 			}
 			if err.Error() != want {
-				t.Errorf("got the errors\n%s\nwant\n%s", err, want)
+				t.Errorf("Parse gives the errors\n%s\nwant\n%s", err, want)
 			}
 			var one *Error
 			if !errors.As(err, &one) {
-				t.Fatalf("got the error %#v, want an *Error", err)
+				t.Fatalf("got an error of type %T, want *Error", err)
 			}
 			expect.Equal(t, "the error's file", one.File, "cut.txt")
 			if one.Line == 0 {
@@ -269,7 +269,16 @@ cut.txt:3:12: found the end of the line, but |crash| takes servers, like |crash 
 	}
 }
 
-func TestConfigCheckNamesEachValueThatIsOutOfRange(t *testing.T) {
+// expectErrors compares err's text with want, in which | stands for a backquote.
+func expectErrors(t *testing.T, what string, err error, want string) {
+	t.Helper()
+	want = strings.ReplaceAll(want, "|", "`")
+	if fmt.Sprint(err) != want {
+		t.Errorf("%s: got the errors\n%v\nwant\n%s", what, err, want)
+	}
+}
+
+func TestConfigCheckNamesEachInvalidValue(t *testing.T) {
 	c := Config{Servers: 0, Clients: 101, Loss: 2_000_000, Duplicate: 2_000_000, Without: []string{"a b"}, Workload: "lots",
 		Faults: []Fault{FaultPause, FaultPause}}
 	const want = `servers: found "0", but a run must have 1 to 25 servers
@@ -283,9 +292,7 @@ keys: found "0", but a run must have 1 to 10000 keys
 faults: found "pause", but that fault is already listed
 heartbeat: found "0s", but it must be from 100us to 1000h
 and 1 more error`
-	if err := c.Check(nil); err == nil || err.Error() != strings.ReplaceAll(want, "|", "`") {
-		t.Errorf("with values out of range: got the errors\n%v\nwant\n%s", err, want)
-	}
+	expectErrors(t, "Check with values out of range", c.Check(nil), want)
 	c = DefaultConfig()
 	if err := c.Check(&Known{}); err != nil {
 		t.Errorf("the default configuration is refused: %v", err)
@@ -293,25 +300,19 @@ and 1 more error`
 	c.Faults, c.Without = []Fault{"flood"}, []string{"a"}
 	const unknown = `without: found "a", but there is no such rule; use the |rules| command to list them
 faults: found "flood", but a random fault is |crash|, |partition|, |pause|, |disk| or |clock|`
-	if err := c.Check(&Known{Rules: []string{"election-restriction"}}); err == nil || err.Error() != strings.ReplaceAll(unknown, "|", "`") {
-		t.Errorf("with an unknown rule and fault: got the errors\n%v\nwant\n%s", err, unknown)
-	}
+	expectErrors(t, "Check with an unknown rule and fault", c.Check(&Known{Rules: []string{"election-restriction"}}), unknown)
 }
 
 func TestCheckFindsTimesThatGoBack(t *testing.T) {
 	sc := Scenario{Config: DefaultConfig(), Steps: []Step{{At: 2000, Action: Heal{}}, {At: 1000, Action: Heal{}}}}
 	const want = `found "1us", but the previous step is at 2us, and steps must be in order of time`
-	if err := sc.Check(nil); err == nil || err.Error() != want {
-		t.Errorf("got the error %v, want %s", err, want)
-	}
+	expectErrors(t, "Check with steps at 2us and then 1us", sc.Check(nil), want)
 }
 
 func TestFileThatNeverEndsIsRefused(t *testing.T) {
 	_, err := Parse(endless{}, "/dev/zero")
 	const want = "/dev/zero: the file is too large: a scenario can have at most 16 MB"
-	if err == nil || err.Error() != want {
-		t.Errorf("got the error %v, want %s", err, want)
-	}
+	expectErrors(t, "Parse of endless empty lines", err, want)
 }
 
 func TestCheckRefusesUnknownSeededBugs(t *testing.T) {
@@ -328,9 +329,7 @@ func TestCheckRefusesUnknownSeededBugs(t *testing.T) {
 		if err != nil {
 			t.Fatalf("parsing a scenario with an unknown bug, which only Check should refuse: %v", err)
 		}
-		if err := sc.Check(&Known{Bugs: test.bugs}); fmt.Sprint(err) != strings.ReplaceAll(test.want, "|", "`") {
-			t.Errorf("with the bugs %v: got\n%v\nwant\n%s", test.bugs, err, test.want)
-		}
+		expectErrors(t, fmt.Sprintf("Check of `bug perhc` with the known bugs %q", test.bugs), sc.Check(&Known{Bugs: test.bugs}), test.want)
 	}
 }
 
@@ -367,9 +366,7 @@ cut.txt:8:23: found "electon-restriction", but no rule has that name; did you me
 cut.txt:9:14: found "c4", but this run has the clients c1 to c3
 cut.txt:10:14: found "s6", but this run has s1 to s5
 cut.txt:11:25: found "s7", but this run has s1 to s5`
-	if err := sc.Check(known); err == nil || err.Error() != strings.ReplaceAll(want, "|", "`") {
-		t.Errorf("got the errors\n%v\nwant\n%s", err, want)
-	}
+	expectErrors(t, "Check with unknown rules, servers and clients", sc.Check(known), want)
 	sc.Config.Servers, sc.Config.Clients, sc.Config.Without = 9, 4, nil
 	sc.Steps = append(sc.Steps[:4:4], sc.Steps[5:]...)
 	sc.Steps[2] = Step{At: sc.Steps[2].At, Action: Heal{}, Line: 6}
@@ -380,9 +377,7 @@ cut.txt:11:25: found "s7", but this run has s1 to s5`
 	sc.Config.Latency.Max = -1
 	const flags = `servers: found "26", but a run must have 1 to 25 servers
 latency: found "1ms..-1ns", but the shorter duration must come first`
-	if err := sc.Check(nil); err == nil || err.Error() != flags {
-		t.Errorf("values that are not from the file: got\n%v\nwant\n%s", err, flags)
-	}
+	expectErrors(t, "Check of settings changed after parsing, which have no line number", sc.Check(nil), flags)
 }
 
 func TestCheckRefusesMalformedOrOutOfRangeActions(t *testing.T) {
@@ -396,25 +391,21 @@ func TestCheckRefusesMalformedOrOutOfRangeActions(t *testing.T) {
 		Disk{-1}, Without{}, With{[]string{"Two Words"}}, With{[]string{"a", "a"}},
 	} {
 		if err := Check(a, FirstServers(5), 5, nil); err == nil {
-			t.Errorf("Check accepts %#v, want an error", a)
+			t.Errorf("Check accepts %#v with 5 servers and 5 clients, want an error", a)
 		} else if err.Error() == "" {
-			t.Errorf("%#v: the error is empty, want a message", a)
+			t.Errorf("Check(%#v) gives an empty error, want a message", a)
 		}
 	}
 	if err := Check(Bridge{2}, FirstServers(2), 0, nil); err == nil || !strings.Contains(err.Error(), "at least 3 servers") {
-		t.Errorf("a bridge of two servers: %v, want an error that asks for at least 3 servers", err)
+		t.Errorf("bridge s2 with 2 servers: got the error %v, want one that asks for at least 3 servers", err)
 	}
 	for servers, want := range map[int]string{1: `found "s9", but this run has only s1`, 5: `found "s9", but this run has s1 to s5`} {
-		if err := Check(Crash{Target{IDs: []raft.ID{9}}}, FirstServers(servers), 0, nil); err == nil || err.Error() != want {
-			t.Errorf("crash s9 with %d servers: got %v, want %s", servers, err, want)
-		}
+		expectErrors(t, fmt.Sprintf("crash s9 with %d servers", servers), Check(Crash{Target{IDs: []raft.ID{9}}}, FirstServers(servers), 0, nil), want)
 	}
 	for clients, want := range map[int]string{
 		0: `found "2", but this run has no clients`, 1: `found "2", but this run has only the client c1`,
 	} {
-		if err := Check(Fire{N: 2}, FirstServers(5), clients, nil); err == nil || err.Error() != want {
-			t.Errorf("fire 2 with %d clients: got %v, want %s", clients, err, want)
-		}
+		expectErrors(t, fmt.Sprintf("fire 2 with %d clients", clients), Check(Fire{N: 2}, FirstServers(5), clients, nil), want)
 	}
 }
 
@@ -425,9 +416,12 @@ func TestNearestToleratesTypos(t *testing.T) {
 		"persistant-vote": "persistent-vote", "": "", "x": "", strings.Repeat("x", 1000): "",
 	} {
 		if got := Nearest(word, rules); got != want {
-			t.Errorf("Nearest(%q) = %q, want %q", word, got, want)
+			t.Errorf("Nearest(%.40q, %q) = %q, want %q", word, rules, got, want)
 		}
 	}
+}
+
+func TestSwappedLettersCountAsOneEdit(t *testing.T) {
 	if d := plain.Distance("crahs", "crash"); d != 1 {
 		t.Errorf(`Distance("crahs", "crash") = %d, want 1 for two swapped letters`, d)
 	}
@@ -437,7 +431,7 @@ func TestOneMistypedTimeGivesOneError(t *testing.T) {
 	for _, typo := range []string{"20s event 20", "2ms event 20", "3s event 200", "1s event 2"} {
 		_, err := Parse(strings.NewReader("at 1s event 10 heal\nat "+typo+" heal\nat 3s event 30 heal\nat 4s event 40 heal\n"), "f")
 		if err == nil || strings.Count(err.Error(), "is already at") != 1 {
-			t.Errorf("with the time %q: got %v, want exactly one error about the order of steps", typo, err)
+			t.Errorf("a step at %q between \"1s event 10\" and \"3s event 30\": got %v, want exactly one error about the order of steps", typo, err)
 		}
 	}
 }

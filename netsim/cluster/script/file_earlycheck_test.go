@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 func TestEarlyCheckOfALargeFileAgreesWithTheFullCheck(t *testing.T) {
@@ -20,17 +22,22 @@ func TestEarlyCheckOfALargeFileAgreesWithTheFullCheck(t *testing.T) {
 		"seed 2;future 1":                           false,
 		strings.Repeat("at 2s get c9 x;", 12) + "#": false,
 	} {
-		text, known := head+strings.ReplaceAll(steps, ";", "\n"), &Known{Rules: []string{"pre-vote"}}
-		whole, want := readLines(Source{Name: "f", Text: text}, nil)
-		if want == nil {
-			whole.Config.Servers = 4
-			want = whole.Check(known)
-		}
-		sc, got := ParseFor(strings.NewReader(text), "f", known, four)
-		if fmt.Sprint(got) != fmt.Sprint(want) || (got == nil) != valid {
-			t.Errorf("steps %q: ParseFor's error is %v and the full check's is %v; want them equal, and valid = %t", steps, got, want, valid)
-		} else if valid && (sc.Config.Servers != 3 || len(sc.Steps) != len(whole.Steps)) {
-			t.Errorf("steps %q: ParseFor gives %d servers and the steps %v, want 3 servers and %d steps", steps, sc.Config.Servers, sc.Steps, len(whole.Steps))
-		}
+		t.Run(fmt.Sprintf("%.40s", steps), func(t *testing.T) {
+			text, known := head+strings.ReplaceAll(steps, ";", "\n"), &Known{Rules: []string{"pre-vote"}}
+			whole, want := readLines(Source{Name: "f", Text: text}, nil)
+			if want == nil {
+				whole.Config.Servers = 4
+				want = whole.Check(known)
+			}
+			sc, got := ParseFor(strings.NewReader(text), "f", known, four)
+			expect.Equal(t, "ParseFor's error, compared with the full check's", fmt.Sprint(got), fmt.Sprint(want))
+			if (got == nil) != valid {
+				t.Fatalf("ParseFor accepts the steps %q for 4 servers: got %t (error %v), want %t", steps, !valid, got, valid)
+			}
+			if valid && want == nil {
+				expect.Equal(t, "the file's servers, which checking for 4 servers must not change", sc.Config.Servers, 3)
+				expect.Len(t, "ParseFor's steps", sc.Steps, len(whole.Steps))
+			}
+		})
 	}
 }

@@ -21,25 +21,33 @@ future 3 from 2 at 2.5s
 
 func TestFuturesRoundTrip(t *testing.T) {
 	file := formatLine + "\n" + threeFutures
-	for _, text := range []string{
-		file, "\ufeff" + strings.ReplaceAll(file, "\n", "\r\n"), "Try this:\n```\n" + file + "```\n",
-		"needs raftarium format 2\n" + threeFutures, "“needs raftarium format 2”\n" + threeFutures,
+	for name, text := range map[string]string{
+		"plain":                file,
+		"BOM and CRLF":         "\ufeff" + strings.ReplaceAll(file, "\n", "\r\n"),
+		"code fence":           "Try this:\n```\n" + file + "```\n",
+		"unquoted format line": "needs raftarium format 2\n" + threeFutures,
+		"curly quotes":         "“needs raftarium format 2”\n" + threeFutures,
 	} {
-		sc, err := Parse(strings.NewReader(text), "f")
-		if err != nil {
-			t.Fatalf("Parse(%q) failed: %v", text, err)
-		}
-		expect.Equal(t, fmt.Sprintf("%q: steps of the current and the third future", text), fmt.Sprint(sc.Steps, sc.Futures[2].Steps), "[at 1s crash s1 at 2.5s heal] [at 1s crash s1]")
-		var b strings.Builder
-		if _, err := sc.WriteTo(&b); err != nil {
-			t.Fatalf("writing the scenario parsed from %q: %v", text, err)
-		}
-		if !strings.HasPrefix(b.String(), formatLine+"\nservers") {
-			t.Errorf("WriteTo wrote\n%s\nwant it to start with %s and the settings", &b, formatLine)
-		}
-		if !strings.HasSuffix(b.String(), threeFutures) {
-			t.Errorf("WriteTo wrote\n%s\nwant it to end with%s", &b, threeFutures)
-		}
+		t.Run(name, func(t *testing.T) {
+			sc, err := Parse(strings.NewReader(text), "f")
+			if err != nil {
+				t.Fatalf("Parse(%q) failed: %v", text, err)
+			}
+			expect.Equal(t, "steps of the current future", fmt.Sprint(sc.Steps), "[at 1s crash s1 at 2.5s heal]")
+			if expect.Len(t, "futures", sc.Futures, 3) {
+				expect.Equal(t, "steps of the third future", fmt.Sprint(sc.Futures[2].Steps), "[at 1s crash s1]")
+			}
+			var b strings.Builder
+			if _, err := sc.WriteTo(&b); err != nil {
+				t.Fatalf("writing the parsed scenario: %v", err)
+			}
+			if !strings.HasPrefix(b.String(), formatLine+"\nservers") {
+				t.Errorf("WriteTo wrote\n%s\nwant it to start with %s and the settings", &b, formatLine)
+			}
+			if !strings.HasSuffix(b.String(), threeFutures) {
+				t.Errorf("WriteTo wrote\n%s\nwant it to end with%s", &b, threeFutures)
+			}
+		})
 	}
 }
 

@@ -24,13 +24,13 @@ func FuzzParseAction(f *testing.F) {
 		if err != nil {
 			var one *Error
 			if !errors.As(err, &one) {
-				t.Fatalf("%q: got the error %#v, want an *Error", line, err)
+				t.Fatalf("ParseAction(%q): got the error %#v, want an *Error", line, err)
 			}
 			if one.Column < 1 {
-				t.Fatalf("%q: the error's column: got %v, want at least 1", line, one.Column)
+				t.Fatalf("ParseAction(%q): the error %q has the column %d, want at least 1", line, one, one.Column)
 			}
 			if one.Error() == "" {
-				t.Fatalf("%q: the error has no text", line)
+				t.Fatalf("ParseAction(%q): the error is empty, want a message", line)
 			}
 			return
 		}
@@ -40,13 +40,13 @@ func FuzzParseAction(f *testing.F) {
 			t.Fatalf("%q prints as %q, which does not parse: %v", line, printed, err)
 		}
 		if !reflect.DeepEqual(a, again) {
-			t.Fatalf("%q is %#v, but its line %q is %#v; want the same action", line, a, printed, again)
+			t.Fatalf("%q parses as %#v, but its printed form %q parses as %#v; want the same action", line, a, printed, again)
 		}
 		if twice := again.String(); twice != printed {
 			t.Fatalf("%q prints as %q and then as %q, want the same text", line, printed, twice)
 		}
 		if err := Check(a, FirstServers(MaxServers), MaxClients, nil); err != nil {
-			t.Fatalf("%q parses, but does not pass in the largest run: %v", line, err)
+			t.Fatalf("%q parses, but Check refuses it even with the most servers and clients: %v", line, err)
 		}
 	})
 }
@@ -62,19 +62,22 @@ func FuzzParse(f *testing.F) {
 		if err != nil {
 			var all *Errors
 			if !errors.As(err, &all) {
-				t.Fatalf("the error is a %T, want *Errors", err)
+				t.Fatalf("Parse(%q): the error %q is a %T, want *Errors", text, err, err)
 			}
 			lines := strings.Count(text, "\n") + 1
 			last := 0
 			for _, one := range all.List {
 				if one.File != "fuzz.txt" {
-					t.Fatalf("%v: file: got %v, want %v", one, one.File, "fuzz.txt")
+					t.Fatalf("Parse(%q): the error %q names the file %q, want fuzz.txt", text, one, one.File)
 				}
-				if one.Line < max(1, last) || one.Line > lines {
-					t.Fatalf("%v: got line %d, want %d to %d", one, one.Line, max(1, last), lines)
+				if one.Line < max(1, last) {
+					t.Fatalf("Parse(%q): the error %q is in line %d, want at least %d, as errors are in line order", text, one, one.Line, max(1, last))
+				}
+				if one.Line > lines {
+					t.Fatalf("Parse(%q): the error %q is in line %d, but the text has only %d lines", text, one, one.Line, lines)
 				}
 				if one.Column < 1 {
-					t.Fatalf("%v: column: got %v, want at least 1", one, one.Column)
+					t.Fatalf("Parse(%q): the error %q has the column %d, want at least 1", text, one, one.Column)
 				}
 				last = one.Line
 			}
@@ -83,7 +86,7 @@ func FuzzParse(f *testing.F) {
 		var first strings.Builder
 		if _, err := sc.WriteTo(&first); err != nil {
 			if !strings.Contains(err.Error(), "its line is longer") {
-				t.Fatalf("writing the parsed scenario: %v", err)
+				t.Fatalf("writing the scenario parsed from %q: %v", text, err)
 			}
 			return
 		}

@@ -43,29 +43,32 @@ func TestEveryTableStyleAcceptsTermAndCommittedLines(t *testing.T) {
 		lines = "term s1 3\nterm s2 3\nTerm S3 = 3 # as advised\ncommitted 1\n"
 		want  = "log s1 1 1\nlog s2 1 1\nlog s3 1 2\nterm s1 3\nterm s2 3\nterm s3 3\ncommitted 1\n"
 	)
-	tables := []string{"# logs\n[[1,1],[1,1],[1,2]]\n"}
+	tables := [][2]string{{"nested lists", "# logs\n[[1,1],[1,1],[1,2]]\n"}}
 	for _, s := range tableStyles() {
-		tables = append(tables, s.print(logsOfTerm3))
+		tables = append(tables, [2]string{s.name, s.print(logsOfTerm3)})
 	}
-	for _, table := range tables {
-		if got := advice(table); !strings.Contains(got, "`term s1 3`") {
-			t.Errorf("%q: got %q, want the advice to add `term s1 3`", table, got)
-		}
-		for _, text := range []string{table + lines, lines + "\n" + strings.TrimPrefix(table, "\ufeff"), table + "\nservers 3\n" + lines} {
-			sc := parse(t, text)
-			origin, err := sc.Origin()
-			if err != nil {
-				t.Fatalf("%q: Origin failed: %v", text, err)
+	for _, c := range tables {
+		name, table := c[0], c[1]
+		t.Run(name, func(t *testing.T) {
+			if got := advice(table); !strings.Contains(got, "`term s1 3`") {
+				t.Errorf("Parse(%q) says %q, want the advice to add `term s1 3`", table, got)
 			}
-			if !origin.Possible {
-				t.Errorf("%q: Origin gives the reason %q, want possible logs", text, origin.Reason)
+			for _, text := range []string{table + lines, lines + "\n" + strings.TrimPrefix(table, "\ufeff"), table + "\nservers 3\n" + lines} {
+				sc := parse(t, text)
+				origin, err := sc.Origin()
+				if err != nil {
+					t.Fatalf("%q: Origin failed: %v", text, err)
+				}
+				if !origin.Possible {
+					t.Errorf("%q: Origin finds no run (%s), want the added terms to make the logs possible", text, origin.Reason)
+				}
+				expect.Equal(t, fmt.Sprintf("%q: servers", text), sc.Config.Servers, 3)
+				expect.Equal(t, fmt.Sprintf("%q: logs and terms", text), sc.Config.Given.String(), want)
+				if pasted, err := script.ReadLogs(text); err != nil || pasted.Given.String() != want {
+					t.Errorf("ReadLogs(%q) = %q, %v; want %q", text, pasted.Given, err, want)
+				}
 			}
-			expect.Equal(t, fmt.Sprintf("%q: servers", text), sc.Config.Servers, 3)
-			expect.Equal(t, fmt.Sprintf("%q: logs and terms", text), sc.Config.Given.String(), want)
-			if pasted, err := script.ReadLogs(text); err != nil || pasted.Given.String() != want {
-				t.Errorf("ReadLogs(%q) = %q, %v; want %q", text, pasted.Given, err, want)
-			}
-		}
+		})
 	}
 }
 
@@ -77,25 +80,30 @@ func TestATitleIsNeverAServer(t *testing.T) {
 		"3. Raft logs", "6.5840 Quiz 1", "Servers and their logs", "At the end, the logs are", "Homework, 3\n===========\n",
 	}
 	for _, s := range tableStyles() {
-		table := strings.TrimPrefix(s.print(logsOfTerm3), "\ufeff")
-		all := titles
-		if !strings.Contains(s.name, "names") { // among names, only a known word reveals a title
-			all = append([]string{"Übung, 3", "Raft, 1", "Distributed systems, 2", "CS 244, 2024"}, titles...)
-		}
-		for _, title := range all {
-			text := title + "\n" + table
-			sc, err := script.Parse(strings.NewReader(text), "f")
-			if err != nil {
-				t.Errorf("%s with the title %q: Parse failed: %v", s.name, title, err)
-			} else if got := fmt.Sprint(sc.Config.Given.Logs); got != fmt.Sprint(logsOfTerm3) {
-				t.Errorf("%s, %q: got the logs %s, want %v", s.name, title, got, logsOfTerm3)
+		t.Run(s.name, func(t *testing.T) {
+			table := strings.TrimPrefix(s.print(logsOfTerm3), "\ufeff")
+			all := titles
+			if !strings.Contains(s.name, "names") { // among names, only a known word reveals a title
+				all = append([]string{"Übung, 3", "Raft, 1", "Distributed systems, 2", "CS 244, 2024"}, titles...)
 			}
-		}
+			for _, title := range all {
+				text := title + "\n" + table
+				sc, err := script.Parse(strings.NewReader(text), "f")
+				if err != nil {
+					t.Errorf("with the title %q, Parse failed: %v\n%s", title, err, text)
+				} else if got := fmt.Sprint(sc.Config.Given.Logs); got != fmt.Sprint(logsOfTerm3) {
+					t.Errorf("with the title %q: got the logs %s, want %v from\n%s", title, got, logsOfTerm3, text)
+				}
+			}
+		})
 	}
+}
+
+func TestAnUnusualFirstLineNeitherAddsNorLosesAServer(t *testing.T) {
 	for _, text := range []string{"Raft, 2\nLeader,1\nFollower A,1\nFollower B,1", "Homework, 3\n[[1,1],\n[1],[1]]", "Ann,1\nBob,1,2\nCy,1", "Leader,1,2\nBob,1\nCy,1", "Ann,1\nS2,1,2\nS3,1", "Primary, 1\nS1, 1, 2\nS2, 1", "Final leader: 1\nS1: 1 2\nS2: 1",
 		"Test,1\nProd,1,1,2\nDev,1,1,3", "Lab,1,1,2\nHome,1,1\nOffice,1", "Practice, 1, 2\nS1: 1 1 2\nS2: 1 1\nS3: 1 1 3"} {
-		if got := parse(t, text).Config.Servers; got != 3 {
-			t.Errorf("%q: got %d servers, want 3", text, got)
+		if c := parse(t, text).Config; c.Servers != 3 {
+			t.Errorf("Parse(%q) gives %d servers with the logs %v, want 3 servers", text, c.Servers, c.Given.Logs)
 		}
 	}
 }
@@ -110,16 +118,17 @@ func TestATitleNeedNotBeginWithAWord(t *testing.T) {
 		for _, title := range []string{",Log index,", ";Index;", "| | Log index | |\n|-|-|-|", "6.824, Spring 2020", "15-440, Fall 2024,,"} {
 			text := title + "\n" + table
 			if got := fmt.Sprint(parse(t, text).Config.Given.Logs); got != fmt.Sprint(logsOfTerm3) {
-				t.Errorf("%q: got the logs %s, want %v", text, got, logsOfTerm3)
+				t.Errorf("the title %q above %q: got the logs %s, want %v", title, table, got, logsOfTerm3)
 			}
 		}
 	}
+}
 
-	// Skipping these lines would lose a server, or read another kind of column as entries.
+func TestAFirstLineThatIsUnsafeToSkipIsRefused(t *testing.T) {
 	for _, first := range []string{"1 1 2 Ann", "[Leader] 1 1 2", ",empty", ",currentTerm,Log", ",idx4,idx5", ",currentTerm,Log index\nServer,,1"} {
 		text := first + "\nS1,1,1\nS2,1,1\nS3,1,2"
 		if _, err := script.Parse(strings.NewReader(text), "f"); err == nil {
-			t.Errorf("%q: got no error, want a refusal", text)
+			t.Errorf("Parse accepts %q, want an error: skipping %q would lose a server or misread a column", text, first)
 		}
 	}
 }
@@ -168,14 +177,14 @@ func TestFollowingTheAdviceOnLogsWorks(t *testing.T) {
 		{"Ann: 1 1\nBob: 1\n", "a cluster of 2 servers", []string{"Bob: 1", "Bob: 1\nCy: 1"}, three},
 	} {
 		if got := advice(c.text); !strings.Contains(got, c.advice) {
-			t.Errorf("%q: got %q, want the advice %q", c.text, got, c.advice)
+			t.Errorf("Parse(%q) says %q, want the advice %q in it", c.text, got, c.advice)
 		}
 		corrected := strings.NewReplacer(c.edits...).Replace(c.text)
 		sc, err := script.Parse(strings.NewReader(corrected), "f")
 		if err != nil {
-			t.Errorf("after following the advice, Parse(%q) failed: %v", corrected, err)
+			t.Errorf("after following the advice %q, Parse(%q) failed: %v", c.advice, corrected, err)
 		} else if got := fmt.Sprint(sc.Config.Given.Logs, sc.Config.Given.Terms); got != c.want {
-			t.Errorf("after following the advice, %q has the logs and terms %s, want %s", corrected, got, c.want)
+			t.Errorf("after following the advice %q, %q has the logs and current terms %s, want %s", c.advice, corrected, got, c.want)
 		}
 	}
 }

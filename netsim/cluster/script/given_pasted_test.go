@@ -21,7 +21,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 	return sc
 }
 
-func TestReadLogsAcceptsCommonFormatsAndRefusesInvalidOnes(t *testing.T) {
+func TestReadLogsAcceptsCommonFormats(t *testing.T) {
 	for _, text := range []string{
 		"1 1 2\n1\n-", "112\r\n1\r\n-\r\n", "Server 1: 1, 1, 2\nServer 2: 1\nServer 3:", "(a)\t1\t1\t2\n(b)\t1\t\t\n(c)\t\t\t",
 		"| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | - | - |\n| S3 | | | |",
@@ -29,18 +29,23 @@ func TestReadLogsAcceptsCommonFormatsAndRefusesInvalidOnes(t *testing.T) {
 		"Log slot 1 2 3\nS1: 1 1 2\nS2: 1\nS3: -",
 		"s1 = [1,1,2]\n\ns2 = [1]\ns3 = []", "servers 3\nlog s1 1 1 2\nlog s2 1",
 	} {
-		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != "log s1 1 1 2\nlog s2 1\nlog s3\n" {
-			t.Errorf("ReadLogs(%q) = %q, %v; want the logs [1 1 2], [1] and []", text, g, err)
+		const want = "log s1 1 1 2\nlog s2 1\nlog s3\n"
+		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != want {
+			t.Errorf("ReadLogs(%q) = %q, %v; want %q", text, g.Given, err, want)
 		}
 	}
 	for _, text := range []string{"1 2\n1", "S1 1 2\nS2 1", "leader: 1 2\nfollower: 1"} {
-		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != "log s1 1 2\nlog s2 1\n" {
-			t.Errorf("ReadLogs(%q) = %q, %v; want the logs [1 2] and [1], with no row taken for a heading", text, g, err)
+		const want = "log s1 1 2\nlog s2 1\n"
+		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != want {
+			t.Errorf("ReadLogs(%q) = %q, %v; want %q, with no row taken for a heading", text, g.Given, err, want)
 		}
 	}
+}
+
+func TestReadLogsRefusesMalformedOrOversizedLogs(t *testing.T) {
 	for _, text := range []string{"", "hello", "1 x 2", "1 0", "1 -2", "1 - 2", "log s1 x", strings.Repeat("1\n", 26), strings.Repeat("1 ", 101)} {
 		if g, err := script.ReadLogs(text); err == nil {
-			t.Errorf("ReadLogs(%q) = %q, want an error", text, g)
+			t.Errorf("ReadLogs(%q) = %q, want an error", text, g.Given)
 		}
 	}
 }
@@ -68,10 +73,10 @@ func TestParseAcceptsCommonLogFormats(t *testing.T) {
 	expect.Equal(t, "logs with a dash for S1", fmt.Sprint(parse(t, "log s1 -\nlog s2 1").Config.Given.Logs), "[[] [1]]")
 }
 
-func TestOnlyLogLinesKeepTheDefaultCluster(t *testing.T) {
+func TestOnlyLogLinesKeepTheDefaultClusterSize(t *testing.T) {
 	for text, want := range map[string]int{"log s1 [1,1]\nlog s2 1": 5, "S1: 1\nS3: 1\nservers 4": 4, "servers 4\nS1: 1\nS3: 1": 4, "S1: 1\nlog s2 1": 2} {
 		if got := parse(t, text).Config.Servers; got != want {
-			t.Errorf("%q gives %d servers, want %d", text, got, want)
+			t.Errorf("Parse(%q) gives %d servers, want %d", text, got, want)
 		}
 	}
 }
@@ -84,11 +89,11 @@ func TestPrintedCurrentTermsAreRead(t *testing.T) {
 		const want = "log s1 1 1\nlog s2 1\nterm s1 3\nterm s2 2\n"
 		pasted, err := script.ReadLogs(text)
 		g := parse(t, text).Config.Given
-		expect.Equal(t, fmt.Sprintf("%q: read as a file", text), g.String(), want)
+		expect.Equal(t, fmt.Sprintf("logs and terms from Parse(%q)", text), g.String(), want)
 		if err != nil {
 			t.Fatalf("ReadLogs(%q) failed: %v", text, err)
 		}
-		expect.Equal(t, fmt.Sprintf("%q: read in the editor", text), pasted.Given.String(), want)
+		expect.Equal(t, fmt.Sprintf("logs and terms from ReadLogs(%q)", text), pasted.Given.String(), want)
 	}
 }
 
@@ -121,11 +126,12 @@ func TestFilesWithAmbiguousRowsGetOneErrorWithItsLine(t *testing.T) {
 	} {
 		_, err := script.Parse(strings.NewReader(c[0]), "f")
 		if err == nil || !strings.HasPrefix(err.Error(), "f:"+c[1]+":") {
-			t.Fatalf("%q: got the error %v, want one in line %s", c[0], err, c[1])
+			t.Errorf("Parse(%q): got the error %v, want one in line %s that says %q", c[0], err, c[1], c[2])
+			continue
 		}
-		expect.Contains(t, fmt.Sprintf("%q: error", c[0]), err.Error(), c[2])
+		expect.Contains(t, fmt.Sprintf("error of Parse(%q)", c[0]), err.Error(), c[2])
 		if strings.Contains(err.Error(), "\n") {
-			t.Errorf("%q: got the errors %q, want only one", c[0], err)
+			t.Errorf("Parse(%q): got the errors %q, want only one", c[0], err)
 		}
 	}
 }
@@ -165,7 +171,7 @@ func TestRandomTextIsReadOrRefused(t *testing.T) {
 			text += pieces[random.IntN(len(pieces))]
 		}
 		if p, err := script.ReadLogs(text); err == nil && slices.Contains(slices.Concat(p.Given.Logs...), 0) {
-			t.Fatalf("%q gives %v, want no entry of term 0", text, p.Given.Logs)
+			t.Fatalf("ReadLogs(%q) gives the logs %v, want no entry of term 0", text, p.Given.Logs)
 		}
 		if sc, err := script.Parse(strings.NewReader(text), "f"); err == nil {
 			sc.Warnings()
@@ -177,10 +183,11 @@ func TestDifferentCommandsGetAWarningInARunAndInTheEditor(t *testing.T) {
 	const rows = "S1: 1(x=2)\nS2: 1(x=3)\nS3: -\n"
 	for _, text := range []string{rows, "servers 3\n" + rows} {
 		pasted, err := script.ReadLogs(text)
+		if err != nil {
+			t.Fatalf("ReadLogs(%q) failed: %v", text, err)
+		}
 		for place, sentences := range map[string][]string{"a file": parse(t, text).Warnings(), "the editor": pasted.Remarks} {
-			if err != nil || !strings.Contains(strings.Join(sentences, " "), "Log Matching") {
-				t.Errorf("%q in %s: got the warnings %q (ReadLogs error: %v), want one about Log Matching", text, place, sentences, err)
-			}
+			expect.Contains(t, fmt.Sprintf("warnings for %q in %s", text, place), strings.Join(sentences, " "), "Log Matching")
 		}
 	}
 }
@@ -189,8 +196,11 @@ func TestStateRemarksAndBoldLabelsCauseNoWarning(t *testing.T) {
 	for _, text := range []string{"S1: 1 1 (commitIndex=2)\nS2: 1 1 (commitIndex=1)\nS3: 1", "**Server 1**: 1 1\n**S2:** 1\n**S3** 1"} {
 		sc := parse(t, text)
 		said := strings.Join(sc.Warnings(), " ")
-		if strings.Contains(said, "Log Matching") || strings.Contains(said, "A *") {
-			t.Errorf("%q gives %q, want no warning about Log Matching or asterisks", text, said)
+		if strings.Contains(said, "Log Matching") {
+			t.Errorf("Parse(%q) warns %q, want nothing on Log Matching, as the text has no commands", text, said)
+		}
+		if strings.Contains(said, "A *") {
+			t.Errorf("Parse(%q) warns %q, want nothing on asterisks, as no entry has one", text, said)
 		}
 	}
 }

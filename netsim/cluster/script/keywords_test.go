@@ -23,10 +23,10 @@ func convert[T ~string](names []string) (list []T) {
 	return list
 }
 
-func TestConstantsMatchTheKeywords(t *testing.T) {
+func TestFaultAndWorkloadConstantsMatchTheKeywords(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "config.go", nil, 0)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing config.go for its constants: %v", err)
 	}
 	declared := map[string][]string{} // maps a type to the values of its constants
 	for node := range ast.Preorder(file) {
@@ -44,7 +44,7 @@ func TestConstantsMatchTheKeywords(t *testing.T) {
 	for typ, names := range map[string][]string{"Fault": keywords.Faults, "Workload": keywords.Workloads} {
 		got, want := slices.Sorted(slices.Values(declared[typ])), slices.Sorted(slices.Values(names))
 		if !slices.Equal(got, want) {
-			t.Errorf("the constants of type %s are %v, but package keywords lists %v", typ, got, want)
+			t.Errorf("config.go declares the %s constants %q, want those that internal/keywords lists: %q", typ, got, want)
 		}
 	}
 }

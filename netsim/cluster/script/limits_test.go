@@ -37,21 +37,23 @@ func TestLimitsHoldAndRefusalsAreCheap(t *testing.T) {
 		{"clients", func() io.Reader { return strings.NewReader("clients 100") }, func() io.Reader { return strings.NewReader("clients 101") }, "0 to 100"},
 		{"many mistakes", nil, func() io.Reader { return repeated(strings.Repeat("xyz\n", megabyte/4), 15) }, "and more than 100000 others"},
 	} {
-		if test.at != nil {
-			if _, err := Parse(test.at(), "f"); err != nil {
-				t.Errorf("%s: the largest value is refused: %v", test.name, err)
+		t.Run(test.name, func(t *testing.T) {
+			if test.at != nil {
+				if _, err := Parse(test.at(), "f"); err != nil {
+					t.Errorf("Parse refuses input exactly at the limit: %v", err)
+				}
 			}
-		}
-		in := test.over()
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		_, err := Parse(in, "f")
-		runtime.ReadMemStats(&after)
-		if err == nil || !strings.Contains(err.Error(), test.err) {
-			t.Errorf("%s: got the error %v, want one containing %q", test.name, err, test.err)
-		}
-		if used := (after.TotalAlloc - before.TotalAlloc) / megabyte; used > 80 {
-			t.Errorf("%s: a refusal takes %d MB, want at most 80", test.name, used)
-		}
+			in := test.over()
+			var before, after runtime.MemStats
+			runtime.ReadMemStats(&before)
+			_, err := Parse(in, "f")
+			runtime.ReadMemStats(&after)
+			if err == nil || !strings.Contains(err.Error(), test.err) {
+				t.Errorf("input over the limit: got the error %v, want one containing %q", err, test.err)
+			}
+			if used := (after.TotalAlloc - before.TotalAlloc) / megabyte; used > 80 {
+				t.Errorf("refusing the input allocates %d MB, want at most 80 MB", used)
+			}
+		})
 	}
 }

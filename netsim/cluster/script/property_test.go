@@ -241,22 +241,21 @@ func (g generator) argument(example any) any {
 func TestEveryActionReadsBackAsItPrints(t *testing.T) {
 	g := generator{rand.New(rand.NewPCG(1, 1))}
 	for _, verb := range Verbs() {
-		for range 300 {
-			s := Step{At: netsim.Time(g.duration(0)), Action: g.action(verb.Name)}
-			if g.IntN(2) == 0 {
-				s.Event = netsim.EventID(g.number(1, 1<<40))
+		t.Run(verb.Name, func(t *testing.T) {
+			for range 300 {
+				s := Step{At: netsim.Time(g.duration(0)), Action: g.action(verb.Name)}
+				if g.IntN(2) == 0 {
+					s.Event = netsim.EventID(g.number(1, 1<<40))
+				}
+				line := s.String()
+				got, err := ParseStep(line)
+				if err != nil {
+					t.Fatalf("the printed step %q doesn't parse: %v\noriginal: %#v", line, err, s)
+				} else if !reflect.DeepEqual(got, s) {
+					t.Fatalf("the printed step %q parses as a different step, %q:\n got %#v\nwant %#v", line, got, got, s)
+				}
 			}
-			line := s.String()
-			got, err := ParseStep(line)
-			if err != nil {
-				t.Errorf("%#v prints as %q, which doesn't parse: %v", s, line, err)
-			} else if !reflect.DeepEqual(got, s) {
-				t.Errorf("%#v prints as %q, which parses as the different step %#v", s, line, got)
-			}
-			if t.Failed() {
-				break
-			}
-		}
+		})
 	}
 }
 
@@ -301,15 +300,15 @@ func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 				t.Fatalf("Set(%q, %q) failed: %v", h.Name, value, err)
 			}
 		}
-		if !reflect.DeepEqual(got, want) {
-			t.Fatalf("after setting each value:\n got %+v\nwant %+v", got, want)
+		if !sameConfig(t, "after calling Set with each printed value", got, want) {
+			t.FailNow()
 		}
 		var file strings.Builder
 		if _, err := (&Scenario{Config: want}).WriteTo(&file); err != nil {
 			t.Fatalf("writing the configuration %+v: %v", want, err)
 		}
-		if sc := parsed(t, file.String()); !reflect.DeepEqual(sc.Config, want) {
-			t.Fatalf("after writing and parsing:\n got %+v\nwant %+v\nin\n%s", sc.Config, want, file.String())
+		if !sameConfig(t, "after writing and parsing", parsed(t, file.String()).Config, want) {
+			t.Fatalf("the written file is\n%s", &file)
 		}
 	}
 }

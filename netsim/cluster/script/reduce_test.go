@@ -9,7 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-func TestSmallerDropsOneServerOrClient(t *testing.T) {
+func TestSmallerDropsOneServerClientOrGroup(t *testing.T) {
 	for line, want := range map[string]string{
 		"crash s1 s2":           "crash s2, crash s1",
 		"crash leader s1":       "crash s1, crash leader",
@@ -64,7 +64,7 @@ func TestOnlyRestrictsAnActionToTheGivenEndpoints(t *testing.T) {
 			got = a.String()
 		}
 		if got != want {
-			t.Errorf("%q restricted to 3 servers and 3 clients is %q, want %q", line, got, want)
+			t.Errorf("%q restricted to 3 servers and 3 clients is %q, want %q (empty means dropped)", line, got, want)
 		}
 		if a.String() != line {
 			t.Errorf("Only changed its argument from %q to %q, want it unchanged", line, a)
@@ -87,11 +87,11 @@ func TestActionsExposeTheirServersAndClients(t *testing.T) {
 				switch f.Type {
 				case reflect.TypeFor[Target]():
 					if !isTargeted {
-						t.Errorf("%T has a target but doesn't implement targeted, want it to", a)
+						t.Errorf("%T has the Target field %s, so it must implement the interface targeted, or a hunt can't reduce it", a, f.Name)
 					}
 				case reflect.TypeFor[Endpoint](), reflect.TypeFor[raft.ID](), reflect.TypeFor[kv.ClientID]():
 					if !namesEndpoints && !isDivisible {
-						t.Errorf("%T names a server or client but implements neither hasEndpoints nor filterable, want one of them", a)
+						t.Errorf("%T names a server or client in its field %s, so it must implement hasEndpoints or filterable, or a hunt can't reduce it", a, f.Name)
 					}
 				}
 			}
@@ -101,17 +101,17 @@ func TestActionsExposeTheirServersAndClients(t *testing.T) {
 
 type embedding struct{ Crash }
 
-func TestCheckRefusesForeignActionTypes(t *testing.T) {
+func TestCheckAndSmallerRefuseForeignActionTypes(t *testing.T) {
 	crash := Crash{Servers: Target{All: true}}
 	if err := Check(crash, FirstServers(3), 0, nil); err != nil {
 		t.Errorf("Check refuses the valid action %q: %v", crash, err)
 	}
 	for _, a := range []Action{nil, &crash, &embedding{crash}} {
 		if err := Check(a, FirstServers(3), 0, nil); err == nil || !strings.Contains(err.Error(), "not an action of the scenario language") {
-			t.Errorf("%T: got %v, want an error that it's not an action of the scenario language", a, err)
+			t.Errorf("Check of a %T: got the error %v, want \"not an action of the scenario language\" in it", a, err)
 		}
 		if got := Smaller(a); got != nil {
-			t.Errorf("%T has the smaller actions %v, want none", a, got)
+			t.Errorf("Smaller of the foreign type %T gives %v, want none", a, got)
 		}
 	}
 }

@@ -13,7 +13,7 @@ func TestSavedReplayGetsNoWarningAboutAReplacedSolution(t *testing.T) {
 			t.Fatalf("parsing %q: %v", task+replay, err)
 		}
 		if got := sc.Warnings(); len(got) > 0 {
-			t.Errorf("%q has the warnings %q, want none", task+replay, got)
+			t.Errorf("Parse(%q) warns %q, want no warning, because the solution with an event number is a saved replay", task+replay, got)
 		}
 	}
 }
@@ -29,7 +29,7 @@ func TestALineThatReplacesAnotherOfItsTaskGetsAWarning(t *testing.T) {
 		`deadend s2 leads "a"`: false,
 	} {
 		verb, _, _ := strings.Cut(line, " ")
-		for _, second := range []string{"1s", "2s"} {
+		for name, second := range map[string]string{"in the same task": "1s", "in a later task": "2s"} {
 			text := "servers 3\nat 1s " + line + "\nat 1s heal\nat " + second + " " + line + "\n"
 			sc, err := Parse(strings.NewReader(text), "task.txt")
 			if err != nil {
@@ -41,7 +41,7 @@ func TestALineThatReplacesAnotherOfItsTaskGetsAWarning(t *testing.T) {
 				want = "Line 4 replaces the `" + verb + "` of line 2, because a task can have only one such line. Delete one of the two lines."
 			}
 			if got := strings.Join(sc.Warnings(), "\n"); got != want {
-				t.Errorf("%q has the warnings %q, want %q", text, got, want)
+				t.Errorf("a second `%s` %s: Parse(%q) warns %q, want %q", verb, name, text, got, want)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -62,17 +63,19 @@ func TestParseReadsEverySettingAndStep(t *testing.T) {
 		Snapshot: 1000, Sessions: 3, Window: 4, Uncommitted: 500,
 		Reads: kv.ReadsByLease, Bandwidth: 1_500_000,
 	}
-	if !reflect.DeepEqual(sc.Config, want) {
-		t.Errorf("configuration is\n%+v, want\n%+v", sc.Config, want)
-	}
+	sameConfig(t, "after parsing", sc.Config, want)
 	steps := []Step{
 		{Action: Partition{[][]Endpoint{{server(1), server(2)}, {server(3), server(4), server(5), server(6), server(7)}}}, Line: 24},
 		{At: netsim.Time(1500 * time.Millisecond), Event: 8123, Action: Crash{Target{Leader: true}}, Line: 25},
 		{At: netsim.Time(1500 * time.Millisecond), Action: Note{"S1 cannot reach anybody"}, Line: 26},
 		{At: netsim.Time(time.Minute), Action: Heal{}, Line: 27},
 	}
-	if !reflect.DeepEqual(sc.Steps, steps) {
-		t.Errorf("steps are\n%+v, want\n%+v", sc.Steps, steps)
+	if expect.Len(t, "parsed steps", sc.Steps, len(steps)) {
+		for i, step := range steps {
+			if expect.Equal(t, fmt.Sprintf("line number of %q", step), sc.Steps[i].Line, step.Line) {
+				expect.DeepEqual(t, fmt.Sprintf("the step in line %d", step.Line), sc.Steps[i], step)
+			}
+		}
 	}
 	for _, h := range Headers() {
 		if !sc.Set[h.Name] {
@@ -90,9 +93,9 @@ func TestFileOfCommentsIsTheDefaultRun(t *testing.T) {
 		if err != nil {
 			t.Fatalf("Parse(%q) failed: %v", text, err)
 		}
-		expect.DeepEqual(t, fmt.Sprintf("%q: configuration", text), sc.Config, DefaultConfig())
-		expect.Equal(t, fmt.Sprintf("%q: steps", text), len(sc.Steps), 0)
-		expect.Equal(t, fmt.Sprintf("%q: explicit settings", text), len(sc.Set), 0)
+		sameConfig(t, fmt.Sprintf("after Parse(%q)", text), sc.Config, DefaultConfig())
+		expect.Len(t, fmt.Sprintf("steps of %q", text), sc.Steps, 0)
+		expect.Len(t, fmt.Sprintf("explicit settings of %q", text), slices.Sorted(maps.Keys(sc.Set)), 0)
 	}
 }
 
@@ -100,7 +103,7 @@ func TestEmptyFileIsRefused(t *testing.T) {
 	const want = "old.txt:1:1: found an empty file, but a scenario has lines like `servers 5` and `at 1s crash leader`"
 	for _, text := range []string{"", "\n\n", "\ufeff", " \r\n\t", "\xff\xfe\r\x00\n\x00", "\u200b"} {
 		if _, err := Parse(strings.NewReader(text), "old.txt"); err == nil || err.Error() != want {
-			t.Errorf("%q: got %v, want %s", text, err, want)
+			t.Errorf("Parse(%q): got the error %v, want %s", text, err, want)
 		}
 	}
 }
@@ -115,7 +118,7 @@ func TestSettingNamesAreActionsAfterATime(t *testing.T) {
 		got = append(got, s.Action.String())
 	}
 	if want := []string{"latency 6ms", "loss 2%", "clients 4", "without b"}; !slices.Equal(got, want) {
-		t.Errorf("actions are %q, want %q", got, want)
+		t.Errorf("the lines with a time give the actions %q, want %q", got, want)
 	}
 	c := sc.Config
 	expect.Equal(t, "initial latency", c.Latency, netsim.Exactly(5*time.Millisecond))
@@ -124,12 +127,23 @@ func TestSettingNamesAreActionsAfterATime(t *testing.T) {
 	expect.DeepEqual(t, "initially disabled rules", c.Without, []string{"a"})
 }
 
+// sameConfig checks that two configurations are equal, and names each field that differs.
+func sameConfig(t *testing.T, when string, got, want Config) bool {
+	t.Helper()
+	if reflect.DeepEqual(got, want) {
+		return true
+	}
+	g, w := reflect.ValueOf(got), reflect.ValueOf(want)
+	for i := range g.NumField() {
+		expect.DeepEqual(t, "Config."+g.Type().Field(i).Name+" "+when, g.Field(i).Interface(), w.Field(i).Interface())
+	}
+	return false
+}
+
 // sameRun compares two scenarios and ignores line numbers.
 func sameRun(t *testing.T, got, want *Scenario) {
 	t.Helper()
-	if !reflect.DeepEqual(got.Config, want.Config) {
-		t.Errorf("configuration is\n%+v, want\n%+v", got.Config, want.Config)
-	}
+	sameConfig(t, "after parsing", got.Config, want.Config)
 	if len(got.Steps) != len(want.Steps) {
 		t.Fatalf("got the steps\n%v\nwant\n%v", got.Steps, want.Steps)
 	}
@@ -162,26 +176,28 @@ func TestWrittenScenarioParsesBackEqual(t *testing.T) {
 	}
 	bare := &Scenario{Config: DefaultConfig()}
 	bare.Config.Clients, bare.Config.For, bare.Config.Disk = 0, 0, 0
-	for _, sc := range []*Scenario{parsed, everything(), bare} {
-		var buf bytes.Buffer
-		n, err := sc.WriteTo(&buf)
-		if err != nil {
-			t.Fatalf("writing the scenario with %d steps: %v", len(sc.Steps), err)
-		}
-		if n != int64(buf.Len()) {
-			t.Fatalf("WriteTo's byte count: got %v, want %v", n, int64(buf.Len()))
-		}
-		first := buf.String()
-		again, err := Parse(&buf, "again.txt")
-		if err != nil {
-			t.Fatalf("the written scenario doesn't parse: %v in\n%s", err, first)
-		}
-		sameRun(t, again, sc)
-		var second strings.Builder
-		if _, err := again.WriteTo(&second); err != nil {
-			t.Fatalf("writing the scenario with %d steps a second time: %v", len(sc.Steps), err)
-		}
-		expect.Equal(t, "text after a second round trip", second.String(), first)
+	for name, sc := range map[string]*Scenario{"every setting": parsed, "every action": everything(), "zero values": bare} {
+		t.Run(name, func(t *testing.T) {
+			var buf bytes.Buffer
+			n, err := sc.WriteTo(&buf)
+			if err != nil {
+				t.Fatalf("writing the scenario: %v", err)
+			}
+			if n != int64(buf.Len()) {
+				t.Fatalf("WriteTo returns %d, want the %d bytes that it wrote", n, buf.Len())
+			}
+			first := buf.String()
+			again, err := Parse(&buf, "again.txt")
+			if err != nil {
+				t.Fatalf("the written scenario doesn't parse: %v in\n%s", err, first)
+			}
+			sameRun(t, again, sc)
+			var second strings.Builder
+			if _, err := again.WriteTo(&second); err != nil {
+				t.Fatalf("writing the scenario a second time: %v", err)
+			}
+			expect.Equal(t, "text after a second round trip", second.String(), first)
+		})
 	}
 }
 
@@ -227,41 +243,47 @@ func TestWriteToRefusesUnrepresentableScenarios(t *testing.T) {
 	at := func(d time.Duration, e netsim.EventID, a Action) Step {
 		return Step{At: netsim.Time(d), Event: e, Action: a}
 	}
-	for name, change := range map[string]func(*Scenario){
-		"26 servers":               func(s *Scenario) { s.Config.Servers = 26 },
-		"step 1: found \"s26\"":    func(s *Scenario) { s.Steps = []Step{at(0, 0, Crash{Target{IDs: []raft.ID{26}}})} },
-		"step 2: it is at 1s":      func(s *Scenario) { s.Steps = []Step{at(2*time.Second, 0, Heal{}), at(time.Second, 0, Heal{})} },
-		"step 1: it is at -1s":     func(s *Scenario) { s.Steps = []Step{at(-time.Second, 0, Heal{})} },
-		"step 2: it is at event 3": func(s *Scenario) { s.Steps = []Step{at(0, 4, Heal{}), at(0, 3, Heal{})} },
-		"step 1: its line":         func(s *Scenario) { s.Steps = []Step{at(0, 0, Note{strings.Repeat("x", maxLine)})} },
+	for name, c := range map[string]struct {
+		want   string
+		change func(*Scenario)
+	}{
+		"26 servers":      {"", func(s *Scenario) { s.Config.Servers = 26 }},
+		"unknown server":  {`step 1: found "s26"`, func(s *Scenario) { s.Steps = []Step{at(0, 0, Crash{Target{IDs: []raft.ID{26}}})} }},
+		"time goes back":  {"step 2: it is at 1s", func(s *Scenario) { s.Steps = []Step{at(2*time.Second, 0, Heal{}), at(time.Second, 0, Heal{})} }},
+		"negative time":   {"step 1: it is at -1s", func(s *Scenario) { s.Steps = []Step{at(-time.Second, 0, Heal{})} }},
+		"event goes back": {"step 2: it is at event 3", func(s *Scenario) { s.Steps = []Step{at(0, 4, Heal{}), at(0, 3, Heal{})} }},
+		"line too long":   {"step 1: its line", func(s *Scenario) { s.Steps = []Step{at(0, 0, Note{strings.Repeat("x", maxLine)})} }},
 	} {
-		sc := &Scenario{Config: DefaultConfig()}
-		change(sc)
-		var b strings.Builder
-		n, err := sc.WriteTo(&b)
-		expect.Equal(t, name+": WriteTo's byte count", n, 0)
-		expect.Equal(t, name+": written text", b.String(), "")
-		if err == nil {
-			t.Errorf("%s: WriteTo succeeded, want an error", name)
-		} else if name != "26 servers" {
-			expect.Contains(t, "WriteTo's error", err.Error(), name)
-		}
+		t.Run(name, func(t *testing.T) {
+			sc := &Scenario{Config: DefaultConfig()}
+			c.change(sc)
+			var b strings.Builder
+			n, err := sc.WriteTo(&b)
+			if err == nil {
+				t.Fatal("WriteTo succeeded, want an error")
+			}
+			expect.Contains(t, "WriteTo's error", err.Error(), c.want)
+			expect.Equal(t, "WriteTo's byte count despite the error", n, 0)
+			expect.Equal(t, "text written despite the error", b.String(), "")
+		})
 	}
 }
 
 func TestWriteToAndParsePropagateIOErrors(t *testing.T) {
 	broken := errors.New("broken pipe")
-	if _, err := Parse(iotest.ErrReader(broken), "cut.txt"); !errors.Is(err, broken) || !strings.HasPrefix(err.Error(), "cut.txt: ") {
-		t.Errorf("Parse: got the error %v, want the reader's error after the file's name", err)
+	if _, err := Parse(iotest.ErrReader(broken), "cut.txt"); !errors.Is(err, broken) {
+		t.Errorf("Parse: got the error %v, want it to wrap the reader's %q", err, broken)
+	} else if !strings.HasPrefix(err.Error(), "cut.txt: ") {
+		t.Errorf(`Parse: got the error %q, want the prefix "cut.txt: "`, err)
 	}
 	r, w := io.Pipe()
 	r.CloseWithError(broken)
 	if n, err := everything().WriteTo(w); !errors.Is(err, broken) || n != 0 {
-		t.Errorf("WriteTo = %d, %v; want 0 and the writer's error", n, err)
+		t.Errorf("WriteTo = %d, %v; want 0 and the writer's error %q", n, err, broken)
 	}
 }
 
-func TestConfigSetAndValueRoundTrip(t *testing.T) {
+func TestConfigSetStoresValidValuesAndRefusesOthers(t *testing.T) {
 	c := DefaultConfig()
 	for name, value := range map[string]string{
 		"servers": "7", "clients": "0", "seed": "42", "latency": "1ms..10ms", "loss": "5%", "duplicate": "0.1%", "reorder": "1%",
@@ -272,14 +294,14 @@ func TestConfigSetAndValueRoundTrip(t *testing.T) {
 			t.Errorf("Set(%q, %q) failed: %v", name, value, err)
 		}
 		if got := c.Value(name); got != value {
-			t.Errorf("Value(%q) = %q, want %q", name, got, value)
+			t.Errorf("Value(%q) = %q, want the value just set, %q", name, got, value)
 		}
 	}
 	expect.Equal(t, "value of an unknown setting", c.Value("nothing"), "")
 	if err := c.Set("faults", "none"); err != nil {
 		t.Fatalf("setting `faults none`: %v", err)
 	}
-	expect.Equal(t, "faults after `faults none`", len(c.Faults), 0)
+	expect.Len(t, "faults after `faults none`", c.Faults, 0)
 	expect.Equal(t, "Value after `faults none`", c.Value("faults"), "")
 	if err := c.Set("snapshot", "none"); err != nil {
 		t.Fatalf("setting `snapshot none`: %v", err)
@@ -315,11 +337,15 @@ func TestConfigSetAndValueRoundTrip(t *testing.T) {
 			t.Errorf("Set(%q, %q): got the error %v, want %s", test[0], test[1], err, test[2])
 		}
 	}
-	expect.DeepEqual(t, "configuration after refused values", c, before)
+	sameConfig(t, "after refused values", c, before)
+}
+
+func TestParseConfigLineReadsExactlyOneSetting(t *testing.T) {
+	c := DefaultConfig()
 	name, err := ParseConfigLine(&c, "Keys 9 # comment")
-	expect.Equal(t, "name of the parsed setting", name, "keys")
-	expect.Equal(t, "error of a valid line", err, nil)
-	expect.Equal(t, "Keys after ParseConfigLine", c.Keys, 9)
+	expect.Equal(t, "setting name in `Keys 9 # comment`", name, "keys")
+	expect.Equal(t, "error for `Keys 9 # comment`", err, nil)
+	expect.Equal(t, "Keys after `Keys 9 # comment`", c.Keys, 9)
 	if _, err := ParseConfigLine(&c, "keys 9\nkeys 8"); err == nil {
 		t.Error("ParseConfigLine accepts two lines, want an error")
 	}
@@ -358,18 +384,22 @@ func TestVerbsDescribeEveryAction(t *testing.T) {
 			}
 		}
 	}
-	if !slices.IsSorted(names(infos)) || len(slices.Compact(names(infos))) != len(infos) {
-		t.Errorf("got the verbs %q, want each once, in order", names(infos))
-	}
+	expect.DeepEqual(t, "names from Verbs(), which must be sorted and unique", names(infos), slices.Compact(slices.Sorted(slices.Values(names(infos)))))
+}
+
+func TestEachSettingsExamplesParse(t *testing.T) {
 	for _, v := range Headers() {
 		for _, ex := range v.Examples {
 			c := DefaultConfig()
 			if name, err := ParseConfigLine(&c, ex); err != nil || name != v.Name {
-				t.Errorf("example %q: want the setting %s, got %q and the error %v", ex, v.Name, name, err)
+				t.Errorf("ParseConfigLine(%q) = %q, %v; want the setting %q", ex, name, err, v.Name)
 			}
 		}
 	}
-	infos[0].Examples[0] = "changed"
+}
+
+func TestVerbsReturnsACopy(t *testing.T) {
+	Verbs()[0].Examples[0] = "changed"
 	if Verbs()[0].Examples[0] == "changed" {
 		t.Error("changing the result of Verbs() changed the next result, want a copy")
 	}
@@ -400,7 +430,7 @@ func TestStepParsesAndPrints(t *testing.T) {
 		}
 	}
 	if s, err := ParseStep("crash s1"); err == nil {
-		t.Errorf("a step without a time parses as %q, want an error", s)
+		t.Errorf("`crash s1`, which has no time, parses as %q, want an error", s)
 	}
 }
 
@@ -443,26 +473,28 @@ func TestParseHandlesHundredThousandLines(t *testing.T) {
 	if _, err := Parse(strings.NewReader(bad), "bad.txt"); !errors.As(err, &errs) {
 		t.Fatalf("25,000 mistakes give %v, want *Errors", err)
 	}
-	expect.Equal(t, "listed errors", len(errs.List), maxErrors)
-	expect.Equal(t, "further errors", errs.More, 25_000-maxErrors)
+	expect.Equal(t, "errors listed for 25,000 mistakes", len(errs.List), maxErrors)
+	expect.Equal(t, "errors only counted (Errors.More)", errs.More, 25_000-maxErrors)
 }
 
 // A short link can unpack to a million lines, and parsing them blocks the page.
 func TestExcessErrorsAreOnlyCounted(t *testing.T) {
 	const lines = 1000
-	for name, line := range map[string]string{"a header": "foo\n", "a step": "at 1s heel\n", "below the steps": "heel\n"} {
+	for name, line := range map[string]string{"unknown setting": "foo\n", "unknown action": "at 1s heel\n", "below the steps": "heel\n"} {
 		text := strings.Repeat(line, lines)
 		if name == "below the steps" {
 			text = "at 1s heal\n" + text
 		}
 		allocs := testing.AllocsPerRun(1, func() {
 			var errs *Errors
-			if _, err := Parse(strings.NewReader(text), "bad.txt"); !errors.As(err, &errs) || errs.More != lines-maxErrors {
-				t.Errorf("%s: got %v, want a list that ends with %d more errors", name, err, lines-maxErrors)
+			if _, err := Parse(strings.NewReader(text), "bad.txt"); !errors.As(err, &errs) {
+				t.Errorf("%s: Parse gives the error %v, want *Errors", name, err)
+			} else if errs.More != lines-maxErrors {
+				t.Errorf("%s: Errors.More = %d for %d bad lines, want %d", name, errs.More, lines, lines-maxErrors)
 			}
 		})
 		if allocs > 5*lines {
-			t.Errorf("%s: %v allocations for each line, want at most 5", name, allocs/lines)
+			t.Errorf("%s: Parse makes %.1f allocations per bad line, want at most 5", name, allocs/lines)
 		}
 	}
 }
@@ -476,12 +508,14 @@ func TestExcessRuleErrorsAreOnlyCounted(t *testing.T) {
 	known := &Known{Rules: []string{"election-restriction", "current-term-commit", "election-reset"}}
 	allocs := testing.AllocsPerRun(1, func() {
 		var errs *Errors
-		if err := sc.Check(known); !errors.As(err, &errs) || errs.More != lines-maxErrors {
-			t.Errorf("got %v, want a list that ends with %d more errors", err, lines-maxErrors)
+		if err := sc.Check(known); !errors.As(err, &errs) {
+			t.Errorf("Check of misspelled rules gives the error %v, want *Errors", err)
+		} else if errs.More != lines-maxErrors {
+			t.Errorf("Errors.More = %d for %d misspelled rules, want %d", errs.More, lines, lines-maxErrors)
 		}
 	})
 	if allocs > 5*lines {
-		t.Errorf("%v allocations for each line, want at most 5", allocs/lines)
+		t.Errorf("Check makes %.1f allocations per misspelled rule, want at most 5", allocs/lines)
 	}
 }
 
@@ -493,7 +527,7 @@ func BenchmarkParse(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
 				if _, err := Parse(strings.NewReader(text), ""); err != nil {
-					b.Fatal(err)
+					b.Fatalf("parsing valid steps: %v", err)
 				}
 			}
 		})

@@ -135,21 +135,23 @@ var actions = []struct {
 
 func TestActionsParseAndPrint(t *testing.T) {
 	for _, test := range actions {
-		for _, line := range append([]string{test.line}, test.same...) {
-			a, err := ParseAction(line)
-			if err != nil {
-				t.Errorf("ParseAction(%q) failed: %v", line, err)
-				continue
+		t.Run(test.line, func(t *testing.T) {
+			for _, line := range append([]string{test.line}, test.same...) {
+				a, err := ParseAction(line)
+				if err != nil {
+					t.Errorf("ParseAction(%q) failed: %v", line, err)
+					continue
+				}
+				if !reflect.DeepEqual(a, test.action) {
+					t.Errorf("ParseAction(%q) = %q:\n got %#v\nwant %#v", line, a, a, test.action)
+				}
 			}
-			if !reflect.DeepEqual(a, test.action) {
-				t.Errorf("ParseAction(%q) = %#v, want %#v", line, a, test.action)
+			if got := test.action.String(); got != test.line {
+				t.Errorf("%T.String() = %q, want %q", test.action, got, test.line)
 			}
-		}
-		if got := test.action.String(); got != test.line {
-			t.Errorf("%#v prints as %s, want %s", test.action, got, test.line)
-		}
-		if verb, _, _ := strings.Cut(test.line, " "); test.action.Verb() != verb {
-			t.Errorf("%s has the verb %s, want %s", test.line, test.action.Verb(), verb)
-		}
+			if verb, _, _ := strings.Cut(test.line, " "); test.action.Verb() != verb {
+				t.Errorf("%T.Verb() = %q, want %q", test.action, test.action.Verb(), verb)
+			}
+		})
 	}
 }

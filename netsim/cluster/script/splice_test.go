@@ -18,7 +18,7 @@ func scenarioSamples(t *testing.T) (samples []string) {
 	return samples
 }
 
-func TestSplicedScenarios(t *testing.T) {
+func TestSplicedScenariosDoNotPanic(t *testing.T) {
 	parse := func(text string) error {
 		sc, err := Parse(strings.NewReader(text), "typed.txt")
 		if err != nil {
@@ -38,7 +38,7 @@ func TestSplicedScenarios(t *testing.T) {
 	splice.Test(t, append(scenarioSamples(t), splice.Literals(t, parse, "*_test.go")...), parse)
 }
 
-func TestSplicedActions(t *testing.T) {
+func TestSplicedActionsAreRefusedOrPrintAsValidLines(t *testing.T) {
 	parse := func(line string) error {
 		action, err := ParseAction(line)
 		if err != nil {
@@ -58,7 +58,7 @@ func TestSplicedActions(t *testing.T) {
 	splice.Test(t, samples, parse)
 }
 
-func TestSplicedPastedLogs(t *testing.T) {
+func TestSplicedPastedLogsDoNotPanic(t *testing.T) {
 	parse := func(text string) error {
 		_, err := ReadLogs(text)
 		return err

@@ -112,23 +112,30 @@ func printableLogs(r *rand.Rand) (logs [][]raft.Term) {
 // The rule: no style changes the logs in silence, in a file or in the editor.
 func TestNoLogStyleIsSilentlyMisread(t *testing.T) {
 	for seed := range uint64(slow.Count(8, 500)) {
-		logs := printableLogs(rand.New(rand.NewPCG(seed, 47)))
-		for _, s := range logStyles {
-			text := s.print(logs)
-			judge := func(place string, got [][]raft.Term, remarks []string, err error) {
-				same := err == nil && fmt.Sprint(got) == fmt.Sprint(logs)
-				if !same && (s.exact || err == nil && len(remarks) == 0) {
-					t.Fatalf("seed %d, %s, %s: got the logs %v, the remarks %q and the error %v for\n%swant %v", seed, s.name, place, got, remarks, err, text, logs)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			logs := printableLogs(rand.New(rand.NewPCG(seed, 47)))
+			for _, s := range logStyles {
+				text := s.print(logs)
+				judge := func(place string, got [][]raft.Term, remarks []string, err error) {
+					switch {
+					case err != nil && s.exact:
+						t.Fatalf("%s refuses the supported style %q: %v\n%s", place, s.name, err, text)
+					case err != nil || fmt.Sprint(got) == fmt.Sprint(logs):
+					case s.exact:
+						t.Fatalf("%s reads the style %q as %v (remarks %q), want %v:\n%s", place, s.name, got, remarks, logs, text)
+					case len(remarks) == 0:
+						t.Fatalf("%s silently reads the style %q as %v, want %v, a remark or an error:\n%s", place, s.name, got, logs, text)
+					}
+				}
+				pasted, err := script.ReadLogs(text)
+				judge("ReadLogs", pasted.Given.Logs, pasted.Remarks, err)
+				if sc, err := script.Parse(strings.NewReader(text), "f"); err != nil {
+					judge("Parse", nil, nil, err)
+				} else {
+					judge("Parse", sc.Config.Given.Logs, sc.Remarks(), nil)
 				}
 			}
-			pasted, err := script.ReadLogs(text)
-			judge("editor", pasted.Given.Logs, pasted.Remarks, err)
-			if sc, err := script.Parse(strings.NewReader(text), "f"); err != nil {
-				judge("file", nil, nil, err)
-			} else {
-				judge("file", sc.Config.Given.Logs, sc.Remarks(), nil)
-			}
-		}
+		})
 	}
 }
 
@@ -141,34 +148,38 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 (e) 1 1 1 4 4 4 4
 (f) 1 1 1 2 2 2 3 3 3 3 3`
 	for _, c := range []struct {
-		text     string
-		possible bool
-		reason   string
+		name, text string
+		possible   bool
+		reason     string
 	}{
-		{figure7, true, "also possible that S1 leads term 8"},
-		{"leader for term 3: 1\n(a) 1 2\n(b) 1", true, "also possible that S1 leads term 3"},
-		{"S1 (leader, term 1): 1 1\nS2 (leader, term 2): 1 2\nS3: 1", true, "S1 leads term 1 and S2 leads term 2"},
-		{"leader for term 3: 1 1\n(a) 1 1\n(b) 1 2", true, "if S2 and S3 are in term 3"},
-		{"leader for term 3: 1\n(a) 1 2\n(b) 1 2", false, "S2 and S3 had a more up-to-date log"},
-		{"S1 (leader): 1\nS2: 1 2\nS3: 1 2\nterm s1 3", false, "impossible that S1 leads term 3"},
-		{"S1 (leader, term 2): 1 2\nS2: 1 2 2\nS3: 1", false, "lacks the entry from that term that S2 has at index 3"},
-		{"S1 (leader, term 2): 1\nS2 (leader, term 2): 1\nS3: 1", false, "cannot both lead term 2"},
-		{"S1 (leader, term 3): 1\nS2 (term 2): 1\nS3 (term 2): 1", false, "only S1 reached term 3"},
-		{"servers 3\nlog\ts1\t1\t\t2\nlog\ts2\t1\nlog\ts3\t1", false, "index 2 is empty"},
+		{"Figure 7", figure7, true, "also possible that S1 leads term 8"},
+		{"leader behind one follower", "leader for term 3: 1\n(a) 1 2\n(b) 1", true, "also possible that S1 leads term 3"},
+		{"leaders of two terms", "S1 (leader, term 1): 1 1\nS2 (leader, term 2): 1 2\nS3: 1", true, "S1 leads term 1 and S2 leads term 2"},
+		{"followers need a later term", "leader for term 3: 1 1\n(a) 1 1\n(b) 1 2", true, "if S2 and S3 are in term 3"},
+		{"leader behind a majority", "leader for term 3: 1\n(a) 1 2\n(b) 1 2", false, "S2 and S3 had a more up-to-date log"},
+		{"leader's term in its own line", "S1 (leader): 1\nS2: 1 2\nS3: 1 2\nterm s1 3", false, "impossible that S1 leads term 3"},
+		{"leader lacks its own entry", "S1 (leader, term 2): 1 2\nS2: 1 2 2\nS3: 1", false, "lacks the entry from that term that S2 has at index 3"},
+		{"two leaders of one term", "S1 (leader, term 2): 1\nS2 (leader, term 2): 1\nS3: 1", false, "cannot both lead term 2"},
+		{"no voter reached the term", "S1 (leader, term 3): 1\nS2 (term 2): 1\nS3 (term 2): 1", false, "only S1 reached term 3"},
+		{"hole in a log", "servers 3\nlog\ts1\t1\t\t2\nlog\ts2\t1\nlog\ts3\t1", false, "index 2 is empty"},
 	} {
-		sc := parse(t, c.text)
-		o, err := sc.Origin()
-		if err != nil {
-			t.Fatalf("%q: Origin failed: %v", c.text, err)
-		}
-		expect.Equal(t, fmt.Sprintf("%q: Possible", c.text), o.Possible, c.possible)
-		expect.Equal(t, fmt.Sprintf("%q: Impossible", c.text), o.Impossible, !c.possible)
-		expect.Contains(t, fmt.Sprintf("%q: Reason", c.text), o.Reason, c.reason)
-		pasted, err := script.ReadLogs(c.text)
-		for place, sentences := range map[string][]string{"a file": sc.Warnings(), "the editor": pasted.Remarks} {
-			if err != nil || !c.possible && !strings.Contains(strings.Join(sentences, " "), c.reason) {
-				t.Errorf("%q in %s: got the warnings %q (ReadLogs error: %v), want %q in them", c.text, place, sentences, err, c.reason)
+		t.Run(c.name, func(t *testing.T) {
+			sc := parse(t, c.text)
+			o, err := sc.Origin()
+			if err != nil {
+				t.Fatalf("%q: Origin failed: %v", c.text, err)
 			}
-		}
+			expect.Equal(t, fmt.Sprintf("Origin().Possible for %q", c.text), o.Possible, c.possible)
+			expect.Equal(t, fmt.Sprintf("Origin().Impossible for %q", c.text), o.Impossible, !c.possible)
+			expect.Contains(t, fmt.Sprintf("Origin().Reason for %q", c.text), o.Reason, c.reason)
+			pasted, err := script.ReadLogs(c.text)
+			if err != nil {
+				t.Fatalf("ReadLogs(%q) failed: %v", c.text, err)
+			}
+			if !c.possible {
+				expect.Contains(t, fmt.Sprintf("warnings of Parse(%q)", c.text), strings.Join(sc.Warnings(), " "), c.reason)
+				expect.Contains(t, fmt.Sprintf("remarks of ReadLogs(%q)", c.text), strings.Join(pasted.Remarks, " "), c.reason)
+			}
+		})
 	}
 }

@@ -42,7 +42,11 @@ func blamedRules(t *testing.T, sc *script.Scenario) (rules []string, hasViolatio
 
 	lines := told(start, story.Subject{Violation: 1}, end.Events()).Lines()
 	for _, l := range ofKind(lines, story.Departed) {
-		rules = append(rules, strings.Split(markPattern.FindStringSubmatch(l.Detail)[1], " or ")...)
+		mark := markPattern.FindStringSubmatch(l.Detail)
+		if mark == nil {
+			t.Fatalf("the marked line %q has the detail %q, want it to name a rule, matching %#q", l.Text, l.Detail, markPattern)
+		}
+		rules = append(rules, strings.Split(mark[1], " or ")...)
 	}
 	slices.Sort(rules)
 	return slices.Compact(rules), len(lines) > 0
@@ -54,23 +58,25 @@ func TestEachSafetyRuleIsBlamedIfAnActionSwitchesItOff(t *testing.T) {
 		if rule.Kind != raft.Safety || !slices.Contains(hunted.Rules(t), rule.Name) {
 			continue
 		}
-		text := hunted.Without(t, rule.Name)
-		sc := parse(t, text)
-		// As in free play, the header switches off an optimisation. Choose one that doesn't change the run.
-		sc.Config.Without = []string{"bound-uncommitted"}
-		if strings.Contains(text, "\nuncommitted ") {
-			sc.Config.Without = []string{"only-voters-stand"}
-		}
-		sc.Steps = slices.Insert(sc.Steps, 0, script.Step{Action: script.Without{Rules: []string{rule.Name}}})
-		for i := range sc.Steps {
-			if sc.Steps[i].Event != 0 {
-				sc.Steps[i].Event++ // the new action is an event
+		t.Run(rule.Name, func(t *testing.T) {
+			text := hunted.Without(t, rule.Name)
+			sc := parse(t, text)
+			// As in free play, the header switches off an optimisation. Choose one that doesn't change the run.
+			sc.Config.Without = []string{"bound-uncommitted"}
+			if strings.Contains(text, "\nuncommitted ") {
+				sc.Config.Without = []string{"only-voters-stand"}
 			}
-		}
+			sc.Steps = slices.Insert(sc.Steps, 0, script.Step{Action: script.Without{Rules: []string{rule.Name}}})
+			for i := range sc.Steps {
+				if sc.Steps[i].Event != 0 {
+					sc.Steps[i].Event++ // the new action is an event
+				}
+			}
 
-		if got, _ := blamedRules(t, sc); !slices.Equal(got, []string{rule.Name}) {
-			t.Errorf("the explanation blames the rules %q, want only %s", got, rule.Name)
-		}
+			if got, _ := blamedRules(t, sc); !slices.Equal(got, []string{rule.Name}) {
+				t.Errorf("the explanation blames the rules %q, want only %q", got, rule.Name)
+			}
+		})
 	}
 }
 
@@ -130,19 +136,21 @@ func TestLessonsAndPuzzlesBlameTheRuleThatTheyTeach(t *testing.T) {
 		if !inCourse && want[file.Name] == "" {
 			continue
 		}
-		var got string
-		for _, run := range runsOf(t, file) {
-			if rules, hasViolation := blamedRules(t, run); hasViolation {
-				got += fmt.Sprint(rules)
+		t.Run(file.Name, func(t *testing.T) {
+			var got string
+			for _, run := range runsOf(t, file) {
+				if rules, hasViolation := blamedRules(t, run); hasViolation {
+					got += fmt.Sprint(rules)
+				}
 			}
-		}
-		if got != want[file.Name] {
-			t.Errorf("%s: the explanations blame the rules %q, want %q", file.Name, got, want[file.Name])
-		}
+			if got != want[file.Name] {
+				t.Errorf("the explanations blame the rules %q, want %q (one [list] per run with a violation)", got, want[file.Name])
+			}
+		})
 		delete(want, file.Name)
 	}
 	for name := range want {
-		t.Errorf("the table lists %s, but no scenario has that name", name)
+		t.Errorf("this test's table lists %s, but no scenario has that name", name)
 	}
 }
 
@@ -151,23 +159,27 @@ func TestOnlyTheRulesThatLedToAViolationAreBlamed(t *testing.T) {
 		"without pre-vote leader-stickiness check-quorum leader-noop\n"
 	const twoCopies = "crash s3; timeout s1; put c1 x a via s1; "
 	for _, c := range []struct {
-		steps string
-		want  []string
+		name, steps string
+		want        []string
 	}{
-		{"without election-restriction; " + twoCopies + "crash s1; restart s3; timeout s3; timeout s3", []string{"election-restriction"}},
-		{"without session-table election-restriction; " + twoCopies + "crash s1; restart s3; timeout s3; timeout s3", []string{"election-restriction"}},
-		{twoCopies + "wipe s2; crash s1; restart s2 s3; timeout s3; timeout s3", nil},
-		{"without session-table; " + twoCopies + "wipe s2; crash s1; restart s2 s3; timeout s3; timeout s3", nil},
+		{"one missing rule", "without election-restriction; " + twoCopies + "crash s1; restart s3; timeout s3; timeout s3", []string{"election-restriction"}},
+		{"a second, irrelevant missing rule", "without session-table election-restriction; " + twoCopies + "crash s1; restart s3; timeout s3; timeout s3", []string{"election-restriction"}},
+		{"a wiped disk", twoCopies + "wipe s2; crash s1; restart s2 s3; timeout s3; timeout s3", nil},
+		{"a wiped disk and an irrelevant missing rule", "without session-table; " + twoCopies + "wipe s2; crash s1; restart s2 s3; timeout s3; timeout s3", nil},
 		// This wipe is harmless, because S3's disk is still empty.
-		{"without election-restriction; " + twoCopies + "wipe s3; crash s1; restart s3; timeout s3; timeout s3", []string{"election-restriction"}},
+		{"a missing rule and a harmless wipe", "without election-restriction; " + twoCopies + "wipe s3; crash s1; restart s3; timeout s3; timeout s3", []string{"election-restriction"}},
 	} {
-		text := header
-		for i, step := range strings.Split(c.steps, "; ") {
-			text += fmt.Sprintf("at %dms %s\n", 10+50*i, step)
-		}
-		if got, hasViolation := blamedRules(t, parse(t, text)); !hasViolation || !slices.Equal(got, c.want) {
-			t.Errorf("%s: blamed the rules %q with violation = %t, want %q and true", c.steps, got, hasViolation, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			text := header
+			for i, step := range strings.Split(c.steps, "; ") {
+				text += fmt.Sprintf("at %dms %s\n", 10+50*i, step)
+			}
+			if got, hasViolation := blamedRules(t, parse(t, text)); !hasViolation {
+				t.Errorf("the steps %q give no violation to explain, want one", c.steps)
+			} else if !slices.Equal(got, c.want) {
+				t.Errorf("after the steps %q, the explanation blames the rules %q, want %q", c.steps, got, c.want)
+			}
+		})
 	}
 }
 
@@ -175,18 +187,20 @@ func TestOnlyTheRulesThatLedToAViolationAreBlamed(t *testing.T) {
 func TestAMinimisedHuntMarksOnlyItsOwnRule(t *testing.T) {
 	marked := 0
 	for _, rule := range hunted.Rules(t) {
-		sc := parse(t, hunted.Without(t, rule))
-		found, err := cluster.FindDifferences(builtin.Code(), sc, 200, func(netsim.EventID) bool { return true })
-		if err != nil {
-			t.Fatalf("finding the differences without %s: %v", rule, err)
-		}
-		marks, _ := story.Mark(sc.Config, found)
-		marked += len(marks)
-		for event, got := range marks {
-			if !slices.Equal(got, []string{rule}) {
-				t.Fatalf("event %d has the marks %q, want only %s", event, got, rule)
+		t.Run(rule, func(t *testing.T) {
+			sc := parse(t, hunted.Without(t, rule))
+			found, err := cluster.FindDifferences(builtin.Code(), sc, 200, func(netsim.EventID) bool { return true })
+			if err != nil {
+				t.Fatalf("finding the differences without %s: %v", rule, err)
 			}
-		}
+			marks, _ := story.Mark(sc.Config, found)
+			marked += len(marks)
+			for event, got := range marks {
+				if !slices.Equal(got, []string{rule}) {
+					t.Fatalf("event %d is blamed on the rules %q, want only %q, which the header switches off", event, got, rule)
+				}
+			}
+		})
 	}
 	if marked == 0 {
 		t.Error("no hunt has a marked event, want some to check")

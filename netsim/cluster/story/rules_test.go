@@ -15,16 +15,18 @@ without pre-vote leader-stickiness step-down-on-higher-term
 at 0s timeout s1
 at 100ms timeout s2`
 	without := func(rule string) string { return strings.Replace(figure8, "without", "without "+rule, 1) }
-	for _, c := range []struct{ scenario, about, untrue, want string }{
-		{stubborn, "term:1", "steps down", "S1 sees term 2 but stays leader"},
-		{stubborn, "term:2", "S1 wins", "S1 sees term 2 but stays leader"},
-		{without("current-term-commit"), "entry:2", "but that does not commit it", "The entry was committed."},
-		{without("compare-last-terms"), "term:3", "its log ends in term", "its log is longer"},
+	for _, c := range []struct{ name, scenario, about, untrue, want string }{
+		{"old term without step-down-on-higher-term", stubborn, "term:1", "steps down", "S1 sees term 2 but stays leader"},
+		{"new term without step-down-on-higher-term", stubborn, "term:2", "S1 wins", "S1 sees term 2 but stays leader"},
+		{"Figure 8 without current-term-commit", without("current-term-commit"), "entry:2", "but that does not commit it", "The entry was committed."},
+		{"Figure 8 without compare-last-terms", without("compare-last-terms"), "term:3", "its log ends in term", "its log is longer"},
 	} {
-		got := strings.Join(tell(t, c.scenario, c.about, 600), "\n")
-		if strings.Contains(got, c.untrue) {
-			t.Errorf("%s: want no %q in the story:\n%s", c.about, c.untrue, got)
-		}
-		expect.Contains(t, c.about+": story", got, c.want)
+		t.Run(c.name, func(t *testing.T) {
+			got := strings.Join(tell(t, c.scenario, c.about, 600), "\n")
+			if strings.Contains(got, c.untrue) {
+				t.Errorf("the story of %s says %q, which is untrue in this run:\n%s", c.about, c.untrue, got)
+			}
+			expect.Contains(t, "the story of "+c.about, got, c.want)
+		})
 	}
 }

@@ -298,8 +298,12 @@ Term 1 ends without a leader
 		{"an entry that does not exist", one, "entry:9", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := strings.Join(tell(t, c.scenario, c.about, 2000), "\n"); got != strings.TrimPrefix(c.want, "\n") {
-				t.Errorf("the story of %s is\n%s\nwant%s", c.about, got, c.want)
+			got := strings.Join(tell(t, c.scenario, c.about, 2000), "\n")
+			gotLines := append(strings.Split(got, "\n"), "(the end)")
+			for i, want := range append(strings.Split(strings.TrimPrefix(c.want, "\n"), "\n"), "(the end)") {
+				if gotLines[i] != want {
+					t.Fatalf("line %d of the story of %s:\n got %q\nwant %q\nthe whole story is\n%s", i+1, c.about, gotLines[i], want, got)
+				}
 			}
 		})
 	}
@@ -309,15 +313,15 @@ Term 1 ends without a leader
 func TestTheStoryOfALateEntryIsComplete(t *testing.T) {
 	lines := tell(t, "servers 3\nclients 2\nseed 5\nworkload append\n", "entry:2000", 1<<20)
 	if len(lines) < 6 {
-		t.Fatalf("got %d lines, want at least 6: %+v", len(lines), lines)
+		t.Fatalf("the story of entry 2000 has %d lines, want at least 6: %q", len(lines), lines)
 	}
-	expect.Contains(t, "the first line", lines[0], " begins: ")
-	expect.Contains(t, "story", strings.Join(lines, "\n"), "committed when ")
+	expect.Contains(t, "the first line of entry 2000's story", lines[0], " begins: ")
+	expect.Contains(t, "the story of entry 2000", strings.Join(lines, "\n"), "committed when ")
 }
 
 func TestRemovedLeaderStepsDownAfterTheCommit(t *testing.T) {
 	lines := tell(t, "servers 3\nworkload none\nat 10ms timeout s1\nat 1s remove s1\n", "entry:2", 150)
-	expect.Contains(t, "the explanation", strings.Join(lines, "\n"), "committed when S3's reply arrives\nS1 steps down\n")
+	expect.Contains(t, "the story of the entry that removes S1", strings.Join(lines, "\n"), "committed when S3's reply arrives\nS1 steps down\n")
 }
 
 func TestSubjectsAreReadAsTheyAreWritten(t *testing.T) {
@@ -329,6 +333,9 @@ func TestSubjectsAreReadAsTheyAreWritten(t *testing.T) {
 	if got, err := story.ParseSubject(" Entry:4 "); err != nil || got.Index != 4 {
 		t.Errorf("ParseSubject(\" Entry:4 \") = %+v, %v; want index 4", got, err)
 	}
+}
+
+func TestInvalidSubjectIsRefusedWithAnExample(t *testing.T) {
 	for _, text := range []string{"", "entry", "entry:", "entry:0", "entry:x", "entry:4:0", "entry:4:2:1", "term:-1", "operation:c1", "operation:c1:0", "operation:s1:2", "leader:1", "violation:0"} {
 		if got, err := story.ParseSubject(text); err == nil || !strings.Contains(err.Error(), "entry:4") {
 			t.Errorf("ParseSubject(%q) = %+v, %v; want an error with the example entry:4", text, got, err)
@@ -350,11 +357,11 @@ at 1100ms timeout s2
 at 1104ms disk s3 100ms
 `
 	got := strings.Join(tell(t, text, "operation:c1:1", 2000), "\n")
-	expect.Contains(t, "story", got, "S1 proposes entry 2 in term 1", "S2 proposes entry 4 in term 2", "entry 2 of term 1: committed when S3's reply arrives",
+	expect.Contains(t, "the story of C1's retried append", got, "S1 proposes entry 2 in term 1", "S2 proposes entry 4 in term 2", "entry 2 of term 1: committed when S3's reply arrives",
 		"entry 4 of term 2: applied on S2: x = \"a\"\n  The entry is a duplicate of entry 2 and changes nothing.")
 	for _, about := range []string{"operation:c1:1", "entry:4"} {
 		got := strings.Join(tell(t, text+"at 1104ms without session-table\n", about, 2000), "\n")
-		expect.Contains(t, fmt.Sprintf("%s without the session table: story", about), got, "x = \"aa\"\n  The entry is a duplicate of entry 2, but it is not skipped.")
+		expect.Contains(t, fmt.Sprintf("the story of %s without the session table", about), got, "x = \"aa\"\n  The entry is a duplicate of entry 2, but it is not skipped.")
 	}
 }
 
@@ -369,7 +376,9 @@ func TestStoriesMentionRareEvents(t *testing.T) {
 		{"a late overwrite", led + "at 1s partition s1 c1 | s2 s3 s4 s5\nat 1s append c1 x a\nat 1.1s timeout s2\nat 2s heal\n", "entry:2", "committed at index 2\nS1 replaces it with an entry of term 2"},
 		{"Figure 8 without its rule", strings.Replace(figure8, "without ", "without current-term-commit ", 1), "entry:2", "S2 replaces it with an entry of term 3\n  The entry was committed."},
 	} {
-		expect.Contains(t, c.name+": story", strings.Join(tell(t, c.scenario, c.about, 3000), "\n"), c.want)
+		t.Run(c.name, func(t *testing.T) {
+			expect.Contains(t, "the story of "+c.about, strings.Join(tell(t, c.scenario, c.about, 3000), "\n"), c.want)
+		})
 	}
 }
 
@@ -391,7 +400,10 @@ at 600ms append c1 x a via s1
 	}
 	const want = "Raft can never commit it, because an entry of term 2 is committed at index 2\n"
 	_, later, found := strings.Cut(strings.Join(texts, "\n"), want)
-	if !found || !strings.Contains(later, "stored on S1") {
-		t.Errorf("got the lines %q, want %q before the copy on S1", texts, want)
+	if !found {
+		t.Fatalf("the story of the old leader's entry is %q, want the line %q and more after it", texts, strings.TrimSpace(want))
+	}
+	if !strings.Contains(later, "stored on S1") {
+		t.Errorf(`the story of the old leader's entry is %q, want "stored on S1" after %q`, texts, strings.TrimSpace(want))
 	}
 }

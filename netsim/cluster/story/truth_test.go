@@ -36,66 +36,76 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 	}
 	lost := 0
 	for seed, more := range []string{"", "snapshot 600\n", "window 3\n"} {
-		text := fmt.Sprintf("%s%sseed %d\n", stormy, more, seed+1)
-		begun, committed := map[story.Subject][]step{}, map[story.Subject][]step{}
-		s := open(t, text)
-		var v cluster.View
-		var highest raft.Index
-		for s.Now() < netsim.Time(s.Config().For) && s.Step() {
-			s.View(&v)
-			for i := range v.Servers {
-				st, now := &v.Servers[i].Raft, []step{{v.Events, v.Servers[i].ID}}
-				if about := (story.Subject{Elected: st.Term}); st.Role == raft.Leader && begun[about] == nil {
-					begun[about] = now
+		t.Run(fmt.Sprint("seed ", seed+1), func(t *testing.T) {
+			text := fmt.Sprintf("%s%sseed %d\n", stormy, more, seed+1)
+			begun, committed := map[story.Subject][]step{}, map[story.Subject][]step{}
+			s := open(t, text)
+			var v cluster.View
+			var highest raft.Index
+			for s.Now() < netsim.Time(s.Config().For) && s.Step() {
+				s.View(&v)
+				for i := range v.Servers {
+					st, now := &v.Servers[i].Raft, []step{{v.Events, v.Servers[i].ID}}
+					if about := (story.Subject{Elected: st.Term}); st.Role == raft.Leader && begun[about] == nil {
+						begun[about] = now
+					}
+					if e := st.Entry(st.Last()); e != nil && begun[story.Subject{Index: e.Index, Term: e.Term}] == nil {
+						begun[story.Subject{Index: e.Index, Term: e.Term}] = now
+					}
+					for ; highest < st.Commit; highest++ {
+						committed[story.Subject{Index: highest + 1, Term: v.Ledger.CommittedTerm(highest + 1)}] = now
+					}
 				}
-				if e := st.Entry(st.Last()); e != nil && begun[story.Subject{Index: e.Index, Term: e.Term}] == nil {
-					begun[story.Subject{Index: e.Index, Term: e.Term}] = now
+			}
+			for about, want := range begun {
+				if about.Index%100 != 0 && committed[about] != nil {
+					continue
 				}
-				for ; highest < st.Commit; highest++ {
-					committed[story.Subject{Index: highest + 1, Term: v.Ledger.CommittedTerm(highest + 1)}] = now
+				lines, kind := told(open(t, text), about, s.Events()).Lines(), story.Proposed
+				if about.Elected != 0 {
+					kind = story.Elected
+				} else if committed[about] == nil && about.Index <= highest {
+					lost++
+				}
+				if got := steps(lines, kind); !slices.Equal(got, want) {
+					t.Fatalf("the story of %s has the proposal or win at %+v, want %+v as in the run; its lines are %+v", about, got, want, lines)
+				}
+				if got := steps(lines, story.Committed); !slices.Equal(got, committed[about]) {
+					t.Fatalf("the story of %s has the commit at %+v, want %+v as in the run; its lines are %+v", about, got, committed[about], lines)
+				}
+				if i := slices.IndexFunc(lines, func(l story.Line) bool { return l.Kind == story.Committed }); i >= 0 && len(ofKind(lines[:i], story.Stored)) < 3 {
+					t.Errorf("the story of %s commits after %d stored copies, want at least 3 of 5; its lines are %+v", about, len(ofKind(lines[:i], story.Stored)), lines)
 				}
 			}
-		}
-		for about, want := range begun {
-			if about.Index%100 != 0 && committed[about] != nil {
-				continue
-			}
-			lines, kind := told(open(t, text), about, s.Events()).Lines(), story.Proposed
-			if about.Elected != 0 {
-				kind = story.Elected
-			} else if committed[about] == nil && about.Index <= highest {
-				lost++
-			}
-			if !slices.Equal(steps(lines, kind), want) || !slices.Equal(steps(lines, story.Committed), committed[about]) {
-				t.Fatalf("seed %d: want %s to begin at %v and commit at %v, got the lines %+v", seed+1, about, want, committed[about], lines)
-			}
-			if i := slices.IndexFunc(lines, func(l story.Line) bool { return l.Kind == story.Committed }); i >= 0 && len(ofKind(lines[:i], story.Stored)) < 3 {
-				t.Errorf("seed %d: %s commits too early, want 3 stored copies first; the lines are %+v", seed+1, about, lines)
-			}
-		}
+		})
 	}
 	if lost == 0 {
-		t.Error("no run lost an entry, want at least one")
+		t.Error("no run lost an entry, want at least one, so that lost entries' stories are checked")
 	}
 }
 
 func TestAStoryFromALaterCheckpointIsTheSame(t *testing.T) {
 	slow.Test(t, "tells many stories")
 	for _, about := range []story.Subject{{Index: 400}, {Client: 2, Seq: 60}, {Elected: 2}} {
-		const text, until = stormy + "window 3\nseed 3\n", 30_000
-		var latest *cluster.Session
-		for s := open(t, text); s.Events() < until/2 && s.Step(); {
-			if s.Events()%20 == 0 && about.Before(s) {
-				latest = s.Clone()
+		t.Run(about.String(), func(t *testing.T) {
+			const text, until = stormy + "window 3\nseed 3\n", 30_000
+			var latest *cluster.Session
+			for s := open(t, text); s.Events() < until/2 && s.Step(); {
+				if s.Events()%20 == 0 && about.Before(s) {
+					latest = s.Clone()
+				}
 			}
-		}
-		if latest == nil {
-			t.Fatalf("%s: Before accepted no checkpoint, want at least one", about)
-		}
-		got, want := told(latest, about, until).Lines(), told(open(t, text), about, until).Lines()
-		if len(want) == 0 || !reflect.DeepEqual(got, want) {
-			t.Errorf("%s: from a checkpoint, the story is\n%+v\nwant\n%+v", about, got, want)
-		}
+			if latest == nil {
+				t.Fatal("Subject.Before accepts no checkpoint, want one that precedes the story")
+			}
+			got, want := told(latest, about, until).Lines(), told(open(t, text), about, until).Lines()
+			if len(want) == 0 {
+				t.Fatal("the story told from the start is empty, want lines to compare")
+			}
+			if !reflect.DeepEqual(got, want) {
+				t.Errorf("told from a checkpoint, the story is\n%+v\nwant the same lines, events and details as from the start:\n%+v", got, want)
+			}
+		})
 	}
 }
 
@@ -107,10 +117,13 @@ func TestAFinalStoryDoesNotGrow(t *testing.T) {
 		}
 		for until := netsim.EventID(1); until < whole.At()+20; until += 9 {
 			if part := told(open(t, figure8), about, until); part.At() < until && !reflect.DeepEqual(part.Lines(), whole.Lines()) {
-				t.Errorf("the story of %s counts as final after %d events, but is\n%+v\nwant\n%+v", about, until, part.Lines(), whole.Lines())
+				t.Errorf("the story of %s counts as final after %d events, but is\n%+v\nwant the whole story\n%+v", about, until, part.Lines(), whole.Lines())
 			}
 		}
 	}
+}
+
+func TestAStoryStaysOpenWhileItsServerIsDown(t *testing.T) {
 	if told(open(t, "servers 1\nclients 0\nat 1s crash s1\n"), story.Subject{Index: 2}, 2000).At() < 2000 {
 		t.Error("with the only server crashed, the story of entry 2 is final; want it open, because a restart would continue it")
 	}
@@ -119,25 +132,29 @@ func TestAFinalStoryDoesNotGrow(t *testing.T) {
 func TestTheStoryOfAViolationMarksTheMissingRule(t *testing.T) {
 	slow.Test(t, "tells a story for each rule")
 	for _, rule := range []string{"current-term-commit", "one-vote-per-term", "session-table", "election-restriction"} {
-		text, ok := lesson.For(rule)
-		if !ok {
-			t.Fatalf("the rule %s has no demonstration, want one", rule)
-		}
-		teller := told(open(t, text), story.Subject{Violation: 1}, 1<<20)
-		lines := teller.Lines()
-		marks := ofKind(lines, story.Departed)
-		if len(marks) == 0 {
-			t.Fatalf("without %s: got no marked lines, want some", rule)
-		}
-		last := lines[len(lines)-1]
-		expect.Contains(t, fmt.Sprintf("without %s: the first mark", rule), marks[0].Detail, rule)
-		expect.Equal(t, fmt.Sprintf("without %s: the last line, %q, is the violation", rule, last.Text), last.Kind == story.Violated, true)
-		if teller.At() >= last.Event {
-			t.Errorf("without %s: the teller stopped at event %v, want it before the violation at event %v", rule, teller.At(), last.Event)
-		}
-		if early := told(open(t, text), story.Subject{Violation: 1}, last.Event-1); len(early.Lines()) > 0 || early.At() < last.Event-1 {
-			t.Errorf("without %s, before the violation: got the lines %+v at event %d, want none at event %d", rule, early.Lines(), early.At(), last.Event-1)
-		}
+		t.Run("without "+rule, func(t *testing.T) {
+			text, ok := lesson.For(rule)
+			if !ok {
+				t.Fatal("lesson.For finds no demonstration of the rule, want one")
+			}
+			teller := told(open(t, text), story.Subject{Violation: 1}, 1<<20)
+			lines := teller.Lines()
+			marks := ofKind(lines, story.Departed)
+			if len(marks) == 0 {
+				t.Fatalf("no line is marked as caused by the missing rule, want at least one in %+v", lines)
+			}
+			last := lines[len(lines)-1]
+			expect.Contains(t, "detail of the first marked line", marks[0].Detail, rule)
+			expect.Equal(t, fmt.Sprintf("the last line, %q, is the violation", last.Text), last.Kind == story.Violated, true)
+			if teller.At() >= last.Event {
+				t.Errorf("Teller.At() = event %d, want it before the violation at event %d", teller.At(), last.Event)
+			}
+			early := told(open(t, text), story.Subject{Violation: 1}, last.Event-1)
+			expect.Len(t, "lines of a story that stops just before the violation", early.Lines(), 0)
+			if early.At() < last.Event-1 {
+				t.Errorf("a story that stops just before the violation is final at event %d, want it still open at event %d", early.At(), last.Event-1)
+			}
+		})
 	}
 }
 
@@ -150,7 +167,7 @@ func BenchmarkWork(b *testing.B) {
 			teller := story.New(open(b, "servers 5\nclients 5\nat 1ms crash s1\n"), about, 1<<50)
 			for b.Loop() {
 				if teller.Work(1) {
-					b.Fatal("the story has ended")
+					b.Fatal("the story has ended, want it to stay open while S1 is down")
 				}
 			}
 		})

@@ -62,7 +62,7 @@ func TestABadCloneFallsBackToTheJournal(t *testing.T) {
 			act(t, r, "crash s1")
 			equal(t, "the new future's digest at 16s, compared with an uninterrupted run's", goTo(r, 16*second), straight(t, r.Scenario(), 16*second))
 			equal(t, "digest back at 4s, compared with an uninterrupted run's", goTo(r, 4*second), straight(t, r.Scenario(), 4*second))
-			expect.Contains(t, "Trouble()", r.Trouble(), c.want, "journal")
+			expect.Contains(t, "the warning from Trouble()", r.Trouble(), c.want, "journal")
 		})
 	}
 }
@@ -79,18 +79,20 @@ func TestANondeterministicMachineIsReported(t *testing.T) {
 		a.Step()
 		b.Step()
 	}
-	expect.Contains(t, "Trouble()", r.Trouble(), fmt.Sprintf("not deterministic: the replay diverged at event %d.", a.Now().Events))
+	expect.Contains(t, "Trouble() after a replay in which the nodes ignore messages", r.Trouble(), fmt.Sprintf("not deterministic: the replay diverged at event %d.", a.Now().Events))
 }
 
 func TestANondeterministicRunStaysUsable(t *testing.T) {
 	for seed := range uint64(*seeds) {
-		var global bool
-		w := walk{T: t, Rand: rand.New(rand.NewPCG(seed, 2))}
-		w.run = openWith(t, faultyCode(deep, &global), "clients 1", Options{})
-		for range 100 {
-			global = w.IntN(2) == 0
-			w.command()
-		}
-		open(t, written(t, w.run.Scenario()))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			var global bool
+			w := walk{T: t, Rand: rand.New(rand.NewPCG(seed, 2))}
+			w.run = openWith(t, faultyCode(deep, &global), "clients 1", Options{})
+			for range 100 {
+				global = w.IntN(2) == 0
+				w.command()
+			}
+			open(t, written(t, w.run.Scenario()))
+		})
 	}
 }

@@ -29,9 +29,9 @@ func TestAWhatIfLeavesTheLectureAndUndoReturnsToIt(t *testing.T) {
 	for _, st := range r.Session().Ahead() {
 		verbs = append(verbs, st.Action.Verb())
 	}
-	equal(t, "actions still scheduled in the new future", strings.Join(verbs, " "), "when when append heal")
-	equal(t, "digest of the saved run", goTo(r, 2*second), straight(t, parse(t, written(t, r.Saved())), 2*second))
+	equal(t, "actions still scheduled in the new future, which drops notes, questions and expectations", strings.Join(verbs, " "), "when when append heal")
+	equal(t, "the what-if's event digest at 2s, compared with a replay of its saved file", goTo(r, 2*second), straight(t, parse(t, written(t, r.Saved())), 2*second))
 	goTo(r, 800*ms)
-	equal(t, "Undo succeeds after the action", r.Undo(), true)
-	equal(t, "Undo returned to the lecture's future", r.Current() == lecture, true)
+	equal(t, "Undo succeeds after `pause s5`", r.Undo(), true)
+	equal(t, "the current future after Undo ("+r.Name(r.Current())+") is the lecture's", r.Current() == lecture, true)
 }

@@ -22,7 +22,7 @@ func TestFutureNameMentionsTheDroppedAction(t *testing.T) {
 	old := r.Current()
 	goTo(r, 2500*ms)
 	act(t, r, "fire 3 x from F")
-	equal(t, "the old future's name", r.Name(old), "what if the clients had not appended at 2.5s, and the network had healed at 3s")
+	equal(t, "the old future's name after a new append at 2.5s drops the heal at 3s", r.Name(old), "what if the clients had not appended at 2.5s, and the network had healed at 3s")
 }
 
 // clauses has the words for each action of the generated futures. %s is "had" or "had not".
@@ -88,12 +88,12 @@ func checkName(t *testing.T, r *Run, f *Future) int {
 		clause = strings.TrimPrefix(clause, "and ")
 		i := slices.Index(wanted, clause)
 		if i < 0 {
-			t.Fatalf("the name %q has the clause %q, want one of %q", r.Name(f), clause, wanted)
+			t.Fatalf("the name %q has the clause %q, want only the actions in which the futures differ: %q", r.Name(f), clause, wanted)
 		}
 		wanted = slices.Delete(wanted, i, i+1)
 	}
 	if len(wanted) != counted {
-		t.Fatalf("the name %q counts %d further actions, want one for each of %q", r.Name(f), counted, wanted)
+		t.Fatalf("the name %q counts %d further actions, want %d for the unlisted %q", r.Name(f), counted, len(wanted), wanted)
 	}
 	return total
 }
@@ -102,28 +102,30 @@ func TestFutureNameListsOrCountsEachDifferingAction(t *testing.T) {
 	lines := slices.Sorted(maps.Keys(clauses))
 	most := 0
 	for seed := range uint64(slow.Count(5, 50)) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		r := open(t, "servers 3\nworkload none")
-		for range 40 {
-			switch random.IntN(8) {
-			case 0:
-				goTo(r, netsim.Time(random.Int64N(int64(r.Now().At/ms)+1))*ms)
-			case 1:
-				r.Undo()
-			case 2:
-				r.Switch(r.tree.futures[random.IntN(len(r.tree.futures))])
-			case 3, 4:
-				play(r, r.Now().At+20*ms)
-			}
-			r.head.finishSeek()
-			_, _ = r.Act(action(t, lines[random.IntN(len(lines))])) // a random action need not fit
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			r := open(t, "servers 3\nworkload none")
+			for range 40 {
+				switch random.IntN(8) {
+				case 0:
+					goTo(r, netsim.Time(random.Int64N(int64(r.Now().At/ms)+1))*ms)
+				case 1:
+					r.Undo()
+				case 2:
+					r.Switch(r.tree.futures[random.IntN(len(r.tree.futures))])
+				case 3, 4:
+					play(r, r.Now().At+20*ms)
+				}
+				r.head.finishSeek()
+				_, _ = r.Act(action(t, lines[random.IntN(len(lines))])) // a random action need not fit
 
-			for _, f := range r.tree.futures {
-				if f != r.Current() {
-					most = max(most, checkName(t, r, f))
+				for _, f := range r.tree.futures {
+					if f != r.Current() {
+						most = max(most, checkName(t, r, f))
+					}
 				}
 			}
-		}
+		})
 	}
 	if most <= maxClauses {
 		t.Errorf("the random futures differ in at most %d actions, want more than %d, so that a name has to count some", most, maxClauses)

@@ -23,12 +23,12 @@ func TestDragIsApproximateInItsFirstFrameAndExactAtRest(t *testing.T) {
 			t.Fatalf("a drag to %v: the first frame shows %v, want it within a second", to, at)
 		}
 		if done && at != to {
-			t.Fatalf("a drag to %v: it finished at %v, want the exact time", to, at)
+			t.Fatalf("a drag to %v: Work reports it done at %v, want the exact time", to, at)
 		}
 		for i%2 == 0 && !r.Work(events) {
 		}
 		r.head.endSeek()
-		equal(t, fmt.Sprintf("a drag to %v: digest at rest, compared with an exact seek's", to), r.Session().Digest(), goTo(exact, to))
+		equal(t, fmt.Sprintf("a drag to %v: event digest at rest, compared with an exact seek's", to), r.Session().Digest(), goTo(exact, to))
 		equal(t, fmt.Sprintf("a drag to %v: time at rest", to), r.Now().At, to)
 	}
 }
@@ -39,6 +39,8 @@ func TestAStepBackComputesFewEvents(t *testing.T) {
 	r.head.finishSeek()
 	for event := r.Now().Events - 1; event >= nearEvery; event -= 100 {
 		r.SeekEvent(event)
-		equal(t, fmt.Sprintf("a step back to event %d finishes within %d events", event, stepEvery), r.Work(stepEvery), true)
+		if !r.Work(stepEvery) {
+			t.Fatalf("a step back to event %d is unfinished after replaying %d events, want a checkpoint close enough to finish", event, stepEvery)
+		}
 	}
 }

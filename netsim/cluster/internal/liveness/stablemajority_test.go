@@ -4,26 +4,26 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 )
 
 func TestOnlyAFaultRestartsTheBoundOfAStableMajority(t *testing.T) {
 	r := newRig(5)
-	expect := func(step string, mustElect bool, since netsim.Time) {
+	expectState := func(step string, mustElect bool, since netsim.Time) {
 		t.Helper()
-		if got := r.monitor.majority; got.mustElect != mustElect || got.unchangedSince != since {
-			t.Errorf("%s: got mustElect %v, unchanged since %v, want %v and %v", step, got.mustElect, got.unchangedSince, mustElect, since)
-		}
+		expect.Equal(t, step+": the majority must elect a leader", r.monitor.majority.mustElect, mustElect)
+		expect.Equal(t, step+": start of the majority's time bound", r.monitor.majority.unchangedSince, since)
 	}
 	r.update(noFault)
-	expect("no fault", true, 0)
+	expectState("before any fault", true, 0)
 
 	faultAt := r.sim.Now()
 	r.update(Disruption)
-	expect("a fault", true, faultAt)
+	expectState("after a fault at 10s", true, faultAt)
 
 	r.wait(time.Second)
 	r.changeNetwork(func(n *netsim.Network) { n.Latency = netsim.Exactly(200 * ms) })
 	r.update(Disruption)
-	expect("too slow for an election", false, faultAt)
+	expectState("from 11s, with a latency too high for an election", false, faultAt)
 }

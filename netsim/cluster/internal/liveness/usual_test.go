@@ -1,6 +1,7 @@
 package liveness
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"testing"
 	"time"
@@ -12,35 +13,39 @@ import (
 
 func TestFaultsOfAMinorityDoNotExtendTheUsualBound(t *testing.T) {
 	for seed := range uint64(300) {
-		random := rand.New(rand.NewPCG(seed, 1))
-		n := 3 + random.IntN(7)
-		r := newRig(n)
-		want := r.access.UsualBound
-		for range 1 + random.IntN(6) {
-			outsider := netsim.NodeID(1 + random.IntN(n-raft.Quorum(n)))
-			other := netsim.NodeID(1 + random.IntN(n))
-			long := 20 * ms << random.IntN(12)
-			switch random.IntN(7) {
-			case 0:
-				r.setDisks(long, outsider)
-			case 1:
-				r.setLatency(other, outsider, long)
-			case 2:
-				r.setLatency(clientNode, outsider, long)
-			case 3:
-				r.sim.SetClock(outsider, -netsim.Drift(netsim.Percent(90)))
-			case 4:
-				r.cut(outsider, other)
-			case 5:
-				r.sim.SetFull(outsider, true)
-			case 6:
-				r.elect(raft.ID(other))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 1))
+			n := 3 + random.IntN(7)
+			r := newRig(n)
+			want := r.access.UsualBound
+			for range 1 + random.IntN(6) {
+				outsider := netsim.NodeID(1 + random.IntN(n-raft.Quorum(n)))
+				other := netsim.NodeID(1 + random.IntN(n))
+				long := 20 * ms << random.IntN(12)
+				kinds := []string{"slow disk", "slow server link", "slow client link", "slow clock", "cut link", "full disk", "new leader"}
+				kind := kinds[random.IntN(len(kinds))]
+				switch kind {
+				case "slow disk":
+					r.setDisks(long, outsider)
+				case "slow server link":
+					r.setLatency(other, outsider, long)
+				case "slow client link":
+					r.setLatency(clientNode, outsider, long)
+				case "slow clock":
+					r.sim.SetClock(outsider, -netsim.Drift(netsim.Percent(90)))
+				case "cut link":
+					r.cut(outsider, other)
+				case "full disk":
+					r.sim.SetFull(outsider, true)
+				case "new leader":
+					r.elect(raft.ID(other))
+				}
+				r.update(Disruption)
+				if r.access.UsualBound != want {
+					t.Fatalf("%d servers, after a %s (minority server S%d, peer S%d): UsualBound is %v, want it to stay %v", n, kind, outsider, other, r.access.UsualBound, want)
+				}
 			}
-			r.update(Disruption)
-			if r.access.UsualBound != want {
-				t.Fatalf("seed %d: a minority's fault changed UsualBound from %v to %v, want it unchanged", seed, want, r.access.UsualBound)
-			}
-		}
+		})
 	}
 }
 
@@ -66,12 +71,12 @@ func TestUsualBoundFollowsTheQuickestMajority(t *testing.T) {
 			})
 		}, 3600 * ms},
 	} {
-		r := newRig(3)
-		test.fault(r)
-		r.update(Disruption)
-		if r.access.UsualBound != test.want {
-			t.Errorf("%s: the usual bound is %v, want %v", name, r.access.UsualBound, test.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			r := newRig(3)
+			test.fault(r)
+			r.update(Disruption)
+			expect.Equal(t, "the client's time bound with 3 servers (UsualBound)", r.access.UsualBound, test.want)
+		})
 	}
 }
 

@@ -85,27 +85,29 @@ func TestTheFirstRowGetsItsLikelierReadingAndANoteIfUnclear(t *testing.T) {
 		{"I: 1 2 3\nII: 1 2\nIII: 1", 3, true},
 		{"| Ann | 1 | 2 |\n|---|---|---|\n| Bob | 1 | |\n| Cy | 1 | |", 3, true},
 	} {
-		p, err := Read(c.text)
-		if err != nil {
-			t.Fatalf("Read(%q) failed: %v", c.text, err)
-		}
-		expect.Equal(t, fmt.Sprintf("%q: servers", c.text), len(p.Logs), c.servers)
-		expect.Equal(t, fmt.Sprintf("%q: the remarks %q include one about the first row", c.text, p.Remarks), hasFirstRowNote(p), c.note)
+		t.Run(c.text, func(t *testing.T) {
+			p, err := Read(c.text)
+			if err != nil {
+				t.Fatalf("Read: %v", err)
+			}
+			expect.Len(t, "server logs", p.Logs, c.servers)
+			expect.Equal(t, fmt.Sprintf("the remarks %q include one about the first row", p.Remarks), hasFirstRowNote(p), c.note)
+		})
 	}
 }
 
 func TestLabelsOfSeveralWordsKeepTheirMeaning(t *testing.T) {
 	for text, want := range map[string]string{
-		"Old leader: 2\nS1: 1\nS2: 1 1":                       "[[1] [1 1] [2]] [] []",
-		"S1: 1\nNew leader: 2\nS3: 1 1":                       "[[1] [2] [1 1]] [s2] []",
-		"New leader S2: 2\nS1, crashed: 1\nFollower S3: 1 1":  "[[1] [2] [1 1]] [s2] [s1]",
-		"Leader: 2\nCrashed follower: 1\nSlow follower: -":    "[[2] [1] []] [s1] [s2]",
-		"X: 2\nY: 1\nZ: 1":                                    "[[2] [1] [1]] [] []",
-		"New leader: S1\nS1: 2\nS2: 1\nS3: 1\nName a leader:": "[[2] [1] [1]] [] []",
+		"Old leader: 2\nS1: 1\nS2: 1 1":                       "logs [[1] [1 1] [2]], leaders [], down []",
+		"S1: 1\nNew leader: 2\nS3: 1 1":                       "logs [[1] [2] [1 1]], leaders [s2], down []",
+		"New leader S2: 2\nS1, crashed: 1\nFollower S3: 1 1":  "logs [[1] [2] [1 1]], leaders [s2], down [s1]",
+		"Leader: 2\nCrashed follower: 1\nSlow follower: -":    "logs [[2] [1] []], leaders [s1], down [s2]",
+		"X: 2\nY: 1\nZ: 1":                                    "logs [[2] [1] [1]], leaders [], down []",
+		"New leader: S1\nS1: 2\nS2: 1\nS3: 1\nName a leader:": "logs [[2] [1] [1]], leaders [], down []",
 	} {
 		p, err := Read(text)
-		if got := fmt.Sprint(p.Logs, p.Leaders, p.Down); err != nil || got != want {
-			t.Errorf("%q gives the logs, leaders and crashed servers %s and the error %v, want %s", text, got, err, want)
+		if got := fmt.Sprintf("logs %v, leaders %v, down %v", p.Logs, p.Leaders, p.Down); err != nil || got != want {
+			t.Errorf("Read(%q):\n got %s (error %v)\nwant %s", text, got, err, want)
 		}
 	}
 }
@@ -130,7 +132,7 @@ func TestDoubtfulRowIsRefusedOrGetsANote(t *testing.T) {
 	} {
 		p, err := Read(text)
 		if got := fmt.Sprint(p.Remarks, err); !strings.Contains(got, want) {
-			t.Errorf("Read(%q) gives the remarks and error %s, want %q in them", text, got, want)
+			t.Errorf("Read(%q) gives the remarks %q and the error %v, want %q in either", text, p.Remarks, err, want)
 		}
 	}
 }
@@ -199,7 +201,7 @@ func TestRenamingARowNeverChangesTheServersSilently(t *testing.T) {
 		changes++
 		bothClear := slices.Contains(clearLabels, table.labels[row]) && slices.Contains(clearLabels, renamed.labels[row])
 		if !bothClear && !hasFirstRowNote(before) && !hasFirstRowNote(after) {
-			t.Fatalf("%d servers in\n%vbut %d in\n%vand neither has a note about the first row, want one", len(before.Logs), table, len(after.Logs), renamed)
+			t.Fatalf("Read finds %d servers in\n%vbut %d after renaming a row in\n%vand neither has a note about the first row, want one", len(before.Logs), table, len(after.Logs), renamed)
 		}
 	}
 	if changes == 0 {
@@ -227,13 +229,13 @@ func TestTheAdviceOfANoteGivesTheOtherReading(t *testing.T) {
 		}
 		followed++
 		if err != nil {
-			t.Fatalf("following %q in\n%v: unexpected error: %v", guessed.Remarks[0], table, err)
+			t.Fatalf("following the note %q gives\n%vwhich Read refuses: %v", guessed.Remarks[0], table, err)
 		}
 		if len(other.Logs) == len(guessed.Logs) {
-			t.Fatalf("following %q in\n%v: still got %d logs, want the other reading", guessed.Remarks[0], table, len(other.Logs))
+			t.Fatalf("following the note %q gives\n%vwhich still has %d logs, want the first row to switch between heading and log", guessed.Remarks[0], table, len(other.Logs))
 		}
 		if hasFirstRowNote(other) {
-			t.Fatalf("following %q in\n%v: got the remarks %q, want none about the first row", guessed.Remarks[0], table, other.Remarks)
+			t.Fatalf("following the note %q gives\n%vwith the remarks %q, want none about the first row", guessed.Remarks[0], table, other.Remarks)
 		}
 	}
 	if followed == 0 {
@@ -249,7 +251,7 @@ func TestAnUnknownCornerAboveServersInACSVFileIsAHeading(t *testing.T) {
 			if err != nil {
 				t.Fatalf("Read(%q) failed: %v", text, err)
 			}
-			expect.Equal(t, fmt.Sprintf("%q: servers", text), len(got.Logs), 2)
+			expect.Len(t, fmt.Sprintf("logs read from %q", text), got.Logs, 2)
 			expect.Contains(t, fmt.Sprintf("%q: remarks", text), fmt.Sprint(got.Remarks), "read as a heading")
 		}
 	}

@@ -73,7 +73,7 @@ func TestLatexLayoutIsSkippedAndOtherCommandsAreNamed(t *testing.T) {
 	for range slow.Count(300, 5000) {
 		text, logs := randomLatex(random)
 		if p, err := Read(text); err != nil || fmt.Sprint(p.Logs) != fmt.Sprint(logs) {
-			t.Fatalf("got the logs %v and the error %v, want %v for\n%s", p.Logs, err, logs, text)
+			t.Fatalf("Read gives the logs %v (error %v), want %v regardless of the layout commands in\n%s", p.Logs, err, logs, text)
 		}
 
 		before, after, _ := strings.Cut(text, "\\end{tabular")
@@ -81,10 +81,10 @@ func TestLatexLayoutIsSkippedAndOtherCommandsAreNamed(t *testing.T) {
 		broken := before + command + "{2} \\\\ \\other\n\\end{tabular" + after
 		want := fmt.Sprintf("line %d: the LaTeX command %s isn't supported", 1+strings.Count(before, "\n"), command)
 		if _, err := Read(broken); err == nil || !strings.HasPrefix(err.Error(), want) {
-			t.Fatalf("got the error %v, want %q for\n%s", err, want, broken)
+			t.Fatalf("Read gives the error %v, want one starting with %q for\n%s", err, want, broken)
 		}
 		if !Resembles(broken) {
-			t.Fatalf("Resembles(%q) = false, want true", broken)
+			t.Fatalf("Resembles = false, want the text recognised as logs despite the unsupported %s:\n%s", command, broken)
 		}
 	}
 }
@@ -115,7 +115,7 @@ func TestUnusualLatexGivesItsLogsOrNamesTheProblem(t *testing.T) {
 	} {
 		p, err := Read(text)
 		if got := fmt.Sprint(p.Logs, err); !strings.Contains(got, want) {
-			t.Errorf("got the logs and error %q, want %q in them for\n%s", got, want, text)
+			t.Errorf("Read gives the logs %v and the error %v, want %#q in either for\n%s", p.Logs, err, want, text)
 		}
 	}
 }

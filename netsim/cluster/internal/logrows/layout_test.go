@@ -28,7 +28,7 @@ func TestARowThatIsWrittenLikeTheOthersIsAServer(t *testing.T) {
 		}
 		p, err := Read(table.String())
 		if err != nil || len(p.Logs) != len(labels) {
-			t.Fatalf("got the logs %v and the error %v, want %d logs for\n%v", p.Logs, err, len(labels), table)
+			t.Fatalf("Read gives the logs %v (error %v), want %d logs, one for each row of\n%v", p.Logs, err, len(labels), table)
 		}
 	}
 }
@@ -58,14 +58,18 @@ func TestTitlesThatLookLikeLogsAreDistinguishedFromServers(t *testing.T) {
 		"Raft, 1\nAnn,1,1,2\nBob,1,1\nCy,1":     4,
 	} {
 		p, err := Read(text)
-		expect.Equal(t, fmt.Sprintf("error for %q", text), err, nil)
-		expect.Len(t, fmt.Sprintf("logs read from %q", text), p.Logs, want)
+		if expect.Equal(t, fmt.Sprintf("error of Read(%q)", text), err, nil) {
+			expect.Len(t, fmt.Sprintf("logs read from %q", text), p.Logs, want)
+		}
 	}
 }
 
 func TestEveryIgnoredLineThatCouldBeALogIsQuotedInFull(t *testing.T) {
 	const long = "The old machine in the corner of our lab upstairs: 1"
-	p, err := Read("Raft logs\nWeek: 2\nS1: 1 1\nS2: 1\n" + long + "\nWho can be elected?")
-	expect.Equal(t, "Read's error", err, nil)
-	expect.DeepEqual(t, "remarks", p.Remarks, []string{`Ignored: "Raft logs", "Week: 2", "` + long + `" and 1 more.`})
+	const text = "Raft logs\nWeek: 2\nS1: 1 1\nS2: 1\n" + long + "\nWho can be elected?"
+	p, err := Read(text)
+	if err != nil {
+		t.Fatalf("Read(%q) failed: %v", text, err)
+	}
+	expect.DeepEqual(t, fmt.Sprintf("remarks on %q", text), p.Remarks, []string{`Ignored: "Raft logs", "Week: 2", "` + long + `" and 1 more.`})
 }

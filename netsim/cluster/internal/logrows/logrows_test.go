@@ -41,34 +41,36 @@ func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
 		{"Leader: 1 1\n(a) 1", "[[1 1] [1]]", "Leader is S1"},
 		{"S1 (old leader): 1\nS2: 1\nS3: 1", "[[1] [1] [1]]", `Ignored: "(old leader)"`},
 	} {
-		p, err := Read(c.text)
-		remarks := strings.Join(p.Remarks, " ")
-		if err != nil {
-			t.Fatalf("Read(%q) failed: %v", c.text, err)
-		}
-		expect.Equal(t, fmt.Sprintf("%q: logs", c.text), fmt.Sprint(p.Logs), c.logs)
-		expect.Contains(t, fmt.Sprintf("%q: remarks", c.text), remarks, c.remark)
-		if c.remark == "" && remarks != "" {
-			t.Errorf("%q: got the remarks %q, want none", c.text, remarks)
-		}
+		t.Run(c.text, func(t *testing.T) {
+			p, err := Read(c.text)
+			remarks := strings.Join(p.Remarks, " ")
+			if err != nil {
+				t.Fatalf("Read: %v", err)
+			}
+			expect.Equal(t, "the terms in each server's log", fmt.Sprint(p.Logs), c.logs)
+			expect.Contains(t, "Read's remarks", remarks, c.remark)
+			if c.remark == "" && remarks != "" {
+				t.Errorf("got the remarks %q, want none for unambiguous logs", remarks)
+			}
+		})
 	}
 }
 
 func TestLabelsNameLeadersAndCrashedServers(t *testing.T) {
 	for text, want := range map[string]string{
-		"leader for term 3: 1\n(a) 1\n(b) (crashed) 1":               "[s1] [s3] map[s1:3]",
-		"S2 (leader, term 2): 1\nS1 (down): 1\nS3: 1":                "[s2] [s1] map[s2:2]",
-		"S1: 1\nS2 (leader in term 4): 1\nLeader S3: 1":              "[s2 s3] [] map[s2:4]",
-		"S1 (former leader): 1\nS2 (not crashed): 1":                 "[] [] map[]",
-		"Leader before the crash: 1\nCandidate (term 2): 1":          "[] [] map[s2:2]",
-		"S1 (crashed, restarted): 1\nS2 (down) (now back up): 1":     "[] [] map[]",
-		"S1 (restarted, crashed): 1\nS2 (crashed, not restarted): 1": "[] [s1 s2] map[]",
-		"S1 is the leader for term 3?\nS1: 1\nS2: 1":                 "[] [] map[]",
-		"S3 (crashed): 1": "[] [s3] map[]",
+		"leader for term 3: 1\n(a) 1\n(b) (crashed) 1":               "leaders [s1], down [s3], terms map[s1:3]",
+		"S2 (leader, term 2): 1\nS1 (down): 1\nS3: 1":                "leaders [s2], down [s1], terms map[s2:2]",
+		"S1: 1\nS2 (leader in term 4): 1\nLeader S3: 1":              "leaders [s2 s3], down [], terms map[s2:4]",
+		"S1 (former leader): 1\nS2 (not crashed): 1":                 "leaders [], down [], terms map[]",
+		"Leader before the crash: 1\nCandidate (term 2): 1":          "leaders [], down [], terms map[s2:2]",
+		"S1 (crashed, restarted): 1\nS2 (down) (now back up): 1":     "leaders [], down [], terms map[]",
+		"S1 (restarted, crashed): 1\nS2 (crashed, not restarted): 1": "leaders [], down [s1 s2], terms map[]",
+		"S1 is the leader for term 3?\nS1: 1\nS2: 1":                 "leaders [], down [], terms map[]",
+		"S3 (crashed): 1": "leaders [], down [s3], terms map[]",
 	} {
 		p, err := Read(text)
-		if got := fmt.Sprint(p.Leaders, p.Down, p.Terms); err != nil || got != want {
-			t.Errorf("%q gives the leaders, crashed servers and terms %s and the error %v, want %s", text, got, err, want)
+		if got := fmt.Sprintf("leaders %v, down %v, terms %v", p.Leaders, p.Down, p.Terms); err != nil || got != want {
+			t.Errorf("Read(%q):\n got %s (error %v)\nwant %s", text, got, err, want)
 		}
 	}
 }
@@ -109,8 +111,9 @@ func TestLineReadsOneRowOfAScenario(t *testing.T) {
 		if row.ID != 0 {
 			got = fmt.Sprint(row.ID, " ", row.Log)
 		}
-		if got != c.row || !errors.Is(err, c.err) {
-			t.Errorf("Line(%q) = %q, %v; want %q, %v", c.line, got, err, c.row, c.err)
+		expect.Equal(t, fmt.Sprintf("Line(%q): server and log", c.line), got, c.row)
+		if !errors.Is(err, c.err) {
+			t.Errorf("Line(%q): got the error %v, want %v", c.line, err, c.err)
 		}
 	}
 }

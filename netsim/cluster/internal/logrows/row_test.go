@@ -1,25 +1,31 @@
 package logrows
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
 )
 
 func TestNewRowSplitsALineIntoItsParts(t *testing.T) {
-	r := newRow(" S2 (down): 1, 2 # note")
-	got := []string{r.raw, r.trimmed, r.text, r.name, r.cells}
-	want := []string{" S2 (down): 1, 2 ", "S2 (down): 1, 2", " s2       : 1, 2 ", "s2", " 1, 2"}
-	expect.DeepEqual(t, "raw, trimmed, text, name and cells", got, want)
+	const line = " S2 (down): 1, 2 # note"
+	r := newRow(line)
+	call := fmt.Sprintf("newRow(%q)", line)
+	expect.Equal(t, call+".raw", r.raw, " S2 (down): 1, 2 ")
+	expect.Equal(t, call+".trimmed", r.trimmed, "S2 (down): 1, 2")
+	expect.Equal(t, call+".text", r.text, " s2       : 1, 2 ")
+	expect.Equal(t, call+".name", r.name, "s2")
+	expect.Equal(t, call+".cells", r.cells, " 1, 2")
 }
 
 func TestAnnotationsCountFromTheEndOfTheLog(t *testing.T) {
-	got := newRow("S1: 1(x=2) 1 2 (slow)").annotations
+	const line = "S1: 1(x=2) 1 2 (slow)"
+	got := newRow(line).annotations
 	want := []annotation{{text: "x=2", entriesAfter: 2, inline: true}, {text: "slow"}}
-	expect.DeepEqual(t, "annotations", got, want)
+	expect.DeepEqual(t, fmt.Sprintf("annotations of %q", line), got, want)
 }
 
-func TestRowWithManyShortTermsIsRefused(t *testing.T) {
+func TestRowOfRepeatedLeaderLabelsIsRefused(t *testing.T) {
 	const text = "leader in t3 leader t1 leader t1 leader t1 leader t1 leader t1 (slow)"
 	if p, err := Read(text); err == nil {
 		t.Errorf("Read(%q) gives the logs %v, want an error", text, p.Logs)

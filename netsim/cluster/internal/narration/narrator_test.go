@@ -83,7 +83,7 @@ var reasons = map[cluster.Reason]*regexp.Regexp{
 
 var endpointName = regexp.MustCompile(`\b([SC])(\d+)\b`)
 
-// contradiction returns the field of a note that does not fit its text, or "".
+// contradiction describes the field of a note that does not fit its text, or "".
 func contradiction(n *cluster.Note, patterns map[string]*regexp.Regexp) string {
 	fields := strings.NewReplacer(
 		"SERVER", fmt.Sprint("S", int(n.Server)), "PEER", fmt.Sprint("S", int(n.Peer)), "CLIENT", fmt.Sprint("C", int(n.Client)),
@@ -94,18 +94,18 @@ func contradiction(n *cluster.Note, patterns map[string]*regexp.Regexp) string {
 		patterns[pattern] = regexp.MustCompile(pattern)
 	}
 	if !patterns[pattern].MatchString(n.Text) {
-		return "Says, with " + pattern
+		return fmt.Sprintf("Says and the other fields require a match of %#q", pattern)
 	}
 	for reason, words := range reasons {
 		if words.MatchString(n.Text) != (n.Because == reason) {
-			return "Because"
+			return fmt.Sprintf("Because is %d, but must be %d exactly if the text matches %#q", n.Because, reason, words)
 		}
 	}
 	if n.PreVote != strings.Contains(n.Text, "'s pre-vote request") {
-		return "PreVote"
+		return fmt.Sprintf("PreVote is %t, want %t", n.PreVote, !n.PreVote)
 	}
 	if (n.Action != "") != (n.Kind == cluster.NoteAction) {
-		return "Action"
+		return fmt.Sprintf("Action is %q with Kind %v, but must be set exactly for NoteAction", n.Action, n.Kind)
 	}
 	// These notes quote the reason of another part of the program, which can name further servers.
 	quotes := n.Says == cluster.SaysVoteRefused || n.Says == cluster.SaysMembershipChange || n.Kind == cluster.NoteViolation
@@ -116,7 +116,7 @@ func contradiction(n *cluster.Note, patterns map[string]*regexp.Regexp) string {
 			e = script.Endpoint{Client: kv.ClientID(id)}
 		}
 		if !n.Involves(e) && !quotes {
-			return "Named"
+			return fmt.Sprintf("Involves(%s) is false, want true for every name in the text", name[0])
 		}
 	}
 	return ""
@@ -140,12 +140,14 @@ at 4s cas c1 x old new
 	headers := []string{"", "without pre-vote leader-stickiness check-quorum\n", "snapshot 300\nreads index\n", "sessions 1\n"}
 	seen, patterns := map[cluster.Statement]bool{}, map[string]*regexp.Regexp{}
 	for seed := range slow.Count(4, 60) {
-		for _, n := range narrate(t, fmt.Sprintf("seed %d\n%s%s", seed, headers[seed%len(headers)], common)) {
-			seen[n.Says] = true
-			if field := contradiction(&n, patterns); field != "" {
-				t.Fatalf("seed %d: the field %s contradicts the note's text: %+v", seed, field, n)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			for _, n := range narrate(t, fmt.Sprintf("seed %d\n%s%s", seed, headers[seed%len(headers)], common)) {
+				seen[n.Says] = true
+				if problem := contradiction(&n, patterns); problem != "" {
+					t.Fatalf("the note %q at %v contradicts its fields: %s", n.Text, n.At, problem)
+				}
 			}
-		}
+		})
 	}
 	for says, pattern := range statements {
 		if !seen[says] && slow.On() {
@@ -154,7 +156,7 @@ at 4s cas c1 x old new
 	}
 }
 
-func TestRetryOfASwapStatesItsResult(t *testing.T) {
+func TestRetryOfASwapOrPutStatesItsResult(t *testing.T) {
 	const scenario = "servers 3\nclients 1\nworkload none\nfor 2s\nat 0s timeout s1\nat 500ms lose reply c1\nat 500ms %s\n"
 	for action, want := range map[string]string{
 		"cas c1 x other new": "request 1 failed in entry 2,",
@@ -185,37 +187,40 @@ func electionOf(notes []cluster.Note, id raft.ID, after time.Duration) string {
 func TestTimeoutNoteStatesTheWholeTimeWithoutALeader(t *testing.T) {
 	const start = "servers 3\nlatency 10ms\nelection 200ms..201ms\nworkload none\nfor 3s\nwithout pre-vote leader-stickiness check-quorum\nat 0s timeout s1\n"
 	silence := regexp.MustCompile(`^S2 has not heard from a leader for (\d+) ms`)
-	for steps, least := range map[string]int{
-		"at 1s crash s1 s3\n": 200,
-		"at 1s crash s1 s3\nat 1100ms pause s2\nat 2s resume s2\n":                       950,
-		"at 1s crash s1 s2 s3\nat 2s restart s2\n":                                       1200,
-		"at 1s crash s1\nat 1s cut s2 -> s3\nat 1100ms timeout s3\nat 1150ms crash s3\n": 300,
+	for name, c := range map[string]struct {
+		steps string
+		least int
+	}{
+		"the others crash": {"at 1s crash s1 s3\n", 200},
+		"S2 pauses":        {"at 1s crash s1 s3\nat 1100ms pause s2\nat 2s resume s2\n", 950},
+		"S2 restarts":      {"at 1s crash s1 s2 s3\nat 2s restart s2\n", 1200},
+		"S2 grants a vote": {"at 1s crash s1\nat 1s cut s2 -> s3\nat 1100ms timeout s3\nat 1150ms crash s3\n", 300},
 	} {
-		text := electionOf(narrate(t, start+steps), 2, time.Second)
+		text := electionOf(narrate(t, start+c.steps), 2, time.Second)
 		m := silence.FindStringSubmatch(text)
 		if m == nil {
-			t.Fatalf("steps %q: the election's note is %q, want a match of %q", steps, text, silence)
+			t.Fatalf("%s: the note on S2's election is %q, want a match of %#q", name, text, silence)
 		}
-		if ms, _ := strconv.Atoi(m[1]); ms < least || ms > least+110 {
-			t.Errorf("steps %q: the election's note is %q, want a silence of %d to %d ms", steps, text, least, least+110)
+		if ms, _ := strconv.Atoi(m[1]); ms < c.least || ms > c.least+110 {
+			t.Errorf("%s: the note on S2's election is %q, want a silence of %d to %d ms", name, text, c.least, c.least+110)
 		}
 	}
 	if got, want := electionOf(narrate(t, start), 1, 0), "S1 times out early and asks for votes in term 1"; got != want {
-		t.Errorf("the note on a forced timeout is %q, want %q", got, want)
+		t.Errorf("the note on a forced timeout is %q, want %q, which states no silence", got, want)
 	}
 }
 
 func TestTheSilenceOfAFormerLeaderBeginsAfterItsLeadership(t *testing.T) {
 	const start = "servers 3\nlatency 10ms\nelection 200ms..201ms\nworkload none\nfor 4s\nwithout pre-vote leader-stickiness\nat 0s timeout s1\n"
 	silence := regexp.MustCompile(`^S1 has not heard from a leader for (\d+) ms`)
-	for _, steps := range []string{"at 2s crash s1 s2 s3\nat 2100ms restart s1\n", "at 2s crash s2 s3\n"} {
+	for name, steps := range map[string]string{"S1 restarts": "at 2s crash s1 s2 s3\nat 2100ms restart s1\n", "S1 loses its majority": "at 2s crash s2 s3\n"} {
 		text := electionOf(narrate(t, start+steps), 1, 2*time.Second)
 		m := silence.FindStringSubmatch(text)
 		if m == nil {
-			t.Fatalf("steps %q: the election's note is %q, want a match of %q", steps, text, silence)
+			t.Fatalf("%s: the note on S1's election is %q, want a match of %#q", name, text, silence)
 		}
 		if ms, _ := strconv.Atoi(m[1]); ms < 200 || ms > 400 {
-			t.Errorf("steps %q: the election's note is %q, want a silence of 200 to 400 ms", steps, text)
+			t.Errorf("%s: the note on S1's election is %q, want a silence of 200 to 400 ms", name, text)
 		}
 	}
 }
@@ -237,8 +242,8 @@ at 122ms timeout s1
 `
 	for _, n := range narrate(t, scenario) {
 		if n.Says == cluster.SaysWin && n.Term == 2 {
-			expect.Equal(t, "the note's text", n.Text, "S1 wins term 2 with a vote from S2")
-			expect.Equal(t, "the note's voters", fmt.Sprint(n.Named.Servers()), "[s2]")
+			expect.Equal(t, "note on the win of S1, which has removed itself", n.Text, "S1 wins term 2 with a vote from S2")
+			expect.Equal(t, "voters named after S1 has removed itself", fmt.Sprint(n.Named.Servers()), "[s2]")
 			return
 		}
 	}
@@ -246,14 +251,19 @@ at 122ms timeout s1
 }
 
 func TestNoteOnCrashLeaderNamesTheActualServer(t *testing.T) {
+	var crashes []string
 	for _, n := range narrate(t, "workload none\nfor 2s\nat 0s timeout s3\nat 1s crash leader\n") {
-		if n.Action == "crash" && n.Fault && fmt.Sprint(n.Named.Servers()) == "[s3]" {
+		if n.Action != "crash" {
+			continue
+		}
+		if n.Fault && fmt.Sprint(n.Named.Servers()) == "[s3]" {
 			return
 		}
+		crashes = append(crashes, fmt.Sprintf("%q (fault: %t, names %v)", n.Text, n.Fault, n.Named.Servers()))
 	}
-	t.Error("got no crash note that names S3, want one for `crash leader`")
+	t.Errorf("`crash leader` while S3 leads: got the crash notes %v, want a fault that names [s3]", crashes)
 }
 
 func TestOperationTextEscapesControlCharacters(t *testing.T) {
-	expect.Equal(t, "OpText", narration.OpText(kv.Op{Kind: kv.Put, Key: "a\x1b", Value: "1\n2"}), `put "a\x1b" "1\n2"`)
+	expect.Equal(t, "OpText of a put with ESC in its key and a newline in its value", narration.OpText(kv.Op{Kind: kv.Put, Key: "a\x1b", Value: "1\n2"}), `put "a\x1b" "1\n2"`)
 }

@@ -25,14 +25,16 @@ func TestOnlyAServerThatLacksASnapshotsLastEntryIsBehind(t *testing.T) {
 		"snapshot-keeps-later-entries": "S3 already has entry 6, but", // uncommitted, in its log
 		"repeat-only-lost-chunks":      "S3 is too far behind:",
 	} {
-		scenario, ok := lesson.For(rule)
-		if !ok {
-			t.Fatalf("the rule %s has no demonstration, want one", rule)
-		}
-		got := lastText(narrate(t, scenario), cluster.SaysSnapshotBegins)
-		if !strings.HasPrefix(got, want) {
-			t.Errorf("demonstration of %s: the last snapshot note is %q, want the prefix %q", rule, got, want)
-		}
+		t.Run(rule, func(t *testing.T) {
+			scenario, ok := lesson.For(rule)
+			if !ok {
+				t.Fatal("lesson.For finds no demonstration of the rule, want one")
+			}
+			got := lastText(narrate(t, scenario), cluster.SaysSnapshotBegins)
+			if !strings.HasPrefix(got, want) {
+				t.Errorf("the last snapshot note in the rule's demonstration is %q, want the prefix %q", got, want)
+			}
+		})
 	}
 }
 
@@ -54,7 +56,7 @@ at 550ms put c2 x later via s1
 	} {
 		got := lastText(narrate(t, fmt.Sprintf(scenario, old)), cluster.SaysDuplicate)
 		if !strings.Contains(got, want) {
-			t.Errorf("swap from %q: the note on the retry is %q, want %q in it", old, got, want)
+			t.Errorf("retrying `cas c1 x %q new` without the rule keep-swap-result: the note is %q, want %q in it", old, got, want)
 		}
 	}
 }

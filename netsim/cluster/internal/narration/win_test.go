@@ -21,7 +21,7 @@ func TestAWinNamesAllItsVotesOrNone(t *testing.T) {
 		n := New(&oneEvent{event: lastVote}, Run{}, book)
 		n.noteRole(Server{ID: 1, Up: true, Status: &raft.Status{Role: raft.Leader, Term: 1}}, &previousState{role: raft.Candidate, term: 1, votes: c.reported})
 		if got := book.note.Text(); got != c.want {
-			t.Errorf("with the votes %v: got %q, want %q", c.reported, got, c.want)
+			t.Errorf("S1 reports the votes %v and then wins with S3's: got the note %q, want %q", c.reported, got, c.want)
 		}
 	}
 }

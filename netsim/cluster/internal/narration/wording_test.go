@@ -33,8 +33,11 @@ func TestEveryStatementHasAWording(t *testing.T) {
 		for because := range reasonCount {
 			n := sample(says, because)
 			text := n.Text()
-			if text == "" || strings.Contains(text, "%!") {
-				t.Errorf("statement %d with reason %d has the text %q, want a sentence without formatting errors", says, because, text)
+			if text == "" {
+				t.Errorf("statement %d with reason %d (see statements.go) has no text, want a sentence", says, because)
+			}
+			if strings.Contains(text, "%!") {
+				t.Errorf("statement %d with reason %d has the text %q, want no formatting errors", says, because, text)
 			}
 			if !strings.HasPrefix(text, n.Brief()) {
 				t.Errorf("statement %d with reason %d: Brief() = %q, want a prefix of %q", says, because, n.Brief(), text)
@@ -50,15 +53,18 @@ func TestEveryReasonHasAWording(t *testing.T) {
 			worded = worded || sample(says, because).Text() != sample(says, BecauseUnstated).Text()
 		}
 		onlyForPrograms := because == BecauseDropped || because == BecauseRetry
-		if worded == onlyForPrograms {
-			t.Errorf("reason %d (see statements.go) appears in some note's text = %v, want %v", because, worded, !onlyForPrograms)
+		if worded && onlyForPrograms {
+			t.Errorf("reason %d changes a note's text, but BecauseDropped and BecauseRetry are only for programs", because)
+		}
+		if !worded && !onlyForPrograms {
+			t.Errorf("reason %d (see statements.go) changes no note's text, want a wording for it", because)
 		}
 	}
 }
 
 func TestOnlyExportedConstantsArePublic(t *testing.T) {
-	expect.Equal(t, "SaysGivenUp.Public()", SaysGivenUp.Public(), SaysGivenUp)
-	expect.Equal(t, "saysNetworkFull.Public()", saysNetworkFull.Public(), SaysOther)
-	expect.Equal(t, "BecauseRetry.Public()", BecauseRetry.Public(), BecauseRetry)
-	expect.Equal(t, "becauseForcedTimeout.Public()", becauseForcedTimeout.Public(), BecauseUnstated)
+	expect.Equal(t, "SaysGivenUp.Public(), which should be unchanged", SaysGivenUp.Public(), SaysGivenUp)
+	expect.Equal(t, "saysNetworkFull.Public(), which should be SaysOther", saysNetworkFull.Public(), SaysOther)
+	expect.Equal(t, "BecauseRetry.Public(), which should be unchanged", BecauseRetry.Public(), BecauseRetry)
+	expect.Equal(t, "becauseForcedTimeout.Public(), which should be BecauseUnstated", becauseForcedTimeout.Public(), BecauseUnstated)
 }

@@ -44,9 +44,13 @@ func checkRun(p Target, r Result) error {
 	for _, round := range r.Run {
 		before, after := logs[round.Leader-1], round.Logs[round.Leader-1]
 		appendsOwn := startsWith(after, before) && !slices.ContainsFunc(after[len(before):], func(t raft.Term) bool { return t != round.Term })
-		if round.Term <= term || r.Terms[round.Leader-1] < round.Term || !appendsOwn {
-			return fmt.Errorf("the leader of term %d goes from the log %v to %v after term %d, and ends in term %d; want rising terms and only its own entries appended",
-				round.Term, before, after, term, r.Terms[round.Leader-1])
+		switch {
+		case round.Term <= term:
+			return fmt.Errorf("term %d follows term %d, want rising terms", round.Term, term)
+		case r.Terms[round.Leader-1] < round.Term:
+			return fmt.Errorf("S%d leads term %d, but ends in the lower term %d", round.Leader, round.Term, r.Terms[round.Leader-1])
+		case !appendsOwn:
+			return fmt.Errorf("the leader of term %d changes its log from %v to %v, want only its own entries appended", round.Term, before, after)
 		}
 		votes := 0
 		for i, log := range round.Logs {
@@ -56,11 +60,11 @@ func checkRun(p Target, r Result) error {
 			}
 			received := takesPart && startsWith(after, log) && !startsWith(logs[i], log)
 			if !slices.Equal(log, logs[i]) && !received {
-				return fmt.Errorf("S%d cannot get %v in term %d", i+1, log, round.Term)
+				return fmt.Errorf("S%d's log changes from %v to %v in term %d, which the leader's log %v can't explain", i+1, logs[i], log, round.Term, after)
 			}
 		}
 		if 2*votes <= len(logs) {
-			return fmt.Errorf("term %d has only %d votes, want a majority", round.Term, votes)
+			return fmt.Errorf("the leader of term %d has only %d of %d votes, want a majority", round.Term, votes, len(logs))
 		}
 		logs, term = round.Logs, round.Term
 	}
@@ -106,22 +110,24 @@ func TestLogsOfARunAreNeverImpossible(t *testing.T) {
 	const runs = 400
 	decided := 0
 	for seed := range uint64(runs) {
-		r := rand.New(rand.NewPCG(seed, 1))
-		p := randomRun(r, 2+r.IntN(4), raft.Term(1+r.IntN(5)))
-		if seed%2 == 0 {
-			p.Terms = nil
-		}
-		result := Decide(p)
-		if result.Impossible {
-			t.Fatalf("seed %d: the logs %v come from a legal run, but are called impossible: %s", seed, p, result.Reason)
-		}
-		if !result.Possible {
-			continue
-		}
-		decided++
-		if err := checkRun(p, result); err != nil {
-			t.Fatalf("seed %d: for the logs %v, Decide gives the illegal run %v: %v", seed, p, result.Run, err)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 1))
+			p := randomRun(r, 2+r.IntN(4), raft.Term(1+r.IntN(5)))
+			if seed%2 == 0 {
+				p.Terms = nil
+			}
+			result := Decide(p)
+			if result.Impossible {
+				t.Fatalf("%+v comes from a legal run, but Decide calls it impossible: %s", p, result.Reason)
+			}
+			if !result.Possible {
+				return
+			}
+			decided++
+			if err := checkRun(p, result); err != nil {
+				t.Fatalf("Decide(%+v) gives an illegal run: %v\nrun: %+v", p, err, result.Run)
+			}
+		})
 	}
 	if decided < runs*99/100 {
 		t.Errorf("only %d of %d sets of logs are decided, want at least 99%%", decided, runs)
@@ -138,21 +144,24 @@ func TestImpossibleLogsHaveTheirReason(t *testing.T) {
 	// Without a later term, S1 and S2 have had their entries when S3 asked for votes.
 	noLaterTerm := picture("1 1 | 1 1 | 1 2")
 	noLaterTerm.Terms = []raft.Term{2, 2, 2}
-	for _, c := range []struct {
+	for name, c := range map[string]struct {
 		Target
 		reason    string
 		unelected raft.Term
 	}{
-		{figure8, "No leader can have committed index 1.", 0},
-		{lowTerms, "The leader of term 2 cannot have been elected. As a candidate, it must have had the log 1. It needed 2 of 3 votes", 2},
-		{noLaterTerm, "no sequence of elections and AppendEntries", 0},
-		{picture("1 | 2"), "The leader of term 2 cannot have been elected. As a candidate, it must have had an empty log. It needed 2 of 2 votes", 2},
+		"Figure 8":                                   {figure8, "No leader can have committed index 1.", 0},
+		"voters never reached the term":              {lowTerms, "The leader of term 2 cannot have been elected. As a candidate, it must have had the log 1. It needed 2 of 3 votes", 2},
+		"no later term explains the voters' entries": {noLaterTerm, "no sequence of elections and AppendEntries", 0},
+		"two servers with conflicting logs":          {picture("1 | 2"), "The leader of term 2 cannot have been elected. As a candidate, it must have had an empty log. It needed 2 of 2 votes", 2},
 	} {
-		r := Decide(c.Target)
-		expect.Equal(t, fmt.Sprintf("%v: Impossible", c.Target), r.Impossible, true)
-		expect.Equal(t, fmt.Sprintf("%v: Possible", c.Target), r.Possible, false)
-		expect.Contains(t, fmt.Sprintf("%v: Reason", c.Target), r.Reason, c.reason)
-		expect.Equal(t, fmt.Sprintf("%v: Unelected", c.Target), r.Unelected, c.unelected)
+		t.Run(name, func(t *testing.T) {
+			r := Decide(c.Target)
+			call := fmt.Sprintf("Decide(%+v)", c.Target)
+			expect.Equal(t, call+".Impossible", r.Impossible, true)
+			expect.Equal(t, call+".Possible", r.Possible, false)
+			expect.Contains(t, call+".Reason", r.Reason, c.reason)
+			expect.Equal(t, call+": term whose leader can't be elected", r.Unelected, c.unelected)
+		})
 	}
 }
 
@@ -165,14 +174,14 @@ func TestLowestCurrentTermIsPreferred(t *testing.T) {
 		p := picture(text)
 		r := Decide(p)
 		if !r.Possible {
-			t.Fatalf("%s: got %+v, want possible logs", text, r)
+			t.Fatalf("logs %q: Decide finds no run (%s), want one", text, r.Reason)
 		}
-		expect.Equal(t, fmt.Sprintf("%s: S1's term", text), r.Terms[0], want)
-		expect.Equal(t, fmt.Sprintf("%s: the error in its run", text), checkRun(p, r), nil)
+		expect.Equal(t, fmt.Sprintf("logs %q: S1's current term", text), r.Terms[0], want)
+		expect.Equal(t, fmt.Sprintf("logs %q: broken Raft rule in Decide's run", text), checkRun(p, r), nil)
 	}
 }
 
-func TestTooManyLogsAreNotDecided(t *testing.T) {
+func TestLogsWithTooManyTermsAreNotDecided(t *testing.T) {
 	var log []raft.Term
 	for term := range raft.Term(setCapacity + 1) {
 		log = append(log, term+1)
@@ -181,7 +190,7 @@ func TestTooManyLogsAreNotDecided(t *testing.T) {
 	expect.Equal(t, "Possible, with more terms than the search can hold", r.Possible, false)
 	expect.Equal(t, "Impossible, with more terms than the search can hold", r.Impossible, false)
 	if r.Reason == "" {
-		t.Error("the result has no reason, want one")
+		t.Error("Reason is empty, want it to say why the logs are undecided")
 	}
 }
 
@@ -194,5 +203,5 @@ func TestStoryNamesVotersAndReceivers(t *testing.T) {
 		{"S1 wins term 1 with the votes of S1, S2 and S3.", "S1 appends entries 1-2, and sends its log up to index 1 to S2."},
 		{"S2 wins term 2 with the votes of S2 and S3.", "S2 appends entry 2, and sends its log up to index 2 to S3."},
 	}
-	expect.DeepEqual(t, "Story()", r.Story(), want)
+	expect.DeepEqual(t, "Story() of a run in which S1 leads term 1 and S2 term 2", r.Story(), want)
 }

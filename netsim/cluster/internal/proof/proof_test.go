@@ -1,10 +1,12 @@
 package proof
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
@@ -72,20 +74,24 @@ type variant struct {
 	obstacle string
 }
 
-func try(t *testing.T, logs []string, prove func(*instant) (bool, string), variants []variant) {
+func try(t *testing.T, claim string, logs []string, prove func(*instant) (bool, string), variants []variant) {
 	t.Helper()
 	for _, v := range append(variants, variant{"no change", func(*instant) {}, ""}) {
-		c := newInstant(logs...)
-		v.change(c)
-		if proved, text := prove(c); proved != (v.obstacle == "") || !strings.Contains(text, v.obstacle) {
-			t.Errorf("logs %v, %s: proved = %t with the text %q; want %t with the obstacle %q", logs, v.name, proved, text, v.obstacle == "", v.obstacle)
-		}
+		t.Run(v.name, func(t *testing.T) {
+			c := newInstant(logs...)
+			v.change(c)
+			proved, text := prove(c)
+			expect.Equal(t, fmt.Sprintf("logs %q (a digit is a term): proved that %s (reason %q)", logs, claim, text), proved, v.obstacle == "")
+			if !strings.Contains(text, v.obstacle) {
+				t.Errorf("proving that %s: got the reason %q, want the obstacle %q in it", claim, text, v.obstacle)
+			}
+		})
 	}
 }
 
 func TestSafeCountsDisksWritesAndMessages(t *testing.T) {
 	const minority, rival, inFlight, mayAppend = "not on the disks of a majority", "ends in the later term 3", "in flight", "may still append"
-	try(t, []string{"12", "12", "1"}, func(c *instant) (bool, string) { return c.Safe(Position{2, 2}) }, []variant{
+	try(t, "entry 2 of term 2 is safe", []string{"12", "12", "1"}, func(c *instant) (bool, string) { return c.Safe(Position{2, 2}) }, []variant{
 		{"a copy only in memory", func(c *instant) { c.disk[1] = "1" }, minority},
 		{"a copy only on a disk", func(c *instant) { c.memory[1] = "1" }, minority},
 		{"a write over a copy", func(c *instant) { c.write(2, 2, 2) }, minority},
@@ -110,7 +116,7 @@ func TestSafeCountsDisksWritesAndMessages(t *testing.T) {
 func TestDoomedCountsDisksWritesAndMessages(t *testing.T) {
 	// Neither of the two rivals is safe, but both refuse to vote for S1.
 	const onTheirWay = "on their way"
-	try(t, []string{"11", "12", "13"}, func(c *instant) (bool, string) { return c.Doomed(Position{2, 1}) }, []variant{
+	try(t, "entry 2 of term 1 is doomed", []string{"11", "12", "13"}, func(c *instant) (bool, string) { return c.Doomed(Position{2, 1}) }, []variant{
 		{"a rival only in memory", func(c *instant) { c.disk[1] = "1" }, onTheirWay},
 		{"a rival only on a disk", func(c *instant) { c.memory[1] = "1" }, "may get a majority"},
 		{"a write", func(c *instant) { c.Servers[1].Saves = []raft.Save{{From: 2}} }, onTheirWay},
@@ -127,7 +133,7 @@ func TestABallotStaysOpenWhileAVoteMayBeInFlight(t *testing.T) {
 		}
 		return true, ""
 	}
-	try(t, []string{"12", "12", "1"}, fails, []variant{
+	try(t, "S3 can't win", []string{"12", "12", "1"}, fails, []variant{
 		{"a vote for another candidate", func(c *instant) { c.set(3, raft.Candidate, 3, 3); c.set(2, raft.Follower, 3, 1) }, ""},
 		{"a vote of an earlier term", func(c *instant) { c.set(3, raft.Candidate, 4, 3); c.set(2, raft.Follower, 3, 3) }, ""},
 		{"a vote for a former candidate", func(c *instant) { c.set(2, raft.Follower, 3, 3) }, ""},
@@ -143,14 +149,14 @@ func TestProofsWithoutRestartsCountDisksAndMessages(t *testing.T) {
 			return prove(&c.Cluster, Position{2, 2}), "none"
 		}
 	}
-	try(t, []string{"12", "1", "13"}, withDown(3, (*Cluster).SafeWhileDown), []variant{
+	try(t, "entry 2 of term 2 is safe while S3 is down", []string{"12", "1", "13"}, withDown(3, (*Cluster).SafeWhileDown), []variant{
 		{"a copy only in memory", func(c *instant) { c.disk[0] = "1" }, "none"},
 		{"a rival only on a disk", func(c *instant) { c.disk[1] = "13" }, "none"},
 		{"a rival only in memory", func(c *instant) { c.memory[1] = "13" }, "none"},
 		{"a rival in a message", func(c *instant) { c.send(appendOf(3)) }, "none"},
 		{"a candidate without a copy", func(c *instant) { c.set(2, raft.Candidate, 4, 2) }, "none"},
 	})
-	try(t, []string{"12", "1", "1"}, withDown(1, (*Cluster).TooFewUp), []variant{
+	try(t, "entry 2 of term 2 can't commit while S1 is down", []string{"12", "1", "1"}, withDown(1, (*Cluster).TooFewUp), []variant{
 		{"a copy only on a disk", func(c *instant) { c.disk[1] = "12" }, "none"},
 		{"a copy only in memory", func(c *instant) { c.memory[1] = "12" }, "none"},
 		{"a copy in a message", func(c *instant) { c.send(appendOf(2)) }, "none"},

@@ -1,13 +1,14 @@
 package tape_test
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-func TestClientEventsSurviveEncoding(t *testing.T) {
+func TestClientEventsSurviveEncodingAndRequestsNeedAServer(t *testing.T) {
 	try := &tape.Operation{Client: 2, Seq: 7, Try: 3}
 	events := []tape.Event{
 		{Kind: tape.Call, Server: tape.None, Op: &tape.Operation{Client: 2, Seq: 7, Method: tape.PutIf, Key: "k", Value: "x", Version: 4}},
@@ -30,7 +31,14 @@ func TestClientEventsSurviveEncoding(t *testing.T) {
 	if err != nil {
 		t.Fatalf("decoding the encoded events: %v", err)
 	}
-	expect.DeepEqual(t, "decoded events", got, events)
+	if len(got) != len(events) {
+		t.Fatalf("decoded %d events, want the %d encoded ones", len(got), len(events))
+	}
+	for i, want := range events {
+		if expect.DeepEqual(t, fmt.Sprintf("operation of decoded event %d", i), got[i].Op, want.Op) {
+			expect.DeepEqual(t, fmt.Sprintf("decoded event %d", i), got[i], want)
+		}
+	}
 	if _, err := tape.Decode(encoder.Append(data, &tape.Event{Kind: tape.Request, Server: tape.None, Op: try})); err == nil {
 		t.Error("Decode accepts a request without a server, want an error")
 	}

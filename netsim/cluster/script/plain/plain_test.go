@@ -9,7 +9,7 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
-func TestTextIsDecoded(t *testing.T) {
+func TestTextNormalizesEncodingsAndLineEndings(t *testing.T) {
 	for in, want := range map[string]string{
 		"":                            "",
 		"a\nb":                        "a\nb",
@@ -36,7 +36,7 @@ func TestTextIsDecoded(t *testing.T) {
 		"\x93\xfa\x96{":      "\x93\xfa\x96{",
 	} {
 		if got := plain.Text([]byte(in)); got != want {
-			t.Errorf("%q is decoded as %q, want %q", in, got, want)
+			t.Errorf("Text(%q) = %q, want %q", in, got, want)
 		}
 	}
 }
@@ -48,14 +48,24 @@ func TestReaderDoesNotDependOnTheSizeOfReads(t *testing.T) {
 	for _, c := range []byte(lines) {
 		wide.Write([]byte{c, 0})
 	}
-	for _, in := range []string{lines, "\xff\xfe" + wide.String(), wide.String()} {
+	for encoding, in := range map[string]string{"UTF-8": lines, "UTF-16 with a BOM": "\xff\xfe" + wide.String(), "UTF-16 without a BOM": wide.String()} {
 		for _, r := range []io.Reader{strings.NewReader(in), iotest.OneByteReader(strings.NewReader(in)), iotest.DataErrReader(strings.NewReader(in))} {
 			got, err := io.ReadAll(iotest.HalfReader(plain.NewReader(r)))
-			if err != nil || string(got) != want {
-				t.Fatalf("reading %.12q from a %T: got %d bytes and the error %v, want the %d bytes of the decoded text", in, r, len(got), err, len(want))
+			if err != nil {
+				t.Fatalf("reading %s from a %T: %v", encoding, r, err)
+			}
+			if string(got) != want {
+				i := 0
+				for i < min(len(got), len(want)) && got[i] == want[i] {
+					i++
+				}
+				t.Fatalf("reading %s from a %T: from byte %d on, got %.30q, want %.30q", encoding, r, i, got[i:], want[i:])
 			}
 		}
 	}
+}
+
+func TestReaderPassesOnReadErrors(t *testing.T) {
 	if _, err := io.ReadAll(plain.NewReader(iotest.ErrReader(io.ErrClosedPipe))); err != io.ErrClosedPipe {
 		t.Errorf("a reader that fails gives %v, want %v", err, io.ErrClosedPipe)
 	}
