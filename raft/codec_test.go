@@ -3,7 +3,6 @@ package raft_test
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"math"
 	"reflect"
 	"strings"
@@ -51,22 +50,23 @@ func samples() []raft.Message {
 
 func TestEncodingRoundTrip(t *testing.T) {
 	for _, m := range samples() {
-		b := m.AppendTo(nil)
-		got, err := raft.DecodeMessage(b)
-		if err != nil {
-			t.Errorf("decoding %v %+v: %v", m.Kind(), m, err)
-			continue
-		}
-		expect.DeepEqual(t, fmt.Sprintf("decoded %v", m.Kind()), got, m)
-		expect.Equal(t, fmt.Sprintf("%v: decoded kind", m.Kind()), got.Kind(), m.Kind())
-		expect.Equal(t, fmt.Sprintf("%v: decoded term", m.Kind()), got.MessageTerm(), m.MessageTerm())
+		t.Run(m.Kind().String(), func(t *testing.T) {
+			b := m.AppendTo(nil)
+			got, err := raft.DecodeMessage(b)
+			if err != nil {
+				t.Fatalf("decoding %+v: %v", m, err)
+			}
+			expect.DeepEqual(t, "decoded message", got, m)
+			expect.Equal(t, "decoded Kind()", got.Kind(), m.Kind())
+			expect.Equal(t, "decoded MessageTerm()", got.MessageTerm(), m.MessageTerm())
+		})
 	}
 }
 
 func TestAppendToKeepsThePrefix(t *testing.T) {
 	for _, m := range samples() {
 		b := m.AppendTo([]byte("before"))
-		expect.DeepEqual(t, fmt.Sprint(m.Kind(), " after a prefix"), b, append([]byte("before"), m.AppendTo(nil)...))
+		expect.DeepEqual(t, m.Kind().String()+`: AppendTo("before")`, b, append([]byte("before"), m.AppendTo(nil)...))
 	}
 }
 
@@ -83,12 +83,14 @@ func TestADecodedMessageSharesNoMemoryWithItsBytes(t *testing.T) {
 
 func TestATruncatedMessageIsRefused(t *testing.T) {
 	for _, m := range samples() {
-		b := m.AppendTo(nil)
-		for n := range b {
-			if got, err := raft.DecodeMessage(b[:n]); err == nil {
-				t.Fatalf("%v: the first %d of %d bytes were read as %+v, want an error", m.Kind(), n, len(b), got)
+		t.Run(m.Kind().String(), func(t *testing.T) {
+			b := m.AppendTo(nil)
+			for n := range b {
+				if got, err := raft.DecodeMessage(b[:n]); err == nil {
+					t.Fatalf("the first %d of %d bytes of %+v were decoded as %+v, want an error", n, len(b), m, got)
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -108,12 +110,14 @@ func TestAnErrorNamesTheFieldAndTheOffset(t *testing.T) {
 		{"an entry of unknown kind", "\x03\x01\x01\x01\x01\x00\x01\x01\x01\x05\x00", "entry's kind at byte 9: 5 is not a known kind"},
 		{"data that is longer than the message", "\x03\x01\x01\x01\x01\x00\x01\x01\x01\x00\x05a", "entry's length at byte 10: is more than"},
 	} {
-		got, err := raft.DecodeMessage([]byte(c.in))
-		if err == nil {
-			t.Errorf("%s: read as %+v, want the error %q", c.name, got, c.want)
-		} else if !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s: the error is %q, want %q in it", c.name, err, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			got, err := raft.DecodeMessage([]byte(c.in))
+			if err == nil {
+				t.Errorf("DecodeMessage(%q) = %+v, want the error %q", c.in, got, c.want)
+			} else if !strings.Contains(err.Error(), c.want) {
+				t.Errorf("DecodeMessage(%q): the error is %q, want %q in it", c.in, err, c.want)
+			}
+		})
 	}
 }
 
@@ -129,7 +133,7 @@ func FuzzDecodeMessage(f *testing.F) {
 				t.Fatalf("decoding %x failed but returned %+v, want nil", b, m)
 			}
 			if errors.Unwrap(err) == nil && !strings.HasPrefix(err.Error(), "message: ") {
-				t.Fatalf("got the error %q, want the prefix \"message: \"", err)
+				t.Fatalf("decoding %x: got the error %q, want the prefix \"message: \"", b, err)
 			}
 			return
 		}

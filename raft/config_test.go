@@ -19,21 +19,22 @@ func configs() []raft.Config {
 	}
 }
 
-func TestConfigEncodingRoundTrip(t *testing.T) {
+func TestConfigSurvivesEncodingAndIsRefusedIfTruncated(t *testing.T) {
 	for _, c := range configs() {
-		got, err := raft.DecodeConfig(c.AppendTo(nil))
-		where := fmt.Sprintf("decoding %v: ", &c)
-		if err != nil {
-			t.Fatalf("decoding %v: %v", &c, err)
-		}
-		expect.DeepEqual(t, where+"result", got, c)
-		expect.Equal(t, where+"Equal to the original", got.Equal(&c), true)
-		b := c.AppendTo(nil)
-		for n := range b {
-			if got, err := raft.DecodeConfig(b[:n]); err == nil {
-				t.Errorf("configuration %v: the first %d of %d bytes were read as %v, want an error", &c, n, len(b), &got)
+		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
+			got, err := raft.DecodeConfig(c.AppendTo(nil))
+			if err != nil {
+				t.Fatalf("DecodeConfig: %v", err)
 			}
-		}
+			expect.DeepEqual(t, "decoded configuration", got, c)
+			expect.Equal(t, "decoded.Equal(original)", got.Equal(&c), true)
+			b := c.AppendTo(nil)
+			for n := range b {
+				if got, err := raft.DecodeConfig(b[:n]); err == nil {
+					t.Errorf("the first %d of %d bytes were decoded as %+v, want an error", n, len(b), got)
+				}
+			}
+		})
 	}
 }
 
@@ -71,21 +72,21 @@ func TestCheckRejectsInvalidConfigurations(t *testing.T) {
 	} {
 		switch err := c.config.Check(); {
 		case c.want == "" && err != nil:
-			t.Errorf("Check(%v) = %v, want nil", &c.config, err)
+			t.Errorf("Check(%+v) = %v, want nil", c.config, err)
 		case c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want)):
-			t.Errorf("Check(%v): the error is %v, want %q in it", &c.config, err, c.want)
+			t.Errorf("Check(%+v): the error is %v, want %q in it", c.config, err, c.want)
 		}
 	}
 }
 
 func TestConfigReportsItsMembersAndVoters(t *testing.T) {
 	for i, want := range []string{"", "s1", "s1 s2 s300 + s4", "s2 s3 s65535 and s1 s2 + s3"} {
-		expect.Equal(t, fmt.Sprintf("String() of sample %v", i), configs()[i].String(), want)
+		expect.Equal(t, fmt.Sprintf("String() of %+v", configs()[i]), configs()[i].String(), want)
 	}
 	c := configs()[3]
-	expect.DeepEqual(t, "Members()", c.Members(), []raft.ID{1, 2, 3, 65535})
+	expect.DeepEqual(t, fmt.Sprintf("Members() of %+v", c), c.Members(), []raft.ID{1, 2, 3, 65535})
 	for id, want := range map[raft.ID]bool{1: true, 3: true, 4: false} {
-		expect.Equal(t, fmt.Sprintf("IsVoter(%v)", id), c.IsVoter(id), want)
+		expect.Equal(t, fmt.Sprintf("IsVoter(%v) of %+v", id, c), c.IsVoter(id), want)
 	}
 }
 

@@ -116,8 +116,8 @@ func TestAReadByLeaseIsStaleUnlessMessagesAndTimersGoFirst(t *testing.T) {
 		g.elect(t, 1)
 		g.step(1, read) // the leader measures leases from now on
 		g.settle()
-		if !byLease(g.step(1, read)) {
-			t.Fatal("s1's second read wasn't answered by lease, want a lease after the first")
+		if answers := g.step(1, read); !byLease(answers) {
+			t.Fatalf("s1's second read got the answers %+v, want one by the lease that the first read started", answers)
 		}
 		for id := raft.ID(2); id <= 3; id++ {
 			g.fire(id, raft.TimerStickiness)
@@ -157,76 +157,85 @@ func TestAnElectionTakesTwoDurableWrites(t *testing.T) {
 		for _, s := range out.Sends {
 			switch s.Msg.Kind() {
 			case raft.KindRequestVote, raft.KindRequestVoteReply:
-				if len(out.Saves) == 0 || s.After != out.Saves[0].Seq {
-					t.Fatalf("%v leaves after save %d of %+v, want it to wait for the first Save", s.Msg.Kind(), s.After, out.Saves)
+				if len(out.Saves) == 0 {
+					t.Fatalf("%v sends a %v without a Save, want it to save its vote first", e.to, s.Msg.Kind())
+				}
+				if s.After != out.Saves[0].Seq {
+					t.Fatalf("%v's %v waits for Save %d, want Save %d, which holds its vote", e.to, s.Msg.Kind(), s.After, out.Saves[0].Seq)
 				}
 				waited++
 			}
 			g.network = append(g.network, envelope{from: e.to, to: s.To, m: s.Msg})
 		}
 	}
-	if waited != 4 { // two requests and two replies
-		t.Errorf("%d messages waited for a write, want 4", waited)
-	}
+	expect.Equal(t, "messages that waited for a write (two vote requests and their replies)", waited, 4)
 }
 
 func TestMessagesAreNoLargerThanDocumented(t *testing.T) {
 	const entryHeader, mostEntries, others = 31, 1024, 256
 	full, chunks := 0, 0
 	for seed := range uint64(12) {
-		r := rand.New(rand.NewPCG(seed, 1))
-		limits := raft.Limits{Batch: 1 + r.IntN(3000), Chunk: 1 + r.IntN(500)}
-		g := newGroup(limits)
-		state := 0 // size of the largest snapshot
-		g.sent = func(m raft.Message) {
-			most := others
-			switch m := m.(type) {
-			case *raft.AppendEntries:
-				data := 0
-				for i := range m.Entries {
-					data += len(m.Entries[i].Data)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 1))
+			limits := raft.Limits{Batch: 1 + r.IntN(3000), Chunk: 1 + r.IntN(500)}
+			g := newGroup(limits)
+			state := 0 // size of the largest snapshot
+			g.sent = func(m raft.Message) {
+				most := others
+				switch m := m.(type) {
+				case *raft.AppendEntries:
+					data := 0
+					for i := range m.Entries {
+						data += len(m.Entries[i].Data)
+					}
+					if len(m.Entries) > mostEntries {
+						t.Fatalf("an append has %d entries, want at most %d", len(m.Entries), mostEntries)
+					}
+					if len(m.Entries) > 1 && data > limits.Batch {
+						t.Fatalf("an append of %d entries has %d bytes of data, want at most Limits.Batch, %d", len(m.Entries), data, limits.Batch)
+					}
+					if most += data + len(m.Entries)*entryHeader; data > limits.Batch/2 {
+						full++
+					}
+				case *raft.InstallSnapshot:
+					most += max(limits.Chunk, (state+63)/64)
+					chunks++
 				}
-				if len(m.Entries) > mostEntries || len(m.Entries) > 1 && data > limits.Batch {
-					t.Fatalf("seed %v: an append has %v entries and %v bytes, want at most %v and %v", seed, len(m.Entries), data, mostEntries, limits.Batch)
+				if n := len(m.AppendTo(nil)); n > most {
+					t.Fatalf("with the limits %+v, an encoded %v has %d bytes, want at most %d", limits, m.Kind(), n, most)
 				}
-				if most += data + len(m.Entries)*entryHeader; data > limits.Batch/2 {
-					full++
+			}
+			g.elect(t, 1)
+			for range 6 {
+				// s3 stalls and misses entries, and perhaps a snapshot.
+				for range r.IntN(5) {
+					list := make([]raft.Proposal, 1+r.IntN(2000))
+					for i := range list {
+						list[i] = raft.Proposal{Handle: 1, Data: bytes.Repeat([]byte{1}, r.IntN(8)*r.IntN(8))}
+					}
+					list[0].Data = bytes.Repeat([]byte{1}, r.IntN(5000))
+					g.step(1, &raft.Propose{Proposals: list})
+					g.settle(3)
 				}
-			case *raft.InstallSnapshot:
-				most += max(limits.Chunk, (state+63)/64)
-				chunks++
-			}
-			if n := len(m.AppendTo(nil)); n > most {
-				t.Fatalf("seed %d: a message of %d bytes, want %d at most: %v", seed, n, most, m.Kind())
-			}
-		}
-		g.elect(t, 1)
-		for range 6 {
-			// s3 stalls and misses entries, and perhaps a snapshot.
-			for range r.IntN(5) {
-				list := make([]raft.Proposal, 1+r.IntN(2000))
-				for i := range list {
-					list[i] = raft.Proposal{Handle: 1, Data: bytes.Repeat([]byte{1}, r.IntN(8)*r.IntN(8))}
+				var st raft.Status
+				if g.nodes[1].Inspect(&st); r.IntN(2) == 0 && st.Applied > st.Snapshot.Index {
+					next := make([]byte, r.IntN(100_000))
+					state = max(state, len(next))
+					g.step(1, &raft.Compact{Index: st.Applied, State: next})
 				}
-				list[0].Data = bytes.Repeat([]byte{1}, r.IntN(5000))
-				g.step(1, &raft.Propose{Proposals: list})
-				g.settle(3)
+				g.network = nil
+				for range 3 {
+					g.fire(1, raft.TimerHeartbeat)
+					g.settle()
+				}
 			}
-			var st raft.Status
-			if g.nodes[1].Inspect(&st); r.IntN(2) == 0 && st.Applied > st.Snapshot.Index {
-				next := make([]byte, r.IntN(100_000))
-				state = max(state, len(next))
-				g.step(1, &raft.Compact{Index: st.Applied, State: next})
-			}
-			g.network = nil
-			for range 3 {
-				g.fire(1, raft.TimerHeartbeat)
-				g.settle()
-			}
-		}
+		})
 	}
-	if full < 12 || chunks < 12 {
-		t.Errorf("only %d appends were half full, and %d chunks of snapshots were sent; want at least 12 of each", full, chunks)
+	if full < 12 {
+		t.Errorf("all seeds together sent %d appends that were over half full, want at least 12 to exercise the limit", full)
+	}
+	if chunks < 12 {
+		t.Errorf("all seeds together sent %d snapshot chunks, want at least 12 to exercise the limit", chunks)
 	}
 }
 
@@ -235,82 +244,86 @@ func TestMessagesAreNoLargerThanDocumented(t *testing.T) {
 func TestExampleLoadsTheSavedState(t *testing.T) {
 	cuts, snapshots := 0, 0
 	for seed := range uint64(10) {
-		r := rand.New(rand.NewPCG(seed, 2))
-		g := newGroup(raft.Limits{Chunk: 100})
-		files := map[raft.ID]*os.File{}
-		for id := range g.nodes {
-			file, err := os.Create(filepath.Join(t.TempDir(), id.String()))
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer file.Close()
-			files[id] = file
-		}
-		last := map[raft.ID]raft.Index{}
-		g.saved = func(id raft.ID, s *raft.Save) {
-			if err := store(files[id], s); err != nil {
-				t.Fatalf("seed %d: storing %v's Save %d: %v", seed, id, s.Seq, err)
-			}
-			if s.From != 0 && s.From <= last[id] {
-				cuts++
-			}
-			if n := len(s.Entries); n > 0 {
-				last[id] = s.Entries[n-1].Index
-			}
-			if s.Snapshot != nil {
-				last[id] = max(last[id], s.Snapshot.Index)
-				snapshots++
-			}
-		}
-		stalled := raft.None
-		for step := range 80 {
-			if step%10 == 0 {
-				stalled = raft.ID(r.IntN(4))
-			}
-			id := raft.ID(1 + r.IntN(3))
-			switch r.IntN(6) {
-			case 0:
-				g.fire(1 + id%3)
-				g.fire(id)
-			case 1:
-				g.fire(id)
-			case 2:
-				var st raft.Status
-				if g.nodes[id].Inspect(&st); st.Applied > st.Snapshot.Index {
-					g.step(id, &raft.Compact{Index: st.Applied, State: make([]byte, r.IntN(300))})
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 2))
+			g := newGroup(raft.Limits{Chunk: 100})
+			files := map[raft.ID]*os.File{}
+			for id := range g.nodes {
+				file, err := os.Create(filepath.Join(t.TempDir(), id.String()))
+				if err != nil {
+					t.Fatalf("creating %v's file: %v", id, err)
 				}
-			default:
-				list := make([]raft.Proposal, 1+r.IntN(3))
-				for i := range list {
-					list[i].Data = []byte{byte(r.IntN(256))}
+				defer file.Close()
+				files[id] = file
+			}
+			last := map[raft.ID]raft.Index{}
+			g.saved = func(id raft.ID, s *raft.Save) {
+				if err := store(files[id], s); err != nil {
+					t.Fatalf("storing %v's Save %d: %v", id, s.Seq, err)
 				}
-				g.step(id, &raft.Propose{Proposals: list})
+				if s.From != 0 && s.From <= last[id] {
+					cuts++
+				}
+				if n := len(s.Entries); n > 0 {
+					last[id] = s.Entries[n-1].Index
+				}
+				if s.Snapshot != nil {
+					last[id] = max(last[id], s.Snapshot.Index)
+					snapshots++
+				}
 			}
-			if g.settle(stalled); r.IntN(2) == 0 {
-				g.network = nil
+			stalled := raft.None
+			for step := range 80 {
+				if step%10 == 0 {
+					stalled = raft.ID(r.IntN(4))
+				}
+				id := raft.ID(1 + r.IntN(3))
+				switch r.IntN(6) {
+				case 0:
+					g.fire(1 + id%3)
+					g.fire(id)
+				case 1:
+					g.fire(id)
+				case 2:
+					var st raft.Status
+					if g.nodes[id].Inspect(&st); st.Applied > st.Snapshot.Index {
+						g.step(id, &raft.Compact{Index: st.Applied, State: make([]byte, r.IntN(300))})
+					}
+				default:
+					list := make([]raft.Proposal, 1+r.IntN(3))
+					for i := range list {
+						list[i].Data = []byte{byte(r.IntN(256))}
+					}
+					g.step(id, &raft.Propose{Proposals: list})
+				}
+				if g.settle(stalled); r.IntN(2) == 0 {
+					g.network = nil
+				}
 			}
-		}
-		for id, file := range files {
-			g.fire(id, raft.TimerHeartbeat) // a leader writes its latest entries with the next message
-			var start raft.Start
-			if err := load(file, &start); err != nil {
-				t.Fatalf("seed %d: loading %v's file: %v", seed, id, err)
+			for id, file := range files {
+				g.fire(id, raft.TimerHeartbeat) // a leader writes its latest entries with the next message
+				var start raft.Start
+				if err := load(file, &start); err != nil {
+					t.Fatalf("loading %v's file: %v", id, err)
+				}
+				var want raft.Status
+				g.nodes[id].Inspect(&want)
+				snapshot := raft.SnapshotStatus{}
+				if s := start.Snapshot; s != nil {
+					snapshot = raft.SnapshotStatus{Index: s.Index, Term: s.Term, Size: len(s.Data)}
+				}
+				expect.Equal(t, id.String()+"'s loaded state", start.State, raft.HardState{Term: want.Term, Vote: want.Vote})
+				expect.Equal(t, id.String()+"'s loaded snapshot", snapshot, want.Snapshot)
+				if !slices.EqualFunc(start.Log, want.Log, func(a, b raft.Entry) bool { return bytes.Equal(a.AppendTo(nil), b.AppendTo(nil)) }) {
+					t.Fatalf("%v's loaded log differs from its log in memory:\n got %+v\nwant %+v", id, start.Log, want.Log)
+				}
 			}
-			var want raft.Status
-			g.nodes[id].Inspect(&want)
-			snapshot := raft.SnapshotStatus{}
-			if s := start.Snapshot; s != nil {
-				snapshot = raft.SnapshotStatus{Index: s.Index, Term: s.Term, Size: len(s.Data)}
-			}
-			where := fmt.Sprintf("seed %v, %v: ", seed, id)
-			expect.Equal(t, where+"loaded state", start.State, raft.HardState{Term: want.Term, Vote: want.Vote})
-			expect.Equal(t, where+"loaded snapshot", snapshot, want.Snapshot)
-			if !slices.EqualFunc(start.Log, want.Log, func(a, b raft.Entry) bool { return bytes.Equal(a.AppendTo(nil), b.AppendTo(nil)) }) {
-				t.Fatalf("seed %v, %v: loaded the log %+v, want %+v", seed, id, start.Log, want.Log)
-			}
-		}
+		})
 	}
-	if cuts < 5 || snapshots < 25 {
-		t.Errorf("logs were cut only %d times, and %d snapshots were stored; want at least 5 and 25", cuts, snapshots)
+	if cuts < 5 {
+		t.Errorf("all seeds together truncated a log %d times, want at least 5 to exercise loading", cuts)
+	}
+	if snapshots < 25 {
+		t.Errorf("all seeds together stored %d snapshots, want at least 25 to exercise loading", snapshots)
 	}
 }

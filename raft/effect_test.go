@@ -18,6 +18,6 @@ func TestTimersAreSetAndCancelledInOrder(t *testing.T) {
 		{Key: raft.TimerHeartbeat, Cancel: true},
 	}
 	if !slices.Equal(out.Timers, want) {
-		t.Errorf("got the timers %+v, want %+v", out.Timers, want)
+		t.Errorf("timers after SetTimer and CancelTimer:\n got %+v\nwant %+v", out.Timers, want)
 	}
 }

@@ -27,31 +27,33 @@ func TestATableHoldsAnyNumberOfRules(t *testing.T) {
 	for i := range 300 {
 		ids = append(ids, table.Add(raft.Rule{Name: name(i)}))
 	}
-	states := map[string]bool{}
+	states := map[string][]int{}
 	for _, off := range [][]int{nil, {0}, {63}, {64}, {0, 64}, {256}, {1, 2, 128, 299}} {
-		var names []string
-		for _, i := range off {
-			names = append(names, name(i))
-		}
-		set := table.Without(names)
-		for i, id := range ids {
-			if got, want := set.On(id), !slices.Contains(off, i); got != want {
-				t.Errorf("without %v: On(rule %d) = %t, want %t", off, i, got, want)
+		t.Run(fmt.Sprint("without rules ", off), func(t *testing.T) {
+			var names []string
+			for _, i := range off {
+				names = append(names, name(i))
 			}
-		}
-		got := table.AppendOff(nil, set)
-		where := fmt.Sprintf("without %v: ", off)
-		expect.DeepEqual(t, where+"AppendOff", got, names)
-		expect.Equal(t, where+"AllOn", set.AllOn(), off == nil)
-		slices.Reverse(names)
-		if table.Without(slices.Concat(names, []string{"of-another-layer"}, names)) != set {
-			t.Errorf("without %v, order, repetitions or unknown names change the set; want them ignored", off)
-		}
-		state := string(set.AppendState(nil))
-		if states[state] {
-			t.Errorf("without %v, the state equals that of another set; want a unique encoding", off)
-		}
-		states[state] = true
+			set := table.Without(names)
+			for i, id := range ids {
+				if got, want := set.On(id), !slices.Contains(off, i); got != want {
+					t.Errorf("On(rule %d) = %t, want %t", i, got, want)
+				}
+			}
+			got := table.AppendOff(nil, set)
+			expect.DeepEqual(t, "AppendOff", got, names)
+			expect.Equal(t, "AllOn", set.AllOn(), off == nil)
+			slices.Reverse(names)
+			untidy := slices.Concat(names, []string{"of-another-layer"}, names)
+			if other := table.Without(untidy); other != set {
+				t.Errorf("Without(%q) gives another set, with %q off; want order, repeats and unknown names ignored", untidy, table.AppendOff(nil, other))
+			}
+			state := string(set.AppendState(nil))
+			if other, seen := states[state]; seen {
+				t.Errorf("AppendState = %x, the same as without rules %v; want a unique encoding", state, other)
+			}
+			states[state] = off
+		})
 	}
 }
 
@@ -93,24 +95,29 @@ func TestEachRuleIsComplete(t *testing.T) {
 func TestEachRuleIsCheckedOnlyAtItsSite(t *testing.T) {
 	upper := regexp.MustCompile("[A-Z]")
 	for _, l := range layers {
-		variables, sites := ruleSource(t, l.dir)
-		rules := l.rules()
-		if len(rules) == 0 || len(rules) != len(variables) {
-			t.Fatalf("%s has %d rules and %d variables for them, want one variable per rule, and at least one rule", l.dir, len(rules), len(variables))
-		}
-		for i, v := range variables {
-			r := rules[i]
-			if want := strings.ToLower(upper.ReplaceAllString(v, "-$0")); r.Name != want {
-				t.Errorf("%s/rules.go: the Name of %s is %q, want %q", l.dir, v, r.Name, want)
+		t.Run(l.name, func(t *testing.T) {
+			variables, sites := ruleSource(t, l.dir)
+			rules := l.rules()
+			if len(rules) == 0 {
+				t.Fatalf("%s: Rules() is empty, want at least one rule", l.dir)
 			}
-			if !slices.Equal(sites[v], []string{r.Site}) {
-				t.Errorf("%s/rules.go: the Site of %s is %q, but the code checks it at %q", l.dir, v, r.Site, sites[v])
+			if len(rules) != len(variables) {
+				t.Fatalf("%s has %d rules, but %d variables set by table.Add, want one per rule: %q", l.dir, len(rules), len(variables), variables)
 			}
-			delete(sites, v)
-		}
-		for v, at := range sites {
-			t.Errorf("%q checks %s, which is not the variable of a rule", at, v)
-		}
+			for i, v := range variables {
+				r := rules[i]
+				if want := strings.ToLower(upper.ReplaceAllString(v, "-$0")); r.Name != want {
+					t.Errorf("%s/rules.go: the Name of %s is %q, want %q to match the variable", l.dir, v, r.Name, want)
+				}
+				if !slices.Equal(sites[v], []string{r.Site}) {
+					t.Errorf("%s/rules.go: the Site of %s is %q, but the code checks it at %q", l.dir, v, r.Site, sites[v])
+				}
+				delete(sites, v)
+			}
+			for v, at := range sites {
+				t.Errorf("%q checks %s, which is not the variable of a rule", at, v)
+			}
+		})
 	}
 }
 
@@ -120,7 +127,7 @@ func ruleSource(t *testing.T, dir string) (variables []string, sites map[string]
 	t.Helper()
 	names, err := filepath.Glob(filepath.Join("..", dir, "*.go"))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the Go files of %s: %v", dir, err)
 	}
 	sites = map[string][]string{}
 	for _, name := range names {
@@ -129,7 +136,7 @@ func ruleSource(t *testing.T, dir string) (variables []string, sites map[string]
 		}
 		f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %s: %v", dir, err)
 		}
 		function, variable := "", ""
 		for n := range ast.Preorder(f) {
@@ -164,7 +171,7 @@ func TestRulenameConstantsMatchDeclaredRules(t *testing.T) {
 	}
 	f, err := parser.ParseFile(token.NewFileSet(), "../netsim/cluster/internal/rulename/rulename.go", nil, parser.SkipObjectResolution)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing package rulename: %v", err)
 	}
 	constants := 0
 	for n := range ast.Preorder(f) {
@@ -174,7 +181,7 @@ func TestRulenameConstantsMatchDeclaredRules(t *testing.T) {
 			if !slices.Contains(declared, name) {
 				t.Errorf("rulename.%s is %q, which no table of rules has", constant, name)
 			} else if !strings.EqualFold(constant, strings.ReplaceAll(name, "-", "")) {
-				t.Errorf("rulename.%s is the name of another rule, %q", constant, name)
+				t.Errorf("rulename.%s is %q, which is another rule; want the value to match the constant's name", constant, name)
 			}
 		}
 	}

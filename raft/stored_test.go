@@ -148,7 +148,7 @@ func TestErrorsOfStoredValuesNameTheFieldAndTheOffset(t *testing.T) {
 		{"configuration", "", "configuration: voters at byte 0: the data ends early"},
 	} {
 		if got, err := decoders[c.of]([]byte(c.in)); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s %q was decoded as %+v, error %v; want %q", c.of, c.in, got, err, c.want)
+			t.Errorf("decoding the %s %q: got %+v and the error %v, want an error with %q", c.of, c.in, got, err, c.want)
 		}
 	}
 }
@@ -163,10 +163,10 @@ func TestDecodersBoundTheirMemory(t *testing.T) {
 		length := binary.AppendUvarint(nil, number.Draw(t, "length"))
 		for _, damage := range [][]byte{huge, length} {
 			in := append(append(bytes.Clone(b[:at]), damage...), b[at+1:]...)
-			v, err := decoders[of](in)
+			_, err := decoders[of](in)
 			most := uint64(16*len(in) + 2048)
 			if used := heap.Allocated(most, func() { _, _ = decoders[of](in) }); used > most {
-				t.Fatalf("%s: %d bytes took %d bytes of memory, want %d at most: %+v, error %v", of, len(in), used, most, v, err)
+				t.Fatalf("decoding a %d-byte %s with byte %d replaced by %x allocated %d bytes, want at most %d (error: %v)", len(in), of, at, damage, used, most, err)
 			}
 		}
 	})
@@ -181,7 +181,7 @@ func fuzz(f *testing.F, of string, values ...encoder) {
 		v, err := decoders[of](b)
 		if err != nil {
 			if !strings.HasPrefix(err.Error(), of+": ") {
-				t.Fatalf("got the error %q, want it to start with %q", err, of)
+				t.Fatalf("decoding %x: got the error %q, want the prefix %q", b, err, of+": ")
 			}
 			return
 		}

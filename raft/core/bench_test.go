@@ -154,18 +154,20 @@ func BenchmarkCommitByServers(b *testing.B) {
 // length of the log makes no difference.
 func TestACommitAllocatesNextToNothing(t *testing.T) {
 	for _, before := range []int{1, 400} {
-		l := newLine(t, 3)
-		for range before {
-			l.commit(t, 1, 64)
-		}
-		l.commit(t, 1, 64)
-		got := testing.AllocsPerRun(10, func() {
-			for range 100 {
-				l.commit(t, 1, 1)
+		t.Run(fmt.Sprint(64*before, " entries in the log"), func(t *testing.T) {
+			l := newLine(t, 3)
+			for range before {
+				l.commit(t, 1, 64)
 			}
-		}) / 100
-		if got > 0.2 {
-			t.Errorf("with %d entries in the log a commit allocates %.2f times, want at most 0.2", 64*before, got)
-		}
+			l.commit(t, 1, 64)
+			got := testing.AllocsPerRun(10, func() {
+				for range 100 {
+					l.commit(t, 1, 1)
+				}
+			}) / 100
+			if got > 0.2 {
+				t.Errorf("a commit makes %.2f allocations on average, want at most 0.2", got)
+			}
+		})
 	}
 }

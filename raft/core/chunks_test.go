@@ -40,7 +40,7 @@ func TestLeaderSendsExactlyTheMissingChunksOfItsWindow(t *testing.T) {
 	}
 	heartbeat := func() {
 		b.fire(n, raft.TimerHeartbeat)
-		round := n.out.Sends[0].Msg.(*raft.AppendEntries).Round
+		round := b.firstSend(n).Msg.(*raft.AppendEntries).Round
 		b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Round: round})
 	}
 	compact := func() {
@@ -86,7 +86,7 @@ func TestLeaderSendsExactlyTheMissingChunksOfItsWindow(t *testing.T) {
 func TestYieldingLeaderSendsNoChunks(t *testing.T) {
 	b, n := startTransfer(t)
 	b.fire(n, raft.TimerHeartbeat)
-	round := n.out.Sends[0].Msg.(*raft.AppendEntries).Round
+	round := b.firstSend(n).Msg.(*raft.AppendEntries).Round
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Round: round}) // the chunks now count as lost
 	for _, id := range ids(1, 2) {
 		b.hang(id)
@@ -110,14 +110,16 @@ func TestChunksOfDifferentSnapshotsNeverMix(t *testing.T) {
 			m.LastIndex--
 		},
 	} {
-		b, n := followerWithLog(t, 3, nil, 1)
-		b.give(n, 2, chunk(2, 9, 0))
-		for _, c := range []struct{ offset, want int }{{1, 0}, {0, 2}} {
-			m := chunk(2, 9, c.offset)
-			change(m)
-			b.give(n, 2, m)
-			expect.Equal(t, fmt.Sprintf("%s: bytes after chunk %d", name, c.offset), n.st.Have, c.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			b, n := followerWithLog(t, 3, nil, 1)
+			b.give(n, 2, chunk(2, 9, 0))
+			for _, c := range []struct{ offset, want int }{{1, 0}, {0, 2}} {
+				m := chunk(2, 9, c.offset)
+				change(m)
+				b.give(n, 2, m)
+				expect.Equal(t, fmt.Sprint("bytes assembled after the second snapshot's chunk at offset ", c.offset), n.st.Have, c.want)
+			}
+		})
 	}
 }
 
@@ -137,16 +139,18 @@ func TestFollowerAssemblesOnlyChunksThatFit(t *testing.T) {
 			{0, 8}, {1, 1}, {2, 1}, {3, 1}, {4, 1}, {5, 1}, {6, 1}, {7, 1}, {9, 1}, {8, 1},
 		}, 10},
 	} {
-		b, n := followerWithLog(t, 3, nil, 1)
-		b.fakeSnapshots = true
-		for _, s := range c.chunks {
-			m := chunk(1, 9, s.offset)
-			m.Data = make([]byte, s.length)
-			for range n.st.Window { // the network duplicates every chunk
-				b.give(n, 2, m)
+		t.Run(c.name, func(t *testing.T) {
+			b, n := followerWithLog(t, 3, nil, 1)
+			b.fakeSnapshots = true
+			for _, s := range c.chunks {
+				m := chunk(1, 9, s.offset)
+				m.Data = make([]byte, s.length)
+				for range n.st.Window { // the network duplicates every chunk
+					b.give(n, 2, m)
+				}
 			}
-		}
-		expect.Equal(t, c.name+": bytes assembled", n.st.Have+n.st.Snapshot.Size, c.want)
+			expect.Equal(t, fmt.Sprintf("bytes of 12 assembled from the chunks %+v", c.chunks), n.st.Have+n.st.Snapshot.Size, c.want)
+		})
 	}
 }
 
@@ -164,10 +168,12 @@ func TestFollowerReleasesAnAbandonedSnapshot(t *testing.T) {
 		{"delayed entries commit its index", catchUp(1, 3), raft.SnapshotStatus{}},
 		{"delayed entries commit less", catchUp(1, 2), raft.SnapshotStatus{Index: 3, Term: 1, Size: 12}},
 	} {
-		b, n := followerWithLog(t, 3, nil, 1)
-		b.give(n, 2, chunk(1, 3, 0))
-		expect.Equal(t, c.name+": index of the incoming snapshot beforehand", n.st.Incoming.Index, 3)
-		b.step(n, c.ev)
-		expect.Equal(t, c.name+": incoming snapshot", n.st.Incoming, c.want)
+		t.Run(c.name, func(t *testing.T) {
+			b, n := followerWithLog(t, 3, nil, 1)
+			b.give(n, 2, chunk(1, 3, 0))
+			expect.Equal(t, "index of the incoming snapshot after its first chunk", n.st.Incoming.Index, 3)
+			b.step(n, c.ev)
+			expect.Equal(t, "partial snapshot kept afterwards (zero if released)", n.st.Incoming, c.want)
+		})
 	}
 }

@@ -32,44 +32,53 @@ func (w *twin) Step(ev raft.Event, out *raft.Effects) {
 	w.Machine.Step(ev, out)
 	var theirs raft.Effects
 	w.other.Step(ev, &theirs)
-	if a, b := lists(out), lists(&theirs); !reflect.DeepEqual(a, b) {
-		w.fail("after %#v the machine's effects are %+v, but its clone's are %+v", ev, a, b)
+	want := lists(out)
+	for i, got := range lists(&theirs) {
+		if !reflect.DeepEqual(got, want[i]) {
+			w.fail("after %s, a machine and its clone emit different %T, want them equal:\n%s\n%s", eventText(ev), got, effectsText(want[i]), effectsText(got))
+		}
 	}
 	if !bytes.Equal(w.AppendState(nil), w.other.AppendState(nil)) {
-		w.fail("after %#v the machine's state differs from its clone's", ev)
+		w.fail("after %s, a machine and its clone have different states, want them equal; %s", eventText(ev), statusDiff(inspected(w), inspected(w.other)))
 	}
+}
+
+// effectsText prints one of the lists of effects.
+func effectsText(list any) string {
+	if sent, ok := list.([]raft.Send); ok {
+		list = sendTexts(sent)
+	}
+	return fmt.Sprintf("%+v", list)
 }
 
 func TestCloneBehavesLikeItsOriginal(t *testing.T) {
 	for seed := range uint64(slow.Count(15, 60)) {
-		r := rand.New(rand.NewPCG(seed, 3))
-		var off []string
-		if seed%3 == 0 {
-			off = someRules(r)
-		}
-		b := newBench(t, 1+r.IntN(5), off...)
-		b.allowViolations = off != nil
-		fail := func(format string, args ...any) { t.Fatalf("seed %d: %s", seed, fmt.Sprintf(format, args...)) }
-		for range 40 {
-			for _, n := range b.nodes {
-				if w, ok := n.m.(*twin); ok {
-					n.m = w.Machine
-				}
-				if r.IntN(2) == 0 {
-					n.m = &twin{n.m, n.m.Clone(), fail}
-				} else {
-					// The clone replaces the machine.
-					n.m = &twin{n.m.Clone(), n.m, fail}
-				}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 3))
+			var off []string
+			if seed%3 == 0 {
+				off = someRules(r)
 			}
-			if off != nil {
-				b.violation = nil
+			b := newBench(t, 1+r.IntN(5), off...)
+			b.allowViolations = off != nil
+			for range 40 {
+				for _, n := range b.nodes {
+					if w, ok := n.m.(*twin); ok {
+						n.m = w.Machine
+					}
+					if r.IntN(2) == 0 {
+						n.m = &twin{n.m, n.m.Clone(), t.Fatalf}
+					} else {
+						// The clone replaces the machine.
+						n.m = &twin{n.m.Clone(), n.m, t.Fatalf}
+					}
+				}
+				if off != nil {
+					b.violation = nil
+				}
+				b.chaos(r, 40)
 			}
-			b.chaos(r, 40)
-		}
-		if off == nil && b.violation != nil {
-			t.Fatalf("seed %d: %v", seed, b.violation)
-		}
+		})
 	}
 }
 
@@ -81,72 +90,74 @@ func TestACloneAndItsOriginalDoNotDisturbEachOther(t *testing.T) {
 		bytes []byte
 	}
 	for seed := range uint64(30) {
-		r := rand.New(rand.NewPCG(seed, 4))
-		b := newBench(t, 3+r.IntN(3))
-		var kept []still
-		for range 30 {
-			b.chaos(r, 50)
-			for _, n := range b.nodes {
-				c := n.m.Clone()
-				kept = append(kept, still{c, c.AppendState(nil)})
-				// A second clone receives other events than the original: another leader
-				// overwrites all uncommitted entries.
-				wild := n.m.Clone()
-				before := n.m.AppendState(nil)
-				var out raft.Effects
-				var log []raft.Entry
-				for i := n.st.Commit + 1; i < n.st.Commit+8; i++ {
-					log = append(log, raft.Entry{Term: n.st.Term + 1, Index: i, Data: []byte("wild")})
-				}
-				var prev raft.Term
-				if i := n.st.Commit - n.st.First; n.st.Commit >= n.st.First && int(i) < len(n.st.Log) {
-					prev = n.st.Log[i].Term
-				}
-				wild.Step(&raft.Deliver{From: n.id%raft.ID(len(b.nodes)) + 1, Msg: &raft.AppendEntries{
-					Term: n.st.Term + 1, PrevIndex: n.st.Commit, PrevTerm: prev, Entries: log,
-				}}, &out)
-				wild.Step(&raft.TimerFired{Key: raft.TimerElection}, &out)
-				kept = append(kept, still{wild, wild.AppendState(nil)})
-				if !bytes.Equal(n.m.AppendState(nil), before) {
-					t.Fatalf("seed %v: stepping a clone changed its original's state", seed)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 4))
+			b := newBench(t, 3+r.IntN(3))
+			var kept []still
+			for range 30 {
+				b.chaos(r, 50)
+				for _, n := range b.nodes {
+					c := n.m.Clone()
+					kept = append(kept, still{c, c.AppendState(nil)})
+					// A second clone receives other events than the original: another leader
+					// overwrites all uncommitted entries.
+					wild := n.m.Clone()
+					before := n.m.AppendState(nil)
+					var out raft.Effects
+					var log []raft.Entry
+					for i := n.st.Commit + 1; i < n.st.Commit+8; i++ {
+						log = append(log, raft.Entry{Term: n.st.Term + 1, Index: i, Data: []byte("wild")})
+					}
+					var prev raft.Term
+					if i := n.st.Commit - n.st.First; n.st.Commit >= n.st.First && int(i) < len(n.st.Log) {
+						prev = n.st.Log[i].Term
+					}
+					wild.Step(&raft.Deliver{From: n.id%raft.ID(len(b.nodes)) + 1, Msg: &raft.AppendEntries{
+						Term: n.st.Term + 1, PrevIndex: n.st.Commit, PrevTerm: prev, Entries: log,
+					}}, &out)
+					wild.Step(&raft.TimerFired{Key: raft.TimerElection}, &out)
+					kept = append(kept, still{wild, wild.AppendState(nil)})
+					if !bytes.Equal(n.m.AppendState(nil), before) {
+						t.Fatalf("overwriting a clone's log and timing it out changed the original, %v; want no shared state; %s", n.id, statusDiff(inspected(n.m), n.st))
+					}
 				}
 			}
-		}
-		if b.violation != nil {
-			t.Fatalf("seed %d: %v", seed, b.violation)
-		}
-		for _, k := range kept {
-			if !bytes.Equal(k.m.AppendState(nil), k.bytes) {
-				t.Fatalf("seed %v: stepping the original changed a clone's state", seed)
+			for _, k := range kept {
+				if !bytes.Equal(k.m.AppendState(nil), k.bytes) {
+					t.Fatalf("an idle clone of %v changed while the original ran on, want no shared state", inspected(k.m).ID)
+				}
 			}
-		}
+		})
 	}
 }
 
-// TestSharedMemoryIsImmutable records all messages when they are sent, and
+// TestSentMessagesNeverChange records all messages when they are sent, and
 // checks at the end that they have not changed.
-func TestSharedMemoryIsImmutable(t *testing.T) {
+func TestSentMessagesNeverChange(t *testing.T) {
 	for seed := range uint64(30) {
-		r := rand.New(rand.NewPCG(seed, 5))
-		b := newBench(t, 3+r.IntN(3), "truncate-only-on-conflict")
-		b.allowViolations = true
-		type record struct {
-			m     raft.Message
-			bytes []byte
-		}
-		var records []record
-		for range 400 {
-			b.violation = nil
-			from := len(b.net)
-			b.chaos(r, 5)
-			for _, e := range b.net[min(from, len(b.net)):] {
-				records = append(records, record{e.msg, e.msg.AppendTo(nil)})
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 5))
+			b := newBench(t, 3+r.IntN(3), "truncate-only-on-conflict")
+			b.allowViolations = true
+			type record struct {
+				m     raft.Message
+				bytes []byte
 			}
-		}
-		for _, k := range records {
-			if !bytes.Equal(k.m.AppendTo(nil), k.bytes) {
-				t.Fatalf("seed %d: a message changed after it was sent: %+v", seed, k.m)
+			var records []record
+			for range 400 {
+				b.violation = nil
+				from := len(b.net)
+				b.chaos(r, 5)
+				for _, e := range b.net[min(from, len(b.net)):] {
+					records = append(records, record{e.msg, e.msg.AppendTo(nil)})
+				}
 			}
-		}
+			for _, k := range records {
+				if !bytes.Equal(k.m.AppendTo(nil), k.bytes) {
+					sent, _ := raft.DecodeMessage(k.bytes)
+					t.Fatalf("a sent %v changed afterwards:\n got %+v\nwant %+v", k.m.Kind(), k.m, sent)
+				}
+			}
+		})
 	}
 }

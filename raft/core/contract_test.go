@@ -38,25 +38,30 @@ func TestEachMessageOfALaterTermDeposesALeaderAndRepliesWaitForTheDisk(t *testin
 		&raft.InstallSnapshotReply{Term: 5},
 		&raft.TimeoutNow{Term: 5},
 	} {
-		b := newPlainBench(t, 3)
-		n := makeLeader(b)
-		b.flush(n)
-		b.give(n, 2, m)
-		if n.st.Role == raft.Leader || n.st.Term < 5 {
-			t.Errorf("after %T%+[1]v s1 is a %v in term %d, want no leader, and term 5", m, n.st.Role, n.st.Term)
-		}
-		for _, s := range n.out.Sends {
-			if s.After != n.seq {
-				t.Errorf("after %T%+[1]v, %T waits for Save %d, want %d", m, s.Msg, s.After, n.seq)
+		t.Run(m.Kind().String(), func(t *testing.T) {
+			b := newPlainBench(t, 3)
+			n := makeLeader(b)
+			b.flush(n)
+			b.give(n, 2, m)
+			if n.st.Role == raft.Leader {
+				t.Errorf("after %+v, s1 still leads, want it to step down", m)
 			}
-		}
-		keys := map[raft.TimerKey]bool{}
-		for _, timer := range n.out.Timers {
-			keys[timer.Key] = true
-		}
-		if len(keys) != len(n.out.Timers) {
-			t.Errorf("after %T, the timers are %+v, want each at most once", m, n.out.Timers)
-		}
+			if n.st.Term < 5 {
+				t.Errorf("after %+v, s1's term is %d, want at least 5", m, n.st.Term)
+			}
+			for _, s := range n.out.Sends {
+				if s.After != n.seq {
+					t.Errorf("after %+v, s1's %v waits for Save %d, want the latest Save, %d", m, s.Msg.Kind(), s.After, n.seq)
+				}
+			}
+			keys := map[raft.TimerKey]bool{}
+			for _, timer := range n.out.Timers {
+				keys[timer.Key] = true
+			}
+			if len(keys) != len(n.out.Timers) {
+				t.Errorf("after %T, the timers are %+v, want each at most once", m, n.out.Timers)
+			}
+		})
 	}
 }
 
@@ -69,29 +74,35 @@ func TestStartSharedEqualsStart(t *testing.T) {
 	commit := &raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 2, PrevIndex: 5, PrevTerm: 2, Commit: 5}}
 
 	for split := range len(log) + 1 {
-		var out raft.Effects
-		want := core.New()
-		want.Step(&start, &out)
-		shared := start
-		shared.Log = log[:split]
-		got := new(core.Node)
-		got.StartShared(&shared, log[split:], log[1:2], &out)
+		t.Run(fmt.Sprint(split, " shared entries"), func(t *testing.T) {
+			var out raft.Effects
+			want := core.New()
+			want.Step(&start, &out)
+			shared := start
+			shared.Log = log[:split]
+			got := new(core.Node)
+			got.StartShared(&shared, log[split:], log[1:2], &out)
 
-		var gotStatus, wantStatus raft.Status
-		got.Inspect(&gotStatus)
-		want.Inspect(&wantStatus)
-		where := fmt.Sprintf("%v shared entries: ", split)
-		expect.DeepEqual(t, where+"status", gotStatus, wantStatus)
-		expect.Equal(t, where+"encoded states are equal", bytes.Equal(got.AppendState(nil), want.AppendState(nil)), true)
-		if pieces := got.AppendLog(nil); !reflect.DeepEqual(slices.Concat(pieces...), log) {
-			t.Errorf("with %d shared entries, the pieces of the log are %v, want %v", split, pieces, log)
-		}
+			var gotStatus, wantStatus raft.Status
+			got.Inspect(&gotStatus)
+			want.Inspect(&wantStatus)
+			if !reflect.DeepEqual(gotStatus, wantStatus) {
+				t.Errorf("StartShared gives another Status than Start; %s", statusDiff(gotStatus, wantStatus))
+			}
+			expect.Equal(t, "AppendState is the same after StartShared as after Start", bytes.Equal(got.AppendState(nil), want.AppendState(nil)), true)
+			if pieces := got.AppendLog(nil); !reflect.DeepEqual(slices.Concat(pieces...), log) {
+				t.Errorf("AppendLog returns the pieces %+v, want them to add up to %+v", pieces, log)
+			}
 
-		out.Reset()
-		got.Step(commit, &out)
-		if first := out.Applies[0].Entries; &first[0] != &log[0] {
-			t.Errorf("with %d shared entries, the server applies a copy of the log, want the shared memory", split)
-		}
+			out.Reset()
+			got.Step(commit, &out)
+			if len(out.Applies) == 0 {
+				t.Fatal("the server applies nothing after index 5 commits, want the whole log")
+			}
+			if first := out.Applies[0].Entries; &first[0] != &log[0] {
+				t.Error("the server applies a copy of the log, want the shared memory")
+			}
+		})
 	}
 }
 
@@ -102,11 +113,13 @@ func TestAnInvalidStartStopsARunningServer(t *testing.T) {
 		"plain":  func(n *core.Node) { n.Step(invalid, new(raft.Effects)) },
 		"shared": func(n *core.Node) { n.StartShared(invalid, nil, nil, new(raft.Effects)) },
 	} {
-		n := newBench(t, 3).elect(1).m.(*core.Node)
-		start(n)
-		if got := n.AppendState(nil); !bytes.Equal(got, stopped) {
-			t.Errorf("after a %s start without servers, the state is %x, want %x", name, got, stopped)
-		}
+		t.Run(name, func(t *testing.T) {
+			n := newBench(t, 3).elect(1).m.(*core.Node)
+			start(n)
+			if got := n.AppendState(nil); !bytes.Equal(got, stopped) {
+				t.Errorf("after a start without servers, the state isn't an unstarted server's; %s", statusDiff(inspected(n), inspected(core.New())))
+			}
+		})
 	}
 }
 
@@ -119,11 +132,9 @@ func TestCorruptProgressChangesOnlyALeadersViewOfAFollower(t *testing.T) {
 		on       *node
 		follower raft.ID
 	}{{b.nodes[1], 3}, {leader, 1}, {leader, 9}} {
-		before := c.on.m.AppendState(nil)
+		expectUnchanged := watchState(t, c.on)
 		c.on.m.(*core.Node).CorruptProgress(c.follower, 2, 2)
-		if !bytes.Equal(c.on.m.AppendState(nil), before) {
-			t.Errorf("CorruptProgress(%v) changed %v's state, want no effect", c.follower, c.on.id)
-		}
+		expectUnchanged(fmt.Sprintf("CorruptProgress(%v), which isn't a follower of %v", c.follower, c.on.id))
 	}
 
 	for _, c := range []struct{ match, next, wantMatch, wantNext raft.Index }{{1, 0, 1, 1}, {99, 99, 3, 4}} {
@@ -171,7 +182,7 @@ func TestStatusHasTheConfigurationInForce(t *testing.T) {
 	change := []raft.Entry{{Term: 1, Index: 2, Kind: raft.EntryConfig, Data: larger.AppendTo(nil)}}
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: change})
 	if want := ids(1, 2, 3); !slices.Equal(n.st.Config.Voters, want) {
-		t.Errorf("before the commit, the voters are %v, want %v", n.st.Config.Voters, want)
+		t.Errorf("without adopt-at-once, the voters are %v before s4's addition commits, want %v", n.st.Config.Voters, want)
 	}
 }
 
@@ -189,7 +200,7 @@ func TestOnlyTheConfigurationEntriesOfTheCurrentLogCount(t *testing.T) {
 		config := raft.Config{Voters: c.voters}
 		entry := raft.Entry{Term: term, Index: 2, Kind: c.kind, Data: config.AppendTo(nil)}
 		b.give(n, 2, &raft.AppendEntries{Term: term, PrevIndex: 1, PrevTerm: 1, Entries: []raft.Entry{entry}})
-		where := fmt.Sprintf("term %v: ", term)
+		where := fmt.Sprintf("after index 2 became a %v entry that lists %v: ", c.kind, c.voters)
 		expect.DeepEqual(t, where+"voters", n.st.Config.Voters, c.want)
 		expect.Equal(t, where+"quorum", n.st.Quorum, raft.Quorum(len(c.want)))
 	}
@@ -198,9 +209,8 @@ func TestOnlyTheConfigurationEntriesOfTheCurrentLogCount(t *testing.T) {
 func TestAFollowerSavesOnlyTheEntriesThatItLacks(t *testing.T) {
 	b, n := followerWithLog(t, 3, nil, 1, 1)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, Entries: entries(1, 1, 1, 1)})
-	if len(n.out.Saves) != 1 || n.out.Saves[0].From != 3 {
-		t.Errorf("after receiving entries 1 to 3 with two already stored, the Saves are %+v, want one from index 3", n.out.Saves)
-	}
+	expect.Len(t, "Saves for entries 1 to 3, with two already stored", n.out.Saves, 1)
+	expect.Equal(t, "first index saved of entries 1 to 3, with two already stored", b.firstSave(n).From, 3)
 }
 
 func TestAFollowerWithAFullDiskRepliesOnlyAfterItsSaves(t *testing.T) {
@@ -209,7 +219,7 @@ func TestAFollowerWithAFullDiskRepliesOnlyAfterItsSaves(t *testing.T) {
 	heartbeat := &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1}
 	for full, want := range map[bool]raft.SaveSeq{false: 0, true: n.seq} {
 		b.step(n, &raft.Deliver{From: 2, Msg: heartbeat, DiskFull: full})
-		if got := n.out.Sends[0].After; got != want {
+		if got := b.firstSend(n).After; got != want {
 			t.Errorf("DiskFull=%v: the reply waits for Save %d, want %d", full, got, want)
 		}
 	}
@@ -269,7 +279,7 @@ func TestAFollowerKeepsTheNearestEarlyChunksInAnyOrder(t *testing.T) {
 		}
 		b.give(n, 2, chunk(1, 9, 0))
 		if want := 1 + n.st.Window; n.st.Have != want {
-			t.Fatalf("after early chunks in the order %v, the follower has %d bytes, want %d", order, n.st.Have, want)
+			t.Fatalf("after early one-byte chunks in the order %v (0 is offset 1), the follower has %d bytes, want %d: the first chunk and one window", order, n.st.Have, want)
 		}
 	}
 }
@@ -277,7 +287,7 @@ func TestAFollowerKeepsTheNearestEarlyChunksInAnyOrder(t *testing.T) {
 func TestAChunkCountsOnlyIfItsLeaderAndItsSnapshotAreCurrent(t *testing.T) {
 	b, n := followerWithLog(t, 3, nil, 2)
 	b.give(n, 3, chunk(1, 9, 0))
-	expect.DeepEqual[raft.Message](t, "reply to an old leader", n.out.Sends[0].Msg, &raft.InstallSnapshotReply{Term: 2})
+	expect.DeepEqual[raft.Message](t, "reply to an old leader", b.firstSend(n).Msg, &raft.InstallSnapshotReply{Term: 2})
 	expect.Equal(t, "bytes accepted from an old leader", n.st.Have, 0)
 
 	b.give(n, 2, chunk(2, 9, 0))
@@ -306,7 +316,7 @@ func TestQuietSavesDoNotPileUp(t *testing.T) {
 	}
 	entry := raft.Entry{Term: 1, Index: 1}
 	if grown, most := len(n.m.AppendState(nil))-before, (appends+2)*len(entry.AppendTo(nil)); grown > most {
-		t.Errorf("the state has grown by %d bytes, want at most %d, for the entries and one Save", grown, most)
+		t.Errorf("after %d appends with unreported Saves, the state has grown by %d bytes, want at most %d, for the entries and one Save", appends, grown, most)
 	}
 }
 
@@ -316,7 +326,7 @@ func TestChunkRepliesCountForCheckQuorum(t *testing.T) {
 		b.give(leader, 3, &raft.InstallSnapshotReply{Term: 1, LastIndex: 4})
 		b.fire(leader, raft.TimerQuorum)
 	}
-	expect.Equal(t, "role after three quorum checks", leader.st.Role, raft.Leader)
+	expect.Equal(t, "s1's role after three quorum checks with only chunk replies", leader.st.Role, raft.Leader)
 }
 
 func TestAnAcknowledgementEndsTheTransferOfASnapshot(t *testing.T) {
@@ -324,9 +334,9 @@ func TestAnAcknowledgementEndsTheTransferOfASnapshot(t *testing.T) {
 	b.give(leader, 3, &raft.InstallSnapshotReply{Term: 1, LastIndex: 4, Have: 1})
 	b.give(leader, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 4})
 	p := leader.st.Peers[1]
-	expect.Equal(t, "s3's next index", p.Next, 5)
-	expect.Equal(t, "snapshot bytes sent to s3", p.Sent, 0)
-	expect.Equal(t, "index of the snapshot for s3", p.Snapshot.Index, 0)
+	expect.Equal(t, "after s3 acknowledged snapshot 4: its next index", p.Next, 5)
+	expect.Equal(t, "after s3 acknowledged snapshot 4: its transfer's progress in bytes", p.Sent, 0)
+	expect.Equal(t, "after s3 acknowledged snapshot 4: index of the snapshot being sent", p.Snapshot.Index, 0)
 }
 
 func TestALeaderSendsAnEmptySnapshot(t *testing.T) {
@@ -336,7 +346,7 @@ func TestALeaderSendsAnEmptySnapshot(t *testing.T) {
 	b.silence(leader)
 	b.step(leader, &raft.Compact{Index: 1})
 	b.give(leader, 3, &raft.AppendEntriesReply{Term: 1, Success: true})
-	expect.Len(t, "chunks sent", sends[*raft.InstallSnapshot](leader), 1)
+	expect.Len(t, "chunks sent", sendTexts(sends[*raft.InstallSnapshot](leader)), 1)
 }
 
 func TestFollowerWithEntriesInFlightStaysCaughtUp(t *testing.T) {
@@ -346,9 +356,7 @@ func TestFollowerWithEntriesInFlightStaysCaughtUp(t *testing.T) {
 	b.beat(n)
 	b.propose(n, 1)
 	b.fire(n, raft.TimerQuorum) // the new goal is in flight
-	if p := n.st.Peers[0]; !p.CaughtUp {
-		t.Errorf("the leader sees s2 as %+v, want it caught up", p)
-	}
+	expect.Equal(t, "s2 counts as caught up with one entry in flight", n.st.Peers[0].CaughtUp, true)
 }
 
 func TestAfterASlowWriteAFollowerWaitsForItsLeaderOnceMore(t *testing.T) {
@@ -357,7 +365,7 @@ func TestAfterASlowWriteAFollowerWaitsForItsLeaderOnceMore(t *testing.T) {
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 1}, DiskSlow: true})
 	b.fire(n, raft.TimerStickiness)
 	b.give(n, 3, &raft.PreVote{Term: 1})
-	expect.Len(t, "replies to the pre-vote", n.out.Sends, 0)
+	expect.Len(t, "replies to the pre-vote", sendTexts(n.out.Sends), 0)
 	expect.Equal(t, "the follower still sticks to its leader", n.st.Sticky, true)
 	expect.Equal(t, "election timer", electionTimer(n), "timer restarted")
 }
@@ -366,8 +374,9 @@ func TestFollowersShareEqualMessages(t *testing.T) {
 	b := newBench(t, 3)
 	n := b.elect(1)
 	b.propose(n, 1)
-	if all := n.out.Sends; len(all) != 2 || all[0].Msg != all[1].Msg {
-		t.Errorf("the leader sends %+v, want both followers to share one message pointer", all)
+	all := n.out.Sends
+	if expect.Len(t, "appends to the two followers", sendTexts(all), 2) && all[0].Msg != all[1].Msg {
+		t.Errorf("the leader allocates two messages for %q, want one shared pointer", sendTexts(all))
 	}
 }
 
@@ -380,8 +389,8 @@ func TestOnlyAppendsToAllFollowersPostponeTheHeartbeat(t *testing.T) {
 	}
 	b.propose(n, 1) // waits for the replies
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	expect.Len(t, "after s2's reply: messages sent", n.out.Sends, 1)
-	expect.Equal(t, "after s2's reply: new heartbeat timeout", timerOf(n, raft.TimerHeartbeat).Min, 0)
+	expect.Len(t, "after s2's reply: messages sent", sendTexts(n.out.Sends), 1)
+	expect.Equal(t, "heartbeat timeout set by an append to s2 alone (0s if none)", timerOf(n, raft.TimerHeartbeat).Min, 0)
 }
 
 func TestTimersOfAnotherRoleAreIgnored(t *testing.T) {
@@ -394,11 +403,11 @@ func TestTimersOfAnotherRoleAreIgnored(t *testing.T) {
 		n   *node
 		key raft.TimerKey
 	}{{leader, raft.TimerElection}, {follower, raft.TimerHeartbeat}, {follower, raft.TimerQuorum}, {follower, raft.TimerTransfer}} {
-		before := c.n.m.AppendState(nil)
+		expectUnchanged := watchState(t, c.n)
 		b.step(c.n, &raft.TimerFired{Key: c.key})
-		where := fmt.Sprintf("timer %v on %v: ", c.key, c.n.id)
-		expect.Equal(t, where+"state is unchanged", bytes.Equal(c.n.m.AppendState(nil), before), true)
-		expect.Len(t, where+"timers set", c.n.out.Timers, 0)
+		when := fmt.Sprintf("%v timer on %v, with s1 as leader", c.key, c.n.id)
+		expectUnchanged(when)
+		expect.Len(t, when+": timers set", c.n.out.Timers, 0)
 	}
 }
 
@@ -414,17 +423,19 @@ func TestStatusDescribesEachKindOfFollower(t *testing.T) {
 		{"hanging disk", &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2, ConflictIndex: 3}, view{}},
 		{"silent in this term", &raft.AppendEntriesReply{Index: 2}, view{silent: true}},
 	} {
-		b := newBench(t, 3)
-		n := b.elect(1)
-		b.crash(b.nodes[2], 0)
-		b.propose(n, 1)
-		b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: c.reply.Index})
-		for range 12 {
-			b.intervals(n, 1)
-			b.give(n, 3, c.reply)
-		}
-		p := n.st.Peers[1]
-		expect.Equal(t, c.name+": the leader's view of s3", view{p.CaughtUp, p.Silent}, c.want)
+		t.Run(c.name, func(t *testing.T) {
+			b := newBench(t, 3)
+			n := b.elect(1)
+			b.crash(b.nodes[2], 0)
+			b.propose(n, 1)
+			b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: c.reply.Index})
+			for range 12 {
+				b.intervals(n, 1)
+				b.give(n, 3, c.reply)
+			}
+			p := n.st.Peers[1]
+			expect.Equal(t, "the leader's view of s3", view{p.CaughtUp, p.Silent}, c.want)
+		})
 	}
 }
 

@@ -21,7 +21,7 @@ func TestPreVotePrecedesAnElection(t *testing.T) {
 	expect.Equal(t, "after the timeout: role", n.st.Role, raft.Follower)
 	expect.Equal(t, "after the timeout: term", n.st.Term, 0)
 	expect.Len(t, "after the timeout: Saves", n.out.Saves, 0)
-	expect.Len(t, "after the timeout: pre-vote requests", preVotes(n), 2)
+	expect.Len(t, "after the timeout: pre-vote requests", sendTexts(preVotes(n)), 2)
 	expect.Equal(t, "after the timeout: election timer", electionTimer(n), "timer restarted")
 	expect.DeepEqual(t, "after the timeout: pre-votes", n.st.PreVotes, ids(1))
 	b.give(n, 2, &raft.PreVoteReply{Granted: true})
@@ -37,13 +37,14 @@ func TestOnlyGrantsForTheCurrentPreVoteCount(t *testing.T) {
 		"a grant for an earlier term": {Term: 4, Asked: 3, Granted: true},
 		"a grant for a later term":    {Term: 4, Asked: 5, Granted: true},
 	} {
-		b, n := followerWithLog(t, 3, nil, 4)
-		b.step(n, &raft.SetRules{})
-		b.fire(n, raft.TimerElection)
-		b.give(n, 3, m)
-		where := fmt.Sprintf("after %v: ", what)
-		expect.Equal(t, where+"role", n.st.Role, raft.Follower)
-		expect.Equal(t, where+"term", n.st.Term, 4)
+		t.Run(what, func(t *testing.T) {
+			b, n := followerWithLog(t, 3, nil, 4)
+			b.step(n, &raft.SetRules{})
+			b.fire(n, raft.TimerElection)
+			b.give(n, 3, m)
+			expect.Equal(t, "role after a reply that must not start an election", n.st.Role, raft.Follower)
+			expect.Equal(t, "term after a reply that must not start an election", n.st.Term, 4)
+		})
 	}
 	b, n := followerWithLog(t, 3, nil, 4)
 	b.step(n, &raft.SetRules{})
@@ -58,7 +59,7 @@ func TestAnsweringAPreVoteChangesNoState(t *testing.T) {
 	b, n := followerWithLog(t, 3, nil, 2, 3)
 	b.step(n, &raft.SetRules{})
 	b.fire(n, raft.TimerStickiness)
-	before := string(n.m.AppendState(nil))
+	expectUnchanged := watchState(t, n)
 	for _, c := range []struct {
 		what    string
 		m       raft.PreVote
@@ -72,11 +73,11 @@ func TestAnsweringAPreVoteChangesNoState(t *testing.T) {
 	} {
 		b.give(n, 3, &c.m)
 		want := raft.PreVoteReply{Term: 3, Asked: c.m.Term, Granted: c.granted}
-		if got := *n.out.Sends[0].Msg.(*raft.PreVoteReply); got != want {
+		if got := *b.firstSend(n).Msg.(*raft.PreVoteReply); got != want {
 			t.Errorf("pre-vote with %s: the reply is %+v, want %+v", c.what, got, want)
 		}
-		where := c.what + ": "
-		expect.Equal(t, where+"state is unchanged", string(n.m.AppendState(nil)) == before, true)
+		where := "pre-vote with " + c.what + ": "
+		expectUnchanged("pre-vote with " + c.what)
 		expect.Len(t, where+"Saves", n.out.Saves, 0)
 		expect.Len(t, where+"timers", n.out.Timers, 0)
 	}
@@ -96,35 +97,37 @@ func TestPreVoteRefusalWithAHigherTermEndsThePreVote(t *testing.T) {
 func TestSingleServerSendsNoPreVote(t *testing.T) {
 	b := newBench(t, 1)
 	expect.Equal(t, "after the election timeout: role", makeCandidate(b).st.Role, raft.Leader)
-	expect.Len(t, "after the election timeout: messages", b.net, 0)
+	expect.Len(t, "after the election timeout: messages", b.netTexts(), 0)
 }
 
 // Dissertation, section 9.6.
 func TestRejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 	for _, off := range [][]string{nil, {"pre-vote"}} {
-		b := newBench(t, 5, off...)
-		n := b.elect(1)
-		away := b.nodes[4]
-		for range 10 { // it times out repeatedly, and its messages are lost
-			b.fire(away, raft.TimerStickiness)
+		t.Run(rulesName(off), func(t *testing.T) {
+			b := newBench(t, 5, off...)
+			n := b.elect(1)
+			away := b.nodes[4]
+			for range 10 { // it times out repeatedly, and its messages are lost
+				b.fire(away, raft.TimerStickiness)
+				b.fire(away, raft.TimerElection)
+				b.flush(away)
+				b.net = nil
+			}
 			b.fire(away, raft.TimerElection)
-			b.flush(away)
-			b.net = nil
-		}
-		b.fire(away, raft.TimerElection)
-		b.settle()
-		for range 3 {
-			b.fire(n, raft.TimerHeartbeat)
 			b.settle()
-		}
-		if off == nil {
-			expect.Equal(t, "after s5 rejoined: s1's role", n.st.Role, raft.Leader)
-			expect.Equal(t, "after s5 rejoined: s1's term", n.st.Term, 1)
-			expect.Equal(t, "after s5 rejoined: s5's leader", away.st.Leader, 1)
-		}
-		if off != nil && n.st.Role == raft.Leader && n.st.Term == 1 {
-			t.Error("without pre-vote, s1 still leads term 1, want s5 to depose it")
-		}
+			for range 3 {
+				b.fire(n, raft.TimerHeartbeat)
+				b.settle()
+			}
+			if off == nil {
+				expect.Equal(t, "after s5 rejoined: s1's role", n.st.Role, raft.Leader)
+				expect.Equal(t, "after s5 rejoined: s1's term", n.st.Term, 1)
+				expect.Equal(t, "after s5 rejoined: s5's leader", away.st.Leader, 1)
+			}
+			if off != nil && n.st.Role == raft.Leader && n.st.Term == 1 {
+				t.Error("without pre-vote, s1 still leads term 1, want s5 to depose it")
+			}
+		})
 	}
 }
 
@@ -139,12 +142,12 @@ func TestFollowerOfALiveLeaderIgnoresVoteRequests(t *testing.T) {
 	for _, n := range []*node{leader, b.nodes[1]} {
 		for _, m := range requests {
 			b.give(n, 3, m)
-			where := fmt.Sprintf("%v after a %v: ", n.id, m.Kind())
+			where := fmt.Sprintf("%v after a %v of term 9, with s1 as leader: ", n.id, m.Kind())
 			expect.Equal(t, where+"term", n.st.Term, 1)
-			expect.Len(t, where+"messages sent", n.out.Sends, 0)
+			expect.Len(t, where+"messages sent", sendTexts(n.out.Sends), 0)
 			expect.Len(t, where+"Saves", n.out.Saves, 0)
 			expect.Len(t, where+"timers", n.out.Timers, 0)
-			expect.Equal(t, where+"sticky", n.st.Sticky, true)
+			expect.Equal(t, where+"ignores vote requests (Sticky)", n.st.Sticky, true)
 		}
 	}
 	n := b.nodes[1]
@@ -152,7 +155,7 @@ func TestFollowerOfALiveLeaderIgnoresVoteRequests(t *testing.T) {
 	b.give(n, 3, requests[0])
 	expect.Equal(t, "after the stickiness timeout: term", n.st.Term, 9)
 	expect.Equal(t, "after the stickiness timeout: reply", answer(n), "granted")
-	expect.Equal(t, "after the stickiness timeout: sticky", n.st.Sticky, false)
+	expect.Equal(t, "after the stickiness timeout: ignores vote requests (Sticky)", n.st.Sticky, false)
 }
 
 // Dissertation, section 4.2.3.
@@ -201,9 +204,7 @@ func TestLeaderStepsDownWithoutRepliesFromAQuorum(t *testing.T) {
 	expect.Equal(t, "after one of four followers replied: role", n.st.Role, raft.Follower)
 	expect.Equal(t, "after one of four followers replied: term", n.st.Term, 1)
 	expect.Equal(t, "after one of four followers replied: leader", n.st.Leader, raft.None)
-	if a := b.answers[open]; len(a) != 2 || a[1].Outcome != raft.Lost {
-		t.Errorf("the pending proposal's answers are %+v, want Accepted and then Lost", a)
-	}
+	expect.DeepEqual(t, "after the step-down: the pending proposal's outcomes", b.outcomes(open), []raft.Outcome{raft.Accepted, raft.Lost})
 	expect.Equal(t, "after the step-down: heartbeat timer is running", n.timers[raft.TimerHeartbeat], false)
 	expect.Equal(t, "after the step-down: quorum timer is running", n.timers[raft.TimerQuorum], false)
 	expect.Equal(t, "after the step-down: election timer is running", n.timers[raft.TimerElection], true)
@@ -213,15 +214,15 @@ func TestLeaderStepsDownWithoutRepliesFromAQuorum(t *testing.T) {
 func TestRestartedServerIgnoresVoteRequestsUntilItsStickinessTimeout(t *testing.T) {
 	b := newBench(t, 3)
 	n := b.nodes[0]
-	expect.Equal(t, "sticky at the first start", n.st.Sticky, false)
+	expect.Equal(t, "ignores vote requests (Sticky) at the first start", n.st.Sticky, false)
 	b.give(n, 2, &raft.RequestVote{Term: 1})
 	b.flush(n)
 	b.crash(n, 0)
 	b.start(n)
 	b.give(n, 2, &raft.RequestVote{Term: 2})
 	expect.Equal(t, "vote request right after the restart: term", n.st.Term, 1)
-	expect.Len(t, "vote request right after the restart: messages sent", n.out.Sends, 0)
-	expect.Equal(t, "vote request right after the restart: sticky", n.st.Sticky, true)
+	expect.Len(t, "vote request right after the restart: messages sent", sendTexts(n.out.Sends), 0)
+	expect.Equal(t, "vote request right after the restart: ignores vote requests (Sticky)", n.st.Sticky, true)
 	b.fire(n, raft.TimerStickiness)
 	b.give(n, 2, &raft.RequestVote{Term: 2})
 	expect.Equal(t, "reply after the stickiness timeout", answer(n), "granted")
@@ -233,17 +234,19 @@ func TestCheckQuorumCountsALeaderUnlessItsDiskIsFull(t *testing.T) {
 		replies raft.ID
 		want    raft.Role
 	}{{false, 1, raft.Leader}, {true, 2, raft.Leader}, {true, 1, raft.Follower}} {
-		b := newBench(t, 3)
-		n := b.elect(1)
-		b.fire(n, raft.TimerQuorum)
-		b.propose(n, 1) // its write never ends
-		for range 10 {
-			for id := range c.replies {
-				b.give(n, 2+id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
+		t.Run(fmt.Sprintf("%d of 2 followers reply, DiskFull=%v", c.replies, c.full), func(t *testing.T) {
+			b := newBench(t, 3)
+			n := b.elect(1)
+			b.fire(n, raft.TimerQuorum)
+			b.propose(n, 1) // its write never ends
+			for range 10 {
+				for id := range c.replies {
+					b.give(n, 2+id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
+				}
+				b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: c.full})
 			}
-			b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: c.full})
-		}
-		expect.Equal(t, fmt.Sprintf("role with %v followers replying and DiskFull=%v", c.replies, c.full), n.st.Role, c.want)
+			expect.Equal(t, "s1's role after 10 quorum checks during an unfinished write", n.st.Role, c.want)
+		})
 	}
 }
 
@@ -257,11 +260,13 @@ func TestFullDiskDeposesOnlyALeaderWithAPendingWriteAndOtherVoters(t *testing.T)
 		{"nothing to write", 2, 0, raft.Leader},
 		{"the only voter", 1, 1, raft.Leader},
 	} {
-		b := newBench(t, c.size)
-		n := b.elect(1)
-		b.propose(n, c.proposals)
-		b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: true})
-		expect.Equal(t, c.name+": role after the quorum check", n.st.Role, c.want)
+		t.Run(c.name, func(t *testing.T) {
+			b := newBench(t, c.size)
+			n := b.elect(1)
+			b.propose(n, c.proposals)
+			b.step(n, &raft.TimerFired{Key: raft.TimerQuorum, DiskFull: true})
+			expect.Equal(t, "s1's role after a quorum check with a full disk", n.st.Role, c.want)
+		})
 	}
 }
 
@@ -271,5 +276,5 @@ func TestLeaderWithAFullDiskStillSendsEntries(t *testing.T) {
 	b.propose(n, 1)
 	b.propose(n, 1)
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2}, DiskFull: true})
-	expect.Equal(t, "Save that the append waits for", n.out.Sends[0].After, 0)
+	expect.Equal(t, "Save that the append waits for (0 if none)", b.firstSend(n).After, 0)
 }

@@ -203,7 +203,7 @@ func (b *bench) step(n *node, ev raft.Event) {
 	for _, a := range n.out.Answers {
 		b.answers[a.Handle] = append(b.answers[a.Handle], a)
 		if known, ok := b.known[a.Handle]; ok && a.Outcome == raft.Done && a.Index < known {
-			b.fail("linearizability: %v reads from index %d, but %d was applied before", n.id, a.Index, known)
+			b.fail("linearizability: %v reads from index %d, want at least %d, which was applied before the read began", n.id, a.Index, known)
 		}
 	}
 	for _, s := range n.out.Sends {
@@ -219,8 +219,11 @@ func (b *bench) step(n *node, ev raft.Event) {
 		b.fail("%v's commit index fell from %d to %d, want it never to fall", n.id, commit, n.st.Commit)
 	}
 	for _, p := range n.st.Peers {
-		if len(b.off) == 0 && (p.Next <= p.Match || p.Match > n.last()) {
-			b.fail("%v has %d entries and sees %v at match %d, next %d; want match within the log and below next", n.id, len(n.st.Log), p.ID, p.Match, p.Next)
+		if len(b.off) == 0 && p.Next <= p.Match {
+			b.fail("%v's next index for %v is %d, want it above the match index, %d", n.id, p.ID, p.Next, p.Match)
+		}
+		if len(b.off) == 0 && p.Match > n.last() {
+			b.fail("%v's match index for %v is %d, want at most its own last index, %d", n.id, p.ID, p.Match, n.last())
 		}
 	}
 	b.checkRole(n)
@@ -244,8 +247,11 @@ func (b *bench) checkIncoming(n *node, ev raft.Event) {
 // checkRole checks that a server has the timers and the status of its role, and nothing of a former one.
 func (b *bench) checkRole(n *node) {
 	if n.st.Role == raft.Leader {
-		if !n.timers[raft.TimerQuorum] || n.timers[raft.TimerHeartbeat] == n.st.Yielding {
-			b.fail("%v leads with the timers %v, want one for the quorum, and one for heartbeats unless it yields", n.id, n.timers)
+		if !n.timers[raft.TimerQuorum] {
+			b.fail("%v leads without a quorum timer, want one running", n.id)
+		}
+		if running := n.timers[raft.TimerHeartbeat]; running == n.st.Yielding {
+			b.fail("%v leads with Yielding=%v: heartbeat timer is running: got %v, want %v", n.id, n.st.Yielding, running, !running)
 		}
 		if n.timers[raft.TimerElection] {
 			b.fail("%v leads with an election timer, want it cancelled", n.id)
@@ -263,11 +269,14 @@ func (b *bench) checkRole(n *node) {
 	}
 	for _, key := range []raft.TimerKey{raft.TimerHeartbeat, raft.TimerQuorum, raft.TimerLeaseA, raft.TimerLeaseB} {
 		if n.timers[key] {
-			b.fail("%v is a %v, but runs timer %v of a leader", n.id, n.st.Role, key)
+			b.fail("%v is a %v, but runs a leader's %v timer, want it cancelled", n.id, n.st.Role, key)
 		}
 	}
-	if n.st.Uncommitted != 0 || n.st.Yielding {
-		b.fail("%v is a %v with Uncommitted=%v and Yielding=%v, want 0 and false", n.id, n.st.Role, n.st.Uncommitted, n.st.Yielding)
+	if n.st.Uncommitted != 0 {
+		b.fail("%v is a %v with %d uncommitted bytes, want only a leader to count them", n.id, n.st.Role, n.st.Uncommitted)
+	}
+	if n.st.Yielding {
+		b.fail("%v yields as a %v, want only a leader to yield", n.id, n.st.Role)
 	}
 }
 
@@ -275,7 +284,7 @@ func (b *bench) checkRole(n *node) {
 // Messages are an exception, because only servers of this package receive them.
 func (b *bench) checkShared(n *node, list []raft.Entry) {
 	if cap(list) != len(list) {
-		b.fail("%v hands out %d entries with room for %d, want no spare capacity", n.id, len(list), cap(list))
+		b.fail("%v hands out %d entries with capacity %d, want no spare capacity, or an append could overwrite its log", n.id, len(list), cap(list))
 	}
 }
 
@@ -332,7 +341,7 @@ func (b *bench) apply(n *node, e raft.Entry) {
 	case i == len(b.applied)+1:
 		b.applied = append(b.applied, e)
 	case i > len(b.applied)+1:
-		b.fail("%v applies %d, but nobody applied %d", n.id, i, len(b.applied)+1)
+		b.fail("%v applies index %d, but no server has applied index %d yet", n.id, i, len(b.applied)+1)
 	case !same(b.applied[i-1], e):
 		b.fail("state machine safety: index %d is %v at one server and %v at %v", i, b.applied[i-1], e, n.id)
 	}
@@ -385,7 +394,7 @@ func (b *bench) write(n *node) bool {
 	if s.From > 0 {
 		keep := s.From - 1 - n.base()
 		if s.From <= n.base() || int(keep) > len(n.log) {
-			b.fail("%v leaves a gap on its disk before %d", n.id, s.From)
+			b.fail("%v saves entries from index %d, want %d to %d to fit the log on its disk", n.id, s.From, n.base()+1, int(n.base())+len(n.log)+1)
 			return true
 		}
 		n.log = append(n.log[:keep:keep], s.Entries...)

@@ -29,27 +29,25 @@ func TestABatchIsBoundedInBytes(t *testing.T) {
 		{[]int{50, 1, 9, 1}, "[1 2 1]"}, // an entry above the limit is sent alone
 		{[]int{0, 0, 0, 0}, "[4]"},
 	} {
-		b := newLimitedBench(t, raft.Limits{Batch: 10})
-		n := b.elect(1)
-		var ev raft.Propose
-		for _, size := range c.sizes {
-			b.handle++
-			ev.Proposals = append(ev.Proposals, raft.Proposal{Handle: b.handle, Data: make([]byte, size)})
-		}
-		b.step(n, &ev)
-		var got []int
-		for _, s := range sends[*raft.AppendEntries](n) {
-			if s.To == 2 {
-				got = append(got, len(s.Msg.(*raft.AppendEntries).Entries))
+		t.Run(fmt.Sprintf("commands of %v bytes", c.sizes), func(t *testing.T) {
+			b := newLimitedBench(t, raft.Limits{Batch: 10})
+			n := b.elect(1)
+			var ev raft.Propose
+			for _, size := range c.sizes {
+				b.handle++
+				ev.Proposals = append(ev.Proposals, raft.Proposal{Handle: b.handle, Data: make([]byte, size)})
 			}
-		}
-		if fmt.Sprint(got) != c.want {
-			t.Errorf("commands of %v bytes: the appends have %v entries, want %v", c.sizes, got, c.want)
-		}
-		b.settle()
-		if want := raft.Index(len(c.sizes) + 1); n.st.Commit != want {
-			t.Errorf("commands of %v bytes: the commit index is %d, want %d", c.sizes, n.st.Commit, want)
-		}
+			b.step(n, &ev)
+			var got []int
+			for _, s := range sends[*raft.AppendEntries](n) {
+				if s.To == 2 {
+					got = append(got, len(s.Msg.(*raft.AppendEntries).Entries))
+				}
+			}
+			expect.Equal(t, "entries in each append to s2, under a 10-byte limit", fmt.Sprint(got), c.want)
+			b.settle()
+			expect.Equal(t, "commit index after all messages have arrived", n.st.Commit, raft.Index(len(c.sizes)+1))
+		})
 	}
 }
 
@@ -60,14 +58,14 @@ func TestSmallBatchWaitsForTheAppendInFlight(t *testing.T) {
 		b.propose(n, 1)
 	}
 	if len(b.net) != 2 {
-		t.Fatalf("after 5 proposals, %d messages are in flight, want one to each follower", len(b.net))
+		t.Fatalf("after 5 proposals, the messages in flight are %q, want one to each of the two followers", b.netTexts())
 	}
 	b.deliver(0, false)
 	b.flush(b.nodes[1])
 	b.deliver(len(b.net)-1, false)
 	got := sends[*raft.AppendEntries](n)
 	if len(got) != 1 {
-		t.Fatalf("after s2's reply: appends: got %+v, want exactly 1", got)
+		t.Fatalf("after s2's reply, s1 sends the appends %q, want exactly 1", sendTexts(got))
 	}
 	expect.Len(t, "after s2's reply: entries in the append", got[0].Msg.(*raft.AppendEntries).Entries, 4)
 	b.settle()
@@ -82,24 +80,22 @@ func TestFullBatchIsSentAtOnce(t *testing.T) {
 		number, bytes int
 		want          int // appends in flight to a follower
 	}{
-		{"63 entries", 63, 1, 1},
-		{"64 entries", 64, 1, 2},
-		{"as many bytes as an append takes", 10, 10, 1},
-		{"more bytes", 10, 11, 3},
+		{"63 entries still wait", 63, 1, 1},
+		{"64 entries fill a batch", 64, 1, 2},
+		{"100 bytes just fit the limit", 10, 10, 1},
+		{"110 bytes exceed the limit", 10, 11, 3},
 	} {
-		b := newLimitedBench(t, raft.Limits{Batch: 100})
-		n := b.elect(1)
-		b.propose(n, 1)
-		for range c.number {
-			b.proposeBytes(n, c.bytes)
-		}
-		if got := n.st.Peers[0].InFlight; got != c.want {
-			t.Errorf("%s: %d appends are in flight to s2, want %d", c.what, got, c.want)
-		}
-		b.settle()
-		if want := raft.Index(c.number + 2); n.st.Commit != want {
-			t.Errorf("%s: the commit index is %d, want %d", c.what, n.st.Commit, want)
-		}
+		t.Run(c.what, func(t *testing.T) {
+			b := newLimitedBench(t, raft.Limits{Batch: 100})
+			n := b.elect(1)
+			b.propose(n, 1)
+			for range c.number {
+				b.proposeBytes(n, c.bytes)
+			}
+			expect.Equal(t, "appends in flight to s2, including an earlier one", n.st.Peers[0].InFlight, c.want)
+			b.settle()
+			expect.Equal(t, "commit index after all messages have arrived", n.st.Commit, raft.Index(c.number+2))
+		})
 	}
 }
 
@@ -129,8 +125,8 @@ func TestTransfereeReceivesBatchedEntriesFirst(t *testing.T) {
 	b.step(n, &raft.TransferLeadership{Handle: 1, To: 2})
 	b.settle()
 	got := b.nodes[1].st
-	expect.Equal(t, "s2's role", got.Role, raft.Leader)
-	expect.Equal(t, "s2's commit index", got.Commit, 6)
+	expect.Equal(t, "s2's role after the transfer", got.Role, raft.Leader)
+	expect.Equal(t, "s2's commit index after four commands and two no-ops", got.Commit, 6)
 }
 
 func TestALeaderThatCannotCommitRefusesProposalsBeyondItsLimit(t *testing.T) {
@@ -140,13 +136,13 @@ func TestALeaderThatCannotCommitRefusesProposalsBeyondItsLimit(t *testing.T) {
 	got := b.proposeBytes(n, 1)
 	expect.Equal(t, "command beyond the limit: outcome", got, raft.Busy)
 	expect.Len(t, "command beyond the limit: Saves", n.out.Saves, 0)
-	expect.Len(t, "command beyond the limit: messages sent", n.out.Sends, 0)
+	expect.Len(t, "command beyond the limit: messages sent", sendTexts(n.out.Sends), 0)
 	expect.Equal(t, "outcome of an empty command beyond the limit", b.proposeBytes(n, 0), raft.Busy)
 	b.settle()
 	expect.Equal(t, "uncommitted bytes after the commit", n.st.Uncommitted, 0)
 	for k, want := range []raft.Outcome{raft.Accepted, raft.Accepted, raft.Busy} {
 		if got := b.proposeBytes(n, 5); got != want {
-			t.Errorf("5-byte command %d under a limit of 10 bytes: the outcome is %v, want %v", k, got, want)
+			t.Errorf("5-byte command %d under a limit of 10 bytes: the outcome is %v, want %v", k+1, got, want)
 		}
 	}
 	if n.st.Uncommitted != 10 {
@@ -165,7 +161,7 @@ func TestNewLeaderCountsInheritedUncommittedEntries(t *testing.T) {
 	b.flush(n)
 	b.give(n, 2, &raft.RequestVoteReply{Term: 2, Granted: true})
 	expect.Equal(t, "after the election: role", n.st.Role, raft.Leader)
-	expect.Equal(t, "after the election: uncommitted bytes", n.st.Uncommitted, 9)
+	expect.Equal(t, "uncommitted bytes after inheriting three 3-byte entries", n.st.Uncommitted, 9)
 	b.settle()
 	expect.Equal(t, "after replication: uncommitted bytes", n.st.Uncommitted, 0)
 	expect.Equal(t, "after replication: commit index", n.st.Commit, 4)
@@ -196,7 +192,7 @@ func TestBatchedEntriesShareOneSave(t *testing.T) {
 	b.flush(b.nodes[1])
 	b.deliver(len(b.net)-1, false)
 	if len(n.saves) != 1 {
-		t.Fatalf("after the next append: pending Saves: got %+v, want exactly 1", n.saves)
+		t.Fatalf("after the next append, the pending Saves are %+v, want exactly 1", n.saves)
 	}
 	expect.Equal(t, "after the next append: entries in the Save", len(n.saves[0].Entries), 5)
 	b.settle()
@@ -214,7 +210,7 @@ func TestHeartbeatSavesWaitingEntries(t *testing.T) {
 	b.propose(n, 1)
 	b.fire(n, raft.TimerHeartbeat)
 	if len(n.saves) != 1 {
-		t.Fatalf("after the heartbeat: pending Saves: got %+v, want exactly 1", n.saves)
+		t.Fatalf("after the heartbeat, the pending Saves are %+v, want exactly 1", n.saves)
 	}
 	expect.Len(t, "after the heartbeat: entries in the Save", n.saves[0].Entries, 1)
 }
@@ -228,7 +224,7 @@ func TestStepDownSavesWaitingEntries(t *testing.T) {
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: n.st.Term + 1}})
 	expect.Equal(t, "after a reply from a later term: role", n.st.Role, raft.Follower)
 	if len(n.saves) != 1 {
-		t.Fatalf("after a reply from a later term: pending Saves: got %+v, want exactly 1", n.saves)
+		t.Fatalf("after a reply from a later term, the pending Saves are %+v, want exactly 1", n.saves)
 	}
 	expect.Len(t, "after a reply from a later term: entries in the Save", n.saves[0].Entries, 1)
 }
@@ -259,7 +255,7 @@ func TestNewLeaderCommitsEntriesThatItSavedAsAFollower(t *testing.T) {
 	}
 	for _, s := range follower.saves {
 		if !s.Quiet {
-			t.Errorf("s2 asks for %+v, want a quiet Save", s)
+			t.Errorf("follower s2's Save %d asks for a Saved event, want it to be Quiet", s.Seq)
 		}
 	}
 	b.flush(follower)
@@ -267,8 +263,8 @@ func TestNewLeaderCommitsEntriesThatItSavedAsAFollower(t *testing.T) {
 	b.net = nil
 	b.fire(follower, raft.TimerElection)
 	b.settle()
-	expect.Equal(t, "s2's role", follower.st.Role, raft.Leader)
-	expect.Equal(t, "s2's commit index", follower.st.Commit, 4)
+	expect.Equal(t, "s2's role after its election", follower.st.Role, raft.Leader)
+	expect.Equal(t, "s2's commit index after two commands and two no-ops", follower.st.Commit, 4)
 }
 
 func TestAppendsPostponeTheHeartbeatUnlessLeasesAreUsed(t *testing.T) {
@@ -292,25 +288,27 @@ func TestAppendsPostponeTheHeartbeatUnlessLeasesAreUsed(t *testing.T) {
 func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
 	appends := 0
 	for missed := range 80 {
-		b := newLimitedBench(t, raft.Limits{Batch: 100})
-		b.group = 1 << 3
-		n := b.elect(1)
-		for range missed / 2 {
-			b.proposeBytes(n, 60)
-			b.settle()
-		}
-		if missed%2 == 1 {
-			b.proposeBytes(n, 60) // stays uncommitted
-		}
-		for index := raft.Index(1); index < n.last(); index++ {
-			b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: index})
-			for _, s := range n.out.Sends {
-				appends++
-				if got := len(s.Msg.(*raft.AppendEntries).Entries); got != 1 {
-					t.Errorf("%v missed commits, %v pending, reply for index %v: an append has %v 60-byte entries, want 1 under a limit of 100 bytes", missed/2, missed%2, index, got)
+		t.Run(fmt.Sprintf("%d missed commits, %d pending", missed/2, missed%2), func(t *testing.T) {
+			b := newLimitedBench(t, raft.Limits{Batch: 100})
+			b.group = 1 << 3
+			n := b.elect(1)
+			for range missed / 2 {
+				b.proposeBytes(n, 60)
+				b.settle()
+			}
+			if missed%2 == 1 {
+				b.proposeBytes(n, 60) // stays uncommitted
+			}
+			for index := raft.Index(1); index < n.last(); index++ {
+				b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: index})
+				for _, s := range n.out.Sends {
+					appends++
+					if got := len(s.Msg.(*raft.AppendEntries).Entries); got != 1 {
+						t.Errorf("after s3 acknowledged index %v, an append has %v 60-byte entries, want 1 under a limit of 100 bytes", index, got)
+					}
 				}
 			}
-		}
+		})
 	}
 	if appends == 0 {
 		t.Error("the leader sent the lagging s3 no append, want some to check")
@@ -321,7 +319,7 @@ func TestAppendHasAtMost1024Entries(t *testing.T) {
 	b := newBench(t, 2)
 	n := b.elect(1)
 	b.propose(n, 1025)
-	expect.Equal(t, "entries in the first append of 1025 proposals", len(n.out.Sends[0].Msg.(*raft.AppendEntries).Entries), 1024)
+	expect.Equal(t, "entries in the first append of 1025 proposals", len(b.firstSend(n).Msg.(*raft.AppendEntries).Entries), 1024)
 }
 
 func TestAppendsBeforeAHeartbeatDoNotPostponeTheNextOne(t *testing.T) {
@@ -332,7 +330,7 @@ func TestAppendsBeforeAHeartbeatDoNotPostponeTheNextOne(t *testing.T) {
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	b.fire(n, raft.TimerHeartbeat)
 	b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	expect.Equal(t, "heartbeat timer set by an append to s3 alone", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
+	expect.Equal(t, "an append to s3 alone resets the heartbeat timer", timerOf(n, raft.TimerHeartbeat) != raft.Timer{}, false)
 }
 
 func TestAppendsToARemovedServerDoNotPostponeTheHeartbeat(t *testing.T) {
@@ -341,5 +339,5 @@ func TestAppendsToARemovedServerDoNotPostponeTheHeartbeat(t *testing.T) {
 	n := b.elect(1)
 	b.propose(n, 1)
 	expect.Equal(t, "outcome of s2's forced removal", b.ask(n, raft.ChangeMembership{Voters: ids(1, 3), Force: true}), raft.Accepted)
-	expect.Equal(t, "heartbeat timer set by the removal", timerOf(n, raft.TimerHeartbeat), raft.Timer{})
+	expect.Equal(t, "s2's removal resets the heartbeat timer", timerOf(n, raft.TimerHeartbeat) != raft.Timer{}, false)
 }

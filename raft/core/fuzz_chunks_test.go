@@ -41,7 +41,7 @@ func FuzzChunks(f *testing.F) {
 				saves, state = sv.Seq, sv.State
 				if s := sv.Snapshot; s != nil {
 					if disk != nil && s.Index < disk.Index {
-						t.Fatalf("saved a snapshot at index %v over a newer one at %v", s.Index, disk.Index)
+						t.Fatalf("after %s: saved a snapshot at index %v, want none older than the one on disk, at %v", eventText(ev), s.Index, disk.Index)
 					}
 					disk = s
 					for len(log) > 0 && log[0].Index <= s.Index {
@@ -65,16 +65,16 @@ func FuzzChunks(f *testing.F) {
 						whole = whole || s.Index == sent[i].Index && s.Term == sent[i].Term && bytes.Equal(s.Data, sent[i].Data)
 					}
 					if !whole {
-						t.Fatalf("installed snapshot %v of term %v with data %q, want one that a leader sent", s.Index, s.Term, s.Data)
+						t.Fatalf("after %s: installed snapshot %v of term %v with data %q, want one that a leader sent", eventText(ev), s.Index, s.Term, s.Data)
 					}
 					if s.Index < applied {
-						t.Fatalf("installed a snapshot at index %v, want at least the last applied index, %v", s.Index, applied)
+						t.Fatalf("after %s: installed a snapshot at index %v, want at least the last applied index, %v", eventText(ev), s.Index, applied)
 					}
 					applied = s.Index
 				}
 				for _, e := range a.Entries {
 					if applied++; e.Index != applied {
-						t.Fatalf("applied index %v, want %v next", e.Index, applied)
+						t.Fatalf("after %s: applied index %v, want %v next", eventText(ev), e.Index, applied)
 					}
 				}
 			}

@@ -47,30 +47,30 @@ func FuzzNode(f *testing.F) {
 			n.Step(ev, &out)
 			for _, s := range out.Saves {
 				if saves++; s.Seq != saves {
-					t.Fatalf("got Save number %v, want %v", s.Seq, saves)
+					t.Fatalf("after %s: got Save number %v, want %v next", eventText(ev), s.Seq, saves)
 				}
 				for k, e := range s.Entries {
 					if e.Index != s.From+raft.Index(k) {
-						t.Fatalf("a Save from %d has entry %d at place %d, want consecutive indices", s.From, e.Index, k)
+						t.Fatalf("after %s: Entries[%d] of a Save from index %d has index %d, want %d", eventText(ev), k, s.From, e.Index, s.From+raft.Index(k))
 					}
 				}
 			}
 			for _, a := range out.Applies {
 				if a.Snapshot != nil {
 					if a.Snapshot.Index < applied {
-						t.Fatalf("installed a snapshot at index %v, want at least the last applied index, %v", a.Snapshot.Index, applied)
+						t.Fatalf("after %s: installed a snapshot at index %v, want at least the last applied index, %v", eventText(ev), a.Snapshot.Index, applied)
 					}
 					applied = a.Snapshot.Index
 				}
 				for _, e := range a.Entries {
 					if applied++; e.Index != applied {
-						t.Fatalf("applied index %v, want %v next", e.Index, applied)
+						t.Fatalf("after %s: applied index %v, want %v next", eventText(ev), e.Index, applied)
 					}
 				}
 			}
 			n.Inspect(&st)
 			if st.Commit < commit {
-				t.Fatalf("the commit index falls from %d to %d, want it never to fall", commit, st.Commit)
+				t.Fatalf("after %s: the commit index fell from %d to %d, want it never to fall", eventText(ev), commit, st.Commit)
 			}
 			commit = st.Commit
 		}
@@ -93,7 +93,7 @@ func FuzzNode(f *testing.F) {
 			case 4:
 				c := n.Clone()
 				if !bytes.Equal(c.AppendState(nil), n.AppendState(nil)) {
-					t.Fatalf("the clone's state is %x, want the original's, %x", c.AppendState(nil), n.AppendState(nil))
+					t.Fatalf("a new clone's state differs from its original's; %s", statusDiff(inspected(c), st))
 				}
 				n = c
 			}

@@ -40,14 +40,16 @@ func TestInspectOverwritesEveryField(t *testing.T) {
 	for name, n := range map[string]*Node{
 		"not started": new(Node), "leader": busy(), "in a pre-vote": standing, "follower": follower,
 	} {
-		var want, got raft.Status
-		litter.Fill(&got)
-		got.NoLog = false // NoLog is an input
-		n.Inspect(&want)
-		n.Inspect(&got)
-		if old := litter.Differences(got, want); len(old) > 0 {
-			t.Errorf("%s: given a used Status, Inspect leaves old data in %v, want every field overwritten", name, old)
-		}
+		t.Run(name, func(t *testing.T) {
+			var want, got raft.Status
+			litter.Fill(&got)
+			got.NoLog = false // NoLog is an input
+			n.Inspect(&want)
+			n.Inspect(&got)
+			if old := litter.Differences(got, want); len(old) > 0 {
+				t.Errorf("given a used Status, Inspect leaves old data in %v, want every field overwritten", old)
+			}
+		})
 	}
 }
 
@@ -55,6 +57,6 @@ func TestInspectWithNoLogDropsTheOldLog(t *testing.T) {
 	st := raft.Status{NoLog: true, Log: make([]raft.Entry, 9)}
 	busy().Inspect(&st)
 	if st.Log != nil {
-		t.Errorf("the log is %v, want nil", st.Log)
+		t.Errorf("after Inspect with NoLog into a Status that held 9 entries, Log is a slice of length %d, want nil", len(st.Log))
 	}
 }

@@ -15,41 +15,47 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the expected output in testdata/interactions")
 
+const logLegend = `a log is shown as "(snapshot index) terms of committed entries | terms of uncommitted entries"`
+
 // TestInteractions runs the scripts in testdata/interactions. A script contains
 // explanations, steps that begin with ">", and after each step, indented, the expected
 // messages and changes of the servers. The flag -update writes the expected output.
 func TestInteractions(t *testing.T) {
 	files, err := filepath.Glob("testdata/interactions/*.txt")
 	if err != nil || len(files) == 0 {
-		t.Fatalf("no scripts in testdata/interactions: %v", err)
+		t.Fatalf("listing testdata/interactions/*.txt: got %d scripts and the error %v, want at least one script", len(files), err)
 	}
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txt"), func(t *testing.T) {
 			text, err := os.ReadFile(file)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("reading the script: %v", err)
 			}
 			if !strings.HasPrefix(string(text), "# ") {
 				t.Error("the script has no title, want a first line that starts with \"# \"")
 			}
 			got, err := interaction(t, string(text))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("running %s: %v", file, err)
 			}
 			if *update {
 				if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
-					t.Fatal(err)
+					t.Fatalf("updating the script: %v", err)
 				}
 				return
 			}
 			was, is := strings.Split(string(text), "\n"), strings.Split(got, "\n")
+			step := ""
 			for i := range min(len(was), len(is)) {
 				if was[i] != is[i] {
-					t.Fatalf("line %v:\n got %v\nwant %v\nto accept the new output: go test ./raft/core -run %v -update", i+1, is[i], was[i], t.Name())
+					t.Fatalf("%s:%d: output of %q:\n got %v\nwant %v\n%s\nto accept the new output: go test ./raft/core -run %v -update", file, i+1, step, is[i], was[i], logLegend, t.Name())
+				}
+				if strings.HasPrefix(was[i], "> ") {
+					step = was[i]
 				}
 			}
 			if len(was) != len(is) {
-				t.Fatalf("got %v lines, want %v; to accept the new output: go test ./raft/core -run %v -update", len(is), len(was), t.Name())
+				t.Fatalf("%s: the output of the last step, %q, ends at line %v, want %v; to accept it: go test ./raft/core -run %v -update", file, step, len(is), len(was), t.Name())
 			}
 		})
 	}

@@ -1,7 +1,6 @@
 package core
 
 import (
-	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -92,14 +91,17 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 				handedOut = append(handedOut, kept{list, terms})
 			},
 			"": func(t *rapid.T) {
-				if log.last() != raft.Index(len(naive.terms)) || log.base != raft.Index(naive.base) {
-					t.Fatalf("the log reaches from %d to %d, want %d to %d", log.base, log.last(), naive.base, len(naive.terms))
+				if log.last() != raft.Index(len(naive.terms)) {
+					t.Fatalf("last() = %d, want %d", log.last(), len(naive.terms))
+				}
+				if log.base != raft.Index(naive.base) {
+					t.Fatalf("the last compacted index (base) is %d, want %d", log.base, naive.base)
 				}
 				at := log.base
 				for part := range log.after(log.base) {
 					for _, e := range part {
 						if at++; e.Term != naive.term(at) {
-							t.Fatalf("entry %d has term %d, want %d", at, e.Term, naive.term(at))
+							t.Fatalf("after(%d) yields term %d at index %d, want %d", log.base, e.Term, at, naive.term(at))
 						}
 					}
 				}
@@ -112,7 +114,7 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 				}
 				for i := range raft.Index(len(naive.terms) + 3) {
 					if log.term(i) != naive.term(i) {
-						t.Fatalf("index %d has term %d, want %d", i, log.term(i), naive.term(i))
+						t.Fatalf("term(%d) = %d, want %d", i, log.term(i), naive.term(i))
 					}
 				}
 				searched := rapid.SampledFrom(append([]raft.Term{term + 1}, naive.terms...)).Draw(t, "term")
@@ -128,14 +130,16 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 				}
 				// The log may also know the term at its base.
 				if got := log.lastOfTerm(searched); got != last && (last != 0 || got != log.base) {
-					t.Fatalf("lastOfTerm(%v) = %v, want %v", searched, got, last)
+					t.Fatalf("lastOfTerm(%v) = %v, want %v in the log %+v", searched, got, last, naive)
 				}
 				if got := log.firstOfTerm(searched); got != first {
-					t.Fatalf("firstOfTerm(%v) = %v, want %v", searched, got, first)
+					t.Fatalf("firstOfTerm(%v) = %v, want %v in the log %+v", searched, got, first, naive)
 				}
 				for _, k := range handedOut {
-					if !slices.EqualFunc(k.entries, k.terms, func(e raft.Entry, t raft.Term) bool { return e.Term == t }) {
-						t.Fatalf("entries that were handed out changed: %v, they had terms %v", k.entries, k.terms)
+					for i := range k.entries {
+						if got := k.entries[i].Term; got != k.terms[i] {
+							t.Fatalf("entry %d changed to term %d after between or whole returned it, want it to keep term %d", k.entries[i].Index, got, k.terms[i])
+						}
 					}
 				}
 			},
@@ -181,7 +185,8 @@ func TestReachedByQuorumEqualsANaiveCount(t *testing.T) {
 			}
 		}
 		if got := reachedByQuorum(n, numbers, floor, majority); got != want {
-			t.Fatalf("reachedByQuorum(%v, floor %v, majority=%v) with voters %b and outgoing %b = %v, want %v", numbers, floor, majority, n.voters, n.outgoing, got, want)
+			t.Fatalf("reachedByQuorum(%v, floor %v, majority=%v) = %v, want %v; voters %#b, outgoing %#b (bit i selects number i), both-majorities=%v",
+				numbers, floor, majority, got, want, n.voters, n.outgoing, n.on(bothMajorities))
 		}
 	})
 }

@@ -1,9 +1,11 @@
 package core_test
 
 import (
+	"bytes"
 	"fmt"
 	"testing"
 
+	"raftarium/internal/testutil/litter"
 	"raftarium/raft"
 )
 
@@ -145,4 +147,75 @@ func (b *bench) outcomes(request raft.Handle) []raft.Outcome {
 		list = append(list, a.Outcome)
 	}
 	return list
+}
+
+// firstSend returns the first message of n's last step, and stops the test if there is none.
+func (b *bench) firstSend(n *node) raft.Send {
+	b.t.Helper()
+	if len(n.out.Sends) == 0 {
+		b.t.Fatalf("%v sent nothing in its last step, want a message", n.id)
+	}
+	return n.out.Sends[0]
+}
+
+// firstSave returns the first Save of n's last step, and stops the test if there is none.
+func (b *bench) firstSave(n *node) raft.Save {
+	b.t.Helper()
+	if len(n.out.Saves) == 0 {
+		b.t.Fatalf("%v saved nothing in its last step, want a Save", n.id)
+	}
+	return n.out.Saves[0]
+}
+
+// watchState returns a function that checks that n still has its current state.
+func watchState(t *testing.T, n *node) (expectUnchanged func(when string)) {
+	state, status := n.m.AppendState(nil), inspected(n.m)
+	return func(when string) {
+		t.Helper()
+		if !bytes.Equal(n.m.AppendState(nil), state) {
+			t.Errorf("%s: %v's state changed, want no effect; %s", when, n.id, statusDiff(inspected(n.m), status))
+		}
+	}
+}
+
+func inspected(m raft.Machine) (st raft.Status) {
+	m.Inspect(&st)
+	return st
+}
+
+// statusDiff says where two states differ, as far as their statuses show it.
+func statusDiff(got, want raft.Status) string {
+	return fmt.Sprintf("differing Status fields: %v\n got %+v\nwant %+v", litter.Differences(got, want), got, want)
+}
+
+// sendTexts spells out messages, which %v would print as pointers.
+func sendTexts(list []raft.Send) (texts []string) {
+	for _, s := range list {
+		texts = append(texts, fmt.Sprintf("%v to %v, after Save %d: %+v", s.Msg.Kind(), s.To, s.After, s.Msg))
+	}
+	return texts
+}
+
+// netTexts spells out the messages in flight.
+func (b *bench) netTexts() (texts []string) {
+	for _, e := range b.net {
+		texts = append(texts, fmt.Sprintf("%v from %v to %v: %+v", e.msg.Kind(), e.from, e.to, e.msg))
+	}
+	return texts
+}
+
+// eventText spells out an event, including the message that it delivers.
+func eventText(ev raft.Event) string {
+	if d, ok := ev.(*raft.Deliver); ok {
+		return fmt.Sprintf("%v's %v %+v", d.From, d.Msg.Kind(), d.Msg)
+	}
+	return fmt.Sprintf("%T %+[1]v", ev)
+}
+
+// rulesName names a subtest after the rules that it switches off.
+func rulesName(off []string) string {
+	if len(off) == 0 {
+		return "default rules"
+	}
+	return fmt.Sprint("without ", off)
 }

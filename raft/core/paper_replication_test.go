@@ -13,18 +13,19 @@ import (
 
 func TestAnEntryIsCommittedOnceAMajorityStoresIt(t *testing.T) {
 	for _, size := range []int{1, 2, 3, 4, 5, 9, raft.MaxServers} {
-		b := newPlainBench(t, size)
-		n := makeLeader(b)
-		b.flush(n)
-		copies := 1
-		for id := raft.ID(2); int(id) <= size && n.st.Commit == 0; id++ {
-			b.give(n, id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
-			copies++
-		}
-		where := fmt.Sprintf("%v servers: ", size)
-		expect.Equal(t, where+"commit index", n.st.Commit, 1)
-		expect.Equal(t, where+"last applied index", n.applied, 1)
-		expect.Equal(t, where+"copies needed", copies, size/2+1)
+		t.Run(fmt.Sprint(size, " servers"), func(t *testing.T) {
+			b := newPlainBench(t, size)
+			n := makeLeader(b)
+			b.flush(n)
+			copies := 1
+			for id := raft.ID(2); int(id) <= size && n.st.Commit == 0; id++ {
+				b.give(n, id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
+				copies++
+			}
+			expect.Equal(t, "commit index", n.st.Commit, 1)
+			expect.Equal(t, "last applied index", n.applied, 1)
+			expect.Equal(t, "copies of the entry when it committed", copies, size/2+1)
+		})
 	}
 }
 
@@ -52,25 +53,25 @@ func TestBatchOfProposalsSharesOneSaveAndOneAppend(t *testing.T) {
 	}
 	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 2)
 	expect.Equal(t, "entries in the Save", len(n.out.Saves[0].Entries), 10)
-	expect.Len(t, "messages sent for 10 proposals", n.out.Sends, 4)
+	expect.Len(t, "messages sent for 10 proposals", sendTexts(n.out.Sends), 4)
 	for _, s := range n.out.Sends {
 		// A leader may send entries while its own disk writes them (dissertation,
 		// 10.2.1).
 		m := s.Msg.(*raft.AppendEntries)
 		where := fmt.Sprintf("append to %v: ", s.To)
 		expect.Equal(t, where+"entries", len(m.Entries), 10)
-		expect.Equal(t, where+"Save that the message waits for", s.After, 0)
+		expect.Equal(t, where+"Save that the message waits for (0 if none)", s.After, 0)
 	}
 	expect.Len(t, "answers to 10 proposals", n.out.Answers, 10)
 	for k, a := range n.out.Answers {
-		where := fmt.Sprintf("answer %v: ", k)
+		where := fmt.Sprintf("answer to proposal %v: ", k+1)
 		expect.Equal(t, where+"outcome", a.Outcome, raft.Accepted)
 		expect.Equal(t, where+"index", a.Index, raft.Index(k+2))
 		expect.Equal(t, where+"term", a.Term, 1)
 	}
 	b.step(n, &raft.Propose{})
 	expect.Len(t, "empty Propose: Saves", n.out.Saves, 0)
-	expect.Len(t, "empty Propose: messages sent", n.out.Sends, 0)
+	expect.Len(t, "empty Propose: messages sent", sendTexts(n.out.Sends), 0)
 	expect.Len(t, "empty Propose: answers", n.out.Answers, 0)
 }
 
@@ -80,15 +81,15 @@ func TestEntriesAreBatchedWhileTheWindowIsFull(t *testing.T) {
 	for range 20 {
 		b.propose(n, 1)
 	}
-	expect.Equal(t, "messages in flight after 20 proposals", len(b.net), 8)
-	expect.Equal(t, "appends in flight to s2 after 20 proposals", n.st.Peers[0].InFlight, 8)
+	expect.Equal(t, "messages in flight after 20 proposals (one full window)", len(b.net), 8)
+	expect.Equal(t, "s2's InFlight after 20 proposals (one full window)", n.st.Peers[0].InFlight, 8)
 	follower := b.nodes[1]
 	b.deliver(0, false)
 	b.flush(follower)
 	b.deliver(len(b.net)-1, false)
 	rest := sends[*raft.AppendEntries](n)
 	if len(rest) != 1 {
-		t.Fatalf("after one reply: appends: got %+v, want exactly 1", rest)
+		t.Fatalf("after one reply, s1 sends the appends %q, want exactly 1", sendTexts(rest))
 	}
 	expect.Equal(t, "after one reply: entries in the append", len(rest[0].Msg.(*raft.AppendEntries).Entries), 12)
 	b.settle()
@@ -99,25 +100,31 @@ func TestEntriesAreBatchedWhileTheWindowIsFull(t *testing.T) {
 
 func TestHeartbeatRecoversLostAppends(t *testing.T) {
 	for lost := range 9 {
-		b := newPlainBench(t, 3, "gather-small-appends")
-		n := b.elect(1)
-		for range 8 {
-			b.propose(n, 1)
+		name := fmt.Sprintf("append %d of 8 lost", lost+1)
+		if lost == 8 {
+			name = "all appends lost"
 		}
-		if lost < 8 {
-			b.net = append(b.net[:2*lost:2*lost], b.net[2*lost+2:]...)
-		} else {
-			b.net = nil
-		}
-		b.settle()
-		b.fire(n, raft.TimerHeartbeat)
-		b.settle()
-		expect.Equal(t, fmt.Sprintf("append %v lost: commit index after the heartbeat", lost), n.st.Commit, 9)
-		b.fire(n, raft.TimerHeartbeat)
-		b.settle()
-		for _, f := range b.nodes {
-			expect.Equal(t, fmt.Sprintf("append %v lost: %v's last applied index", lost, f.id), f.applied, 9)
-		}
+		t.Run(name, func(t *testing.T) {
+			b := newPlainBench(t, 3, "gather-small-appends")
+			n := b.elect(1)
+			for range 8 {
+				b.propose(n, 1)
+			}
+			if lost < 8 {
+				b.net = append(b.net[:2*lost:2*lost], b.net[2*lost+2:]...)
+			} else {
+				b.net = nil
+			}
+			b.settle()
+			b.fire(n, raft.TimerHeartbeat)
+			b.settle()
+			expect.Equal(t, "s1's commit index after one heartbeat", n.st.Commit, 9)
+			b.fire(n, raft.TimerHeartbeat)
+			b.settle()
+			for _, f := range b.nodes {
+				expect.Equal(t, f.id.String()+"'s last applied index after two heartbeats", f.applied, 9)
+			}
+		})
 	}
 }
 
@@ -160,21 +167,21 @@ func TestFollowerAcknowledgesOnlyDurableEntries(t *testing.T) {
 	n := b.nodes[0]
 	m := &raft.AppendEntries{Term: 1, Entries: entries(1, 1, 1)}
 	b.give(n, 2, m)
-	expect.Equal(t, "first append: Save that the reply waits for", n.out.Sends[0].After, 1)
-	expect.Len(t, "first append: messages in flight", b.net, 0)
+	expect.Equal(t, "first append: Save that the reply waits for", b.firstSend(n).After, 1)
+	expect.Len(t, "first append: messages in flight", b.netTexts(), 0)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1, Entries: entries(3, 1)})
-	expect.Equal(t, "second append: Save that the reply waits for", n.out.Sends[0].After, 2)
+	expect.Equal(t, "second append: Save that the reply waits for", b.firstSend(n).After, 2)
 	b.give(n, 2, m)
 	expect.Len(t, "duplicate during its Save: Saves", n.out.Saves, 0)
-	expect.Equal(t, "duplicate during its Save: Save that the reply waits for", n.out.Sends[0].After, 1)
-	r := n.out.Sends[0].Msg.(*raft.AppendEntriesReply)
+	expect.Equal(t, "duplicate during its Save: Save that the reply waits for", b.firstSend(n).After, 1)
+	r := b.firstSend(n).Msg.(*raft.AppendEntriesReply)
 	expect.Equal(t, "reply to the duplicate: success", r.Success, true)
 	expect.Equal(t, "reply to the duplicate: index", r.Index, 2)
 	b.written(n)
 	b.give(n, 2, m)
-	expect.Equal(t, "duplicate after its Save: Save that the reply waits for", n.out.Sends[0].After, 0)
+	expect.Equal(t, "duplicate after its Save: Save that the reply waits for (0 if none)", b.firstSend(n).After, 0)
 	b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1})
-	expect.Equal(t, "heartbeat after unsaved entries: Save that the reply waits for", n.out.Sends[0].After, 2)
+	expect.Equal(t, "heartbeat after unsaved entries: Save that the reply waits for", b.firstSend(n).After, 2)
 }
 
 // In the following two tests, the server learns of term 2 before it receives entries of
@@ -187,20 +194,20 @@ func TestEntriesThatReplaceOthersAreAcknowledgedAfterTheirOwnSave(t *testing.T) 
 	b.give(n, 3, &raft.RequestVote{Term: 2})                                 // Save 2
 	replace := &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: entries(2, 2)}
 	b.give(n, 3, replace)
-	s := n.out.Saves[0]
-	expect.Equal(t, "Save's number", s.Seq, 3)
-	expect.Equal(t, "Save's first index", s.From, 2)
-	expect.Len(t, "entries in the Save", s.Entries, 1)
-	expect.Equal(t, "saved term", s.State.Term, 2)
+	s := b.firstSave(n)
+	expect.Equal(t, "Save that overwrites index 2: number", s.Seq, 3)
+	expect.Equal(t, "Save that overwrites index 2: first index", s.From, 2)
+	expect.Len(t, "Save that overwrites index 2: entries", s.Entries, 1)
+	expect.Equal(t, "Save that overwrites index 2: term", s.State.Term, 2)
 	for done := range 3 {
-		if after := n.out.Sends[0].After; after != 3 {
+		if after := b.firstSend(n).After; after != 3 {
 			t.Errorf("with %d Saves done the reply waits for Save %d, want 3", done, after)
 		}
 		b.written(n)
 		b.give(n, 3, replace)
 	}
 	// After all three Saves, the reply waits for none that is not durable.
-	if after := n.out.Sends[0].After; after > n.done {
+	if after := b.firstSend(n).After; after > n.done {
 		t.Errorf("with all Saves done the reply waits for Save %d, want at most %v", after, n.done)
 	}
 }
@@ -210,12 +217,12 @@ func TestReplacedEntryDoesNotMakeItsReplacementDurable(t *testing.T) {
 	b.give(n, 3, &raft.RequestVote{Term: 2})
 	b.flush(n)
 	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: entries(2, 2)})
-	if n.out.Sends[0].After != 3 {
-		t.Errorf("the reply to the overwriting append waits for Save %d, want 3", n.out.Sends[0].After)
+	if b.firstSend(n).After != 3 {
+		t.Errorf("the reply to the overwriting append waits for Save %d, want 3", b.firstSend(n).After)
 	}
 	b.give(n, 3, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 2})
-	if n.out.Sends[0].After != 3 {
-		t.Errorf("the reply to the following heartbeat waits for Save %d, want 3", n.out.Sends[0].After)
+	if b.firstSend(n).After != 3 {
+		t.Errorf("the reply to the following heartbeat waits for Save %d, want 3", b.firstSend(n).After)
 	}
 }
 
@@ -225,17 +232,19 @@ func TestStaleRejectionChangesNothing(t *testing.T) {
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	b.propose(n, 1)
 	b.propose(n, 1)
-	before := string(n.m.AppendState(nil))
-	for _, m := range []*raft.AppendEntriesReply{
-		{Term: 1, Index: 1, ConflictIndex: 1}, // acknowledged in the meantime
-		{Term: 1, Index: 3, ConflictIndex: 1}, // not sent yet
-		{Term: 1, Index: 4, ConflictIndex: 1}, // no such request
-		{Term: 0, Index: 2, ConflictIndex: 1}, // of an earlier term
+	expectUnchanged := watchState(t, n)
+	for _, c := range []struct {
+		name string
+		m    raft.AppendEntriesReply
+	}{
+		{"rejection of an acknowledged index", raft.AppendEntriesReply{Term: 1, Index: 1, ConflictIndex: 1}},
+		{"rejection of an index not sent yet", raft.AppendEntriesReply{Term: 1, Index: 3, ConflictIndex: 1}},
+		{"rejection beyond the log", raft.AppendEntriesReply{Term: 1, Index: 4, ConflictIndex: 1}},
+		{"rejection from an earlier term", raft.AppendEntriesReply{Term: 0, Index: 2, ConflictIndex: 1}},
 	} {
-		b.give(n, 2, m)
-		where := fmt.Sprintf("after %+v: ", m)
-		expect.Equal(t, where+"state is unchanged", string(n.m.AppendState(nil)) == before, true)
-		expect.Len(t, where+"messages sent", n.out.Sends, 0)
+		b.give(n, 2, &c.m)
+		expectUnchanged(c.name)
+		expect.Len(t, c.name+": messages sent", sendTexts(n.out.Sends), 0)
 	}
 	// A probe is about one index, and accepts one rejection.
 	refusal := &raft.AppendEntriesReply{Term: 1, Index: 2, ConflictIndex: 2}
@@ -243,13 +252,13 @@ func TestStaleRejectionChangesNothing(t *testing.T) {
 	got := n.st.Peers[0]
 	expect.Equal(t, "after a current rejection: next index", got.Next, 2)
 	expect.Equal(t, "after a current rejection: appends in flight", got.InFlight, 1)
-	expect.Len(t, "after a current rejection: messages sent", n.out.Sends, 1)
+	expect.Len(t, "after a current rejection: messages sent", sendTexts(n.out.Sends), 1)
 	for _, again := range []raft.Index{2, 3} {
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Index: again, ConflictIndex: 2})
 		got := n.st.Peers[0]
 		where := fmt.Sprintf("after a stale rejection at %v: ", again)
 		expect.Equal(t, where+"next index", got.Next, 2)
-		expect.Len(t, where+"messages sent", n.out.Sends, 0)
+		expect.Len(t, where+"messages sent", sendTexts(n.out.Sends), 0)
 	}
 }
 
@@ -277,7 +286,7 @@ func TestProbeAcceptsOnlyARejectionOfItsOwnIndex(t *testing.T) {
 		got := n.st.Peers[0]
 		where := fmt.Sprintf("after a stale rejection at %v: ", stale)
 		expect.Equal(t, where+"next index", got.Next, 5)
-		expect.Len(t, where+"messages sent", n.out.Sends, 0)
+		expect.Len(t, where+"messages sent", sendTexts(n.out.Sends), 0)
 	}
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 4, ConflictIndex: 2})
 	got = n.st.Peers[0]
@@ -316,7 +325,7 @@ func TestLeaderRepairsEachLogOfFigure7(t *testing.T) {
 		"f": {1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3},
 	} {
 		for _, off := range [][]string{nil, {"fast-backup"}} {
-			t.Run(fmt.Sprintf("follower %s without %v", name, off), func(t *testing.T) {
+			t.Run(fmt.Sprintf("follower %s, %s", name, rulesName(off)), func(t *testing.T) {
 				b := newPlainBench(t, 3, off...)
 				for i, log := range [][]raft.Term{leader, follower, leader[:3]} {
 					n := b.nodes[i]
@@ -329,7 +338,7 @@ func TestLeaderRepairsEachLogOfFigure7(t *testing.T) {
 				b.net = nil
 				b.give(n, 3, &raft.RequestVoteReply{Term: 8, Granted: true})
 				b.settle()
-				expect.Equal(t, "terms in the follower's log", terms(b.nodes[1].st.Log), terms(n.st.Log))
+				expect.Equal(t, "terms in the follower's log, compared with the leader's (one digit per entry)", terms(b.nodes[1].st.Log), terms(n.st.Log))
 			})
 		}
 	}
@@ -348,14 +357,14 @@ func TestRejectionHintLetsTheLeaderSkipAWholeTerm(t *testing.T) {
 		{2, 4, raft.AppendEntriesReply{Term: 4, Index: 2, ConflictTerm: 1, ConflictIndex: 1}},
 	} {
 		b.give(n, 2, &raft.AppendEntries{Term: 4, PrevIndex: c.prev, PrevTerm: c.term})
-		if got := *n.out.Sends[0].Msg.(*raft.AppendEntriesReply); got != c.wants {
-			t.Errorf("append after index %d of term %d: the reply is %+v, want %+v", c.prev, c.term, got, c.wants)
+		if got := *b.firstSend(n).Msg.(*raft.AppendEntriesReply); got != c.wants {
+			t.Errorf("reply to an append after index %d of term %d, from a log with the terms 1 1 2 2 2 3:\n got %+v\nwant %+v", c.prev, c.term, got, c.wants)
 		}
 	}
 
 	makeLeader(b)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 5, Index: 6, ConflictTerm: 1, ConflictIndex: 1})
-	expect.Equal(t, "a leader's next index after the hint", n.st.Peers[0].Next, 3)
+	expect.Equal(t, "s2's next index after a hint of term 1, which ends at index 2 in the leader's log", n.st.Peers[0].Next, 3)
 }
 
 func TestALeaderNeverOverwritesItsOwnLog(t *testing.T) {
@@ -365,7 +374,7 @@ func TestALeaderNeverOverwritesItsOwnLog(t *testing.T) {
 	want := terms(n.st.Log)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 3, ConflictIndex: 1})
 	b.give(n, 3, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1, Entries: entries(4, 1)})
-	expect.Equal(t, "terms in the leader's log", terms(n.st.Log), want)
+	expect.Equal(t, "terms in the leader's log after a rejection and a stale append (one digit per entry)", terms(n.st.Log), want)
 }
 
 func TestRefusalOfAnOldTermDoesNotRepeatAProbe(t *testing.T) {
@@ -380,7 +389,7 @@ func TestLeaderContinuesAfterTheLastAcknowledgedEntry(t *testing.T) {
 	makeLeader(b)
 	for _, index := range []raft.Index{1, 15} { // below the next index, then above it
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Success: true, Index: index})
-		expect.Equal(t, fmt.Sprintf("PrevIndex of the append after an acknowledgement of index %v", index), n.out.Sends[0].Msg.(*raft.AppendEntries).PrevIndex, index)
+		expect.Equal(t, fmt.Sprintf("PrevIndex of the append after an acknowledgement of index %v", index), b.firstSend(n).Msg.(*raft.AppendEntries).PrevIndex, index)
 	}
 }
 
@@ -395,6 +404,6 @@ func TestEachAppendCarriesTheLatestCommitIndex(t *testing.T) {
 		commit raft.Index
 	}{{2, 1}, {3, 2}} {
 		b.give(n, c.from, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-		expect.Equal(t, fmt.Sprintf("commit index in the append to %v", c.from), n.out.Sends[0].Msg.(*raft.AppendEntries).Commit, c.commit)
+		expect.Equal(t, fmt.Sprintf("commit index in the append to %v", c.from), b.firstSend(n).Msg.(*raft.AppendEntries).Commit, c.commit)
 	}
 }

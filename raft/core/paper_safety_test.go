@@ -25,28 +25,31 @@ func TestACommittedEntryIsInTheLogOfEachLaterLeader(t *testing.T) {
 	b.group = 0
 	expect.Equal(t, "role of s4, which lacks the entries, after its election", b.campaign(4).st.Role, raft.Candidate)
 	expect.Equal(t, "role of s3, which has the entries, after its election", b.campaign(3).st.Role, raft.Leader)
-	expect.Equal(t, "terms in s3's log", terms(b.nodes[2].st.Log), "11113")
+	expect.Equal(t, "terms in the new leader s3's log (one digit per entry)", terms(b.nodes[2].st.Log), "11113")
 }
 
 // Paper, section 5.4.1.
 func TestVotersRefuseALogThatIsLessUpToDate(t *testing.T) {
 	for _, c := range []struct {
+		name string
 		last raft.Index
 		term raft.Term
 		want string
 	}{
-		{0, 0, "refused"},
-		{2, 2, "refused"}, // shorter
-		{3, 2, "granted"}, // equal
-		{4, 2, "granted"}, // longer
-		{9, 1, "refused"}, // longer, but of an earlier term
-		{1, 3, "granted"}, // shorter, but of a later term
+		{"empty log", 0, 0, "refused"},
+		{"shorter log", 2, 2, "refused"},
+		{"equal log", 3, 2, "granted"},
+		{"longer log", 4, 2, "granted"},
+		{"longer log of an earlier term", 9, 1, "refused"},
+		{"shorter log of a later term", 1, 3, "granted"},
 	} {
-		b, n := followerWithLog(t, 3, nil, 1, 1, 2)
-		b.give(n, 3, &raft.RequestVote{Term: 5, LastIndex: c.last, LastTerm: c.term})
-		if got := answer(n); got != c.want {
-			t.Errorf("candidate's last index %d of term %d, voter's 3 of term 2: the vote is %s, want %s", c.last, c.term, got, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			b, n := followerWithLog(t, 3, nil, 1, 1, 2)
+			b.give(n, 3, &raft.RequestVote{Term: 5, LastIndex: c.last, LastTerm: c.term})
+			if got := answer(n); got != c.want {
+				t.Errorf("candidate's last index %d of term %d, voter's 3 of term 2: the vote is %s, want %s", c.last, c.term, got, c.want)
+			}
+		})
 	}
 }
 
@@ -88,11 +91,12 @@ func figure8(t *testing.T, off ...string) *bench {
 func TestAnEntryOfAnEarlierTermIsNotCommittedByCounting(t *testing.T) {
 	b := figure8(t)
 	if l := b.leader(); l == nil || l.id != 5 {
-		t.Fatalf("s5 is a %v in term %v, want it to be the latest leader", b.nodes[4].st.Role, b.nodes[4].st.Term)
+		t.Fatalf("in Figure 8 (d), s5 is a %v in term %v, want it to be the latest leader", b.nodes[4].st.Role, b.nodes[4].st.Term)
 	}
-	if len(b.applied) < 2 || b.applied[1].Term != 3 {
-		t.Errorf("applied %v, want the entry of term 3 at index 2", b.applied)
+	if len(b.applied) < 2 {
+		t.Fatalf("in Figure 8 (d), %d entries are applied, want at least 2", len(b.applied))
 	}
+	expect.Equal(t, "term applied at index 2 in Figure 8 (d), where s5 overwrites s1's entry", b.applied[1].Term, 3)
 }
 
 // Paper, section 5.4.2.
@@ -115,23 +119,25 @@ func TestEarlierEntriesCommitWithOneOfTheCurrentTerm(t *testing.T) {
 // Paper, section 8.
 func TestNewLeaderCommitsEntriesOfEarlierTerms(t *testing.T) {
 	for _, off := range [][]string{nil, {"leader-noop"}} {
-		b := newPlainBench(t, 3, off...)
-		for _, n := range b.nodes {
-			n.log, n.state = entries(1, 1, 1), raft.HardState{Term: 1}
-			b.start(n)
-		}
-		n := b.elect(1)
-		if off == nil && (n.st.Commit != 3 || n.st.Log[2].Kind != raft.EntryNoOp) {
-			t.Errorf("the commit index is %d, log %v; want commit index 3 and a no-op there", n.st.Commit, n.st.Log)
-		}
-		if off != nil && n.st.Commit != 0 {
-			t.Errorf("without the no-op: the commit index is %d, want 0", n.st.Commit)
-		}
-		b.propose(n, 1)
-		b.settle()
-		if want := raft.Index(len(n.st.Log)); n.st.Commit != want {
-			t.Errorf("without %v: the commit index is %d after a proposal, want %d", off, n.st.Commit, want)
-		}
+		t.Run(rulesName(off), func(t *testing.T) {
+			b := newPlainBench(t, 3, off...)
+			for _, n := range b.nodes {
+				n.log, n.state = entries(1, 1, 1), raft.HardState{Term: 1}
+				b.start(n)
+			}
+			n := b.elect(1)
+			if off == nil && expect.Equal(t, "commit index after an election with two inherited entries", n.st.Commit, 3) {
+				expect.Equal(t, "kind of the new leader's first entry", n.st.Log[2].Kind, raft.EntryNoOp)
+			}
+			if off != nil && n.st.Commit != 0 {
+				t.Errorf("the commit index is %d after the election, want 0 until the new term has an entry", n.st.Commit)
+			}
+			b.propose(n, 1)
+			b.settle()
+			if want := raft.Index(len(n.st.Log)); n.st.Commit != want {
+				t.Errorf("the commit index is %d after a proposal, want the last index, %d", n.st.Commit, want)
+			}
+		})
 	}
 }
 
@@ -140,13 +146,13 @@ func TestOnlyTheLeaderTakesProposalsAndOthersNameIt(t *testing.T) {
 	b := newPlainBench(t, 3)
 	h := b.propose(b.nodes[1], 1)[0]
 	a := b.answers[h][0]
-	expect.Equal(t, "before any election: outcome", a.Outcome, raft.NotLeader)
-	expect.Equal(t, "before any election: leader hint", a.Leader, raft.None)
+	expect.Equal(t, "proposal to s2 before any election: outcome", a.Outcome, raft.NotLeader)
+	expect.Equal(t, "proposal to s2 before any election: leader hint", a.Leader, raft.None)
 	b.elect(1)
 	h = b.propose(b.nodes[1], 1)[0]
 	a = b.answers[h][0]
-	expect.Equal(t, "with s1 as leader: outcome", a.Outcome, raft.NotLeader)
-	expect.Equal(t, "with s1 as leader: leader hint", a.Leader, 1)
+	expect.Equal(t, "proposal to s2 while s1 leads: outcome", a.Outcome, raft.NotLeader)
+	expect.Equal(t, "proposal to s2 while s1 leads: leader hint", a.Leader, 1)
 }
 
 // Paper, section 8.
@@ -167,7 +173,7 @@ func TestAProposalThatLosesItsLeaderIsReportedLostOnce(t *testing.T) {
 		a := b.answers[h]
 		where := fmt.Sprintf("uncommitted proposal %v: ", h)
 		if len(a) != 2 {
-			t.Fatalf("uncommitted proposal %v: answers: got %+v, want exactly 2", h, a)
+			t.Fatalf("uncommitted proposal %v has the outcomes %v, want accepted and then lost", h, b.outcomes(h))
 		}
 		expect.Equal(t, where+"final outcome", a[1].Outcome, raft.Lost)
 		expect.Equal(t, where+"leader hint", a[1].Leader, 2)
@@ -187,7 +193,7 @@ func TestALeaderCountsItselfOnceItsDiskHasTheEntry(t *testing.T) {
 		b.give(n, id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	}
 	expect.Equal(t, "commit index with copies on both followers", n.st.Commit, 2)
-	expect.Equal(t, "leader's own write has finished", len(n.saves) == 0, false)
+	expect.Equal(t, "the leader's own write is still pending when the followers' copies commit", len(n.saves) > 0, true)
 }
 
 func TestRestartKeepsOnlyPersistentState(t *testing.T) {
@@ -203,7 +209,7 @@ func TestRestartKeepsOnlyPersistentState(t *testing.T) {
 		where := fmt.Sprintf("%v after the restart: ", n.id)
 		expect.Equal(t, where+"term", n.st.Term, 1)
 		expect.Equal(t, where+"vote", n.st.Vote, 1)
-		expect.Equal(t, where+"terms in the log", terms(n.st.Log), "1111")
+		expect.Equal(t, where+"terms in the log (one digit per entry)", terms(n.st.Log), "1111")
 		expect.Equal(t, where+"commit index", n.st.Commit, 0)
 		expect.Equal(t, where+"Status.Applied", n.st.Applied, 0)
 	}
@@ -222,7 +228,7 @@ func TestUnchangedStateIsNotSaved(t *testing.T) {
 	} {
 		b.give(n, 2, m)
 		if m, ok := m.(*raft.RequestVote); ok && n.st.Vote == 2 {
-			t.Errorf("%+v was granted, want it refused", m)
+			t.Errorf("the vote request %+v was granted, want it refused because the candidate's log is empty", m)
 		}
 		if len(n.out.Saves) != 0 {
 			t.Errorf("%v %+v led to %+v, want no Save", m.Kind(), m, n.out.Saves)

@@ -45,17 +45,18 @@ func TestHigherTermMakesAnyServerAFollower(t *testing.T) {
 	}
 	for role, become := range roles {
 		for name, m := range messages {
-			b := newPlainBench(t, 3)
-			n := become(b)
-			if n.st.Role != role {
-				t.Fatalf("before the %v: the server is %v, want %v", name, n.st.Role, role)
-			}
-			b.give(n, 3, m)
-			where := fmt.Sprintf("%v after a %v of term 7: ", role, name)
-			expect.Equal(t, where+"role", n.st.Role, raft.Follower)
-			expect.Equal(t, where+"term", n.st.Term, 7)
-			expect.Equal(t, where+"election timer is running", n.timers[raft.TimerElection], true)
-			expect.Equal(t, where+"heartbeat timer is running", n.timers[raft.TimerHeartbeat], false)
+			t.Run(fmt.Sprintf("%v receives %v of term 7", role, name), func(t *testing.T) {
+				b := newPlainBench(t, 3)
+				n := become(b)
+				if n.st.Role != role {
+					t.Fatalf("before the %v: the server is %v, want %v", name, n.st.Role, role)
+				}
+				b.give(n, 3, m)
+				expect.Equal(t, "role", n.st.Role, raft.Follower)
+				expect.Equal(t, "term", n.st.Term, 7)
+				expect.Equal(t, "election timer is running", n.timers[raft.TimerElection], true)
+				expect.Equal(t, "heartbeat timer is running", n.timers[raft.TimerHeartbeat], false)
+			})
 		}
 	}
 }
@@ -64,13 +65,13 @@ func TestHigherTermMakesAnyServerAFollower(t *testing.T) {
 func TestRequestsOfAnOldTermAreRefusedWithTheNewOne(t *testing.T) {
 	b, n := followerWithLog(t, 3, nil, 4)
 	b.give(n, 3, &raft.RequestVote{Term: 3, LastIndex: 9, LastTerm: 9})
-	m := n.out.Sends[0].Msg.(*raft.RequestVoteReply)
+	m := b.firstSend(n).Msg.(*raft.RequestVoteReply)
 	expect.Equal(t, "reply to a stale RequestVote: granted", m.Granted, false)
 	expect.Equal(t, "reply to a stale RequestVote: term", m.Term, 4)
 	b.give(n, 3, &raft.AppendEntries{Term: 3, PrevIndex: 1, PrevTerm: 4})
-	if m := n.out.Sends[0].Msg.(*raft.AppendEntriesReply); !m.RefusesTerm() || m.Term != 4 {
-		t.Errorf("the reply to a stale AppendEntries is %+v, want a refusal with term 4", m)
-	}
+	reply := b.firstSend(n).Msg.(*raft.AppendEntriesReply)
+	expect.Equal(t, fmt.Sprintf("reply %+v to a stale AppendEntries: RefusesTerm()", *reply), reply.RefusesTerm(), true)
+	expect.Equal(t, "reply to a stale AppendEntries: term", reply.Term, 4)
 	expect.Equal(t, "known leader after the stale requests", n.st.Leader, 2)
 }
 
@@ -93,17 +94,17 @@ func TestCandidateRequestsVotesAfterSavingItsOwn(t *testing.T) {
 		t.Fatalf("Saves after the election timeout: got %+v, want exactly 1", n.out.Saves)
 	}
 	expect.Equal(t, "saved state", n.out.Saves[0].State, raft.HardState{Term: 3, Vote: 1})
-	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 0)
+	expect.Equal(t, "first log index in the vote's Save (0 if the log is unchanged)", n.out.Saves[0].From, 0)
 	requests := sends[*raft.RequestVote](n)
 	for i, s := range requests {
 		want := raft.RequestVote{Term: 3, LastIndex: 2, LastTerm: 2}
 		got := *s.Msg.(*raft.RequestVote)
-		expect.Equal(t, fmt.Sprintf("request %v: vote request", i+1), got, want)
-		expect.Equal(t, fmt.Sprintf("request %v: vote request's recipient", i+1), s.To, raft.ID(i+2))
+		expect.Equal(t, fmt.Sprint("vote request ", i+1), got, want)
+		expect.Equal(t, fmt.Sprint("recipient of vote request ", i+1), s.To, raft.ID(i+2))
 		expect.Equal(t, fmt.Sprintf("request %v: Save that the request waits for", i+1), s.After, n.out.Saves[0].Seq)
 	}
-	expect.Equal(t, "vote requests", len(requests), 4)
-	expect.Len(t, "messages in flight before the vote is saved (only the earlier reply to s2)", b.net, 1)
+	expect.Len(t, "vote requests to the other servers", sendTexts(requests), 4)
+	expect.Len(t, "messages in flight before the vote is saved (only the earlier reply to s2)", b.netTexts(), 1)
 	if electionTimer(n) != "timer restarted" {
 		t.Error("the candidate's election timer runs on, want it restarted")
 	}
@@ -112,17 +113,18 @@ func TestCandidateRequestsVotesAfterSavingItsOwn(t *testing.T) {
 // Paper, section 5.2.
 func TestAMajorityOfVotesMakesALeader(t *testing.T) {
 	for size := 1; size <= raft.MaxServers; size++ {
-		b := newPlainBench(t, size)
-		n := makeCandidate(b)
-		votes := 1
-		for id := raft.ID(2); int(id) <= size && n.st.Role == raft.Candidate; id++ {
-			b.give(n, id, &raft.RequestVoteReply{Term: 1, Granted: true})
-			b.give(n, id, &raft.RequestVoteReply{Term: 1, Granted: true}) // repeated by the network
-			votes++
-		}
-		where := fmt.Sprintf("%v servers: ", size)
-		expect.Equal(t, where+"role", n.st.Role, raft.Leader)
-		expect.Equal(t, where+"votes needed", votes, size/2+1)
+		t.Run(fmt.Sprint(size, " servers"), func(t *testing.T) {
+			b := newPlainBench(t, size)
+			n := makeCandidate(b)
+			votes := 1
+			for id := raft.ID(2); int(id) <= size && n.st.Role == raft.Candidate; id++ {
+				b.give(n, id, &raft.RequestVoteReply{Term: 1, Granted: true})
+				b.give(n, id, &raft.RequestVoteReply{Term: 1, Granted: true}) // repeated by the network
+				votes++
+			}
+			expect.Equal(t, fmt.Sprintf("s1's role with %d votes", votes), n.st.Role, raft.Leader)
+			expect.Equal(t, "votes that s1 needed, with each reply delivered twice", votes, size/2+1)
+		})
 	}
 }
 
@@ -132,19 +134,19 @@ func TestAVoteIsForOneCandidateAndCanBeRepeated(t *testing.T) {
 	n := b.nodes[0]
 	b.give(n, 2, &raft.RequestVote{Term: 1})
 	expect.Equal(t, "first request: reply", answer(n), "granted")
-	expect.Equal(t, "first request: Save that the reply waits for", n.out.Sends[0].After, 1)
-	expect.Equal(t, "first request: saved state", n.out.Saves[0].State, raft.HardState{Term: 1, Vote: 2})
+	expect.Equal(t, "first request: Save that the reply waits for", b.firstSend(n).After, 1)
+	expect.Equal(t, "first request: saved state", b.firstSave(n).State, raft.HardState{Term: 1, Vote: 2})
 	b.give(n, 3, &raft.RequestVote{Term: 1})
 	expect.Equal(t, "another candidate: reply", answer(n), "refused")
 	expect.Len(t, "another candidate: Saves", n.out.Saves, 0)
 	b.give(n, 2, &raft.RequestVote{Term: 1})
 	expect.Equal(t, "duplicate during the Save: reply", answer(n), "granted")
 	expect.Len(t, "duplicate during the Save: Saves", n.out.Saves, 0)
-	expect.Equal(t, "duplicate during the Save: Save that the reply waits for", n.out.Sends[0].After, 1)
+	expect.Equal(t, "duplicate during the Save: Save that the reply waits for", b.firstSend(n).After, 1)
 	b.flush(n)
 	b.give(n, 2, &raft.RequestVote{Term: 1})
 	expect.Equal(t, "duplicate after the Save: reply", answer(n), "granted")
-	expect.Equal(t, "duplicate after the Save: Save that the reply waits for", n.out.Sends[0].After, 0)
+	expect.Equal(t, "duplicate after the Save: Save that the reply waits for (0 if none)", b.firstSend(n).After, 0)
 }
 
 // Paper, section 5.2.
@@ -186,7 +188,7 @@ func TestLeaderSendsPeriodicHeartbeats(t *testing.T) {
 	n := b.elect(1)
 	b.fire(n, raft.TimerHeartbeat)
 	beats := sends[*raft.AppendEntries](n)
-	expect.Len(t, "heartbeats", beats, 4)
+	expect.Len(t, "heartbeats to the four followers", sendTexts(beats), 4)
 	for _, s := range beats {
 		m := s.Msg.(*raft.AppendEntries)
 		where := fmt.Sprintf("heartbeat to %v: ", s.To)

@@ -1,22 +1,27 @@
 package core
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+)
 
 func TestAQueueKeepsItsOrderAndReusesItsMemory(t *testing.T) {
 	for _, backlog := range []int{0, 1, 5} {
-		var q queue[int]
-		for i := range 1000 {
-			q.push(i)
-			if i < backlog {
-				continue
+		t.Run(fmt.Sprint("backlog of ", backlog), func(t *testing.T) {
+			var q queue[int]
+			for i := range 1000 {
+				q.push(i)
+				if i < backlog {
+					continue
+				}
+				if oldest := q.all()[0]; oldest != i-backlog {
+					t.Fatalf("after pushing 0 to %d, the oldest item is %d, want %d", i, oldest, i-backlog)
+				}
+				q.drop(1)
 			}
-			if oldest := q.all()[0]; oldest != i-backlog {
-				t.Fatalf("backlog %v, after pushing %v: the oldest item is %d, want %d", backlog, i, oldest, i-backlog)
+			if cap(q.items) > 32 {
+				t.Errorf("after 1000 pushes, the capacity is %d items, want at most 32 because dropped slots are reused", cap(q.items))
 			}
-			q.drop(1)
-		}
-		if cap(q.items) > 32 {
-			t.Errorf("a backlog of %d items takes room for %d, want at most 32", backlog, cap(q.items))
-		}
+		})
 	}
 }

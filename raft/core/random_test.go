@@ -13,21 +13,20 @@ func TestClustersStaySafeAndRecoverUnderChaos(t *testing.T) {
 	for _, size := range []int{1, 2, 3, 4, 5, 7} {
 		t.Run(fmt.Sprint(size, " servers"), func(t *testing.T) {
 			for seed := range uint64(slow.Count(8, 40)) {
-				b := newBenchWith(t, size, int(seed%3))
-				r := rand.New(rand.NewPCG(seed, uint64(size)))
-				for round := 0; round < 4; round++ {
-					b.chaos(r, 800)
-					if b.violation == nil && !b.heal() {
-						b.fail("progress: no new command commits on all servers after healing")
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+					b := newBenchWith(t, size, int(seed%3))
+					r := rand.New(rand.NewPCG(seed, uint64(size)))
+					for round := 0; round < 4; round++ {
+						b.chaos(r, 800)
+						if b.violation == nil && !b.heal() {
+							b.fail("progress: no new command commits on all servers after healing")
+						}
 					}
-				}
-				checkAnswers(b)
-				if b.violation != nil {
-					t.Fatalf("seed %d: %v", seed, b.violation)
-				}
-				if len(b.applied) < 4 {
-					t.Fatalf("seed %d: only %d entries were applied, want at least 4", seed, len(b.applied))
-				}
+					checkAnswers(b)
+					if b.violation == nil && len(b.applied) < 4 {
+						t.Fatalf("%d entries were applied, want at least one for each of the 4 healings", len(b.applied))
+					}
+				})
 			}
 		})
 	}
@@ -41,13 +40,13 @@ func checkAnswers(b *bench) {
 		ok := len(a) == 1 && a[0].Outcome != raft.Lost ||
 			len(a) == 2 && a[0].Outcome == raft.Accepted && a[1].Outcome == raft.Lost
 		if !ok {
-			b.fail("proposal %d was answered %v, want one immediate answer, and at most a Lost after Accepted", h, a)
+			b.fail("proposal %d has the outcomes %v, want one that isn't lost, or accepted and then lost", h, b.outcomes(h))
 		}
 	}
 	for h := otherHandles + 1; h <= b.requests; h++ {
 		a := b.answers[h]
 		if len(a) > 2 || len(a) == 2 && (a[0].Outcome != raft.Accepted || a[1].Outcome != raft.Done && a[1].Outcome != raft.Lost) {
-			b.fail("request %d was answered %v, want a second answer only as Done or Lost after Accepted", h, a)
+			b.fail("read, change or transfer %d has the outcomes %v, want at most one, or accepted and then done or lost", h-otherHandles, b.outcomes(h))
 		}
 	}
 }

@@ -15,7 +15,7 @@ func (b *bench) expectReadIndex(t *testing.T, what string, h raft.Handle, index 
 	t.Helper()
 	a := b.answers[h]
 	if len(a) != 1 {
-		t.Fatalf("%s: got the answers %+v, want exactly 1", what, a)
+		t.Fatalf("%s: got the outcomes %v, want one: done, with read index %d", what, b.outcomes(h), index)
 	}
 	expect.Equal(t, what+": outcome", a[0].Outcome, raft.Done)
 	expect.Equal(t, what+": read index", a[0].Index, index)
@@ -36,10 +36,10 @@ func TestAReadWaitsForARoundOfHeartbeats(t *testing.T) {
 	h := b.read(n, false)
 	s := sends[*raft.AppendEntries](n)
 	if len(s) != 4 {
-		t.Fatalf("heartbeats sent for the read: got %+v, want exactly 4", s)
+		t.Fatalf("heartbeats sent for the read: got %q, want one to each of the 4 followers", sendTexts(s))
 	}
 	expect.Len(t, "Saves caused by the read", n.out.Saves, 0)
-	expect.Equal(t, "pending reads", n.st.Reads, 1)
+	expect.Equal(t, "pending reads before any reply", n.st.Reads, 1)
 	round := sends[*raft.AppendEntries](n)[0].Msg.(*raft.AppendEntries).Round
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round})
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 3, Round: round})     // a repeated reply
@@ -60,7 +60,7 @@ func TestReadsThatArriveDuringARoundShareTheNextRound(t *testing.T) {
 	for range 10 {
 		late = append(late, b.read(n, false))
 		if len(n.out.Sends) != 0 {
-			t.Fatalf("a read during a round sent %+v, want no messages", n.out.Sends)
+			t.Fatalf("a read during a round sent %q, want no messages", sendTexts(n.out.Sends))
 		}
 	}
 	round := b.net[0].msg.(*raft.AppendEntries).Round
@@ -68,7 +68,7 @@ func TestReadsThatArriveDuringARoundShareTheNextRound(t *testing.T) {
 	b.expectReadIndex(t, "first read after its round", first, 1)
 	s := sends[*raft.AppendEntries](n)
 	if len(s) != 2 {
-		t.Fatalf("heartbeats for the waiting reads: got %+v, want exactly 2", s)
+		t.Fatalf("heartbeats for the waiting reads: got %q, want one to each of the 2 followers", sendTexts(s))
 	}
 	expect.Equal(t, "round of the new heartbeats", s[0].Msg.(*raft.AppendEntries).Round, round+1)
 	for _, h := range late {
@@ -157,16 +157,16 @@ func TestLeaseReadsAreAnsweredAtOnceUntilTheLeaseExpires(t *testing.T) {
 	h := b.read(n, true) // there is no lease yet
 	timers := leaseTimers(n)
 	if len(timers) != 1 {
-		t.Fatalf("lease timers: got %+v, want exactly 1", timers)
+		t.Fatalf("lease timers started by the first lease read: got %+v, want exactly 1", timers)
 	}
-	expect.Equal(t, "lease timer's minimum", timers[0].Min, 135*time.Millisecond)
-	expect.Equal(t, "lease timer's maximum", timers[0].Max, timers[0].Min)
+	expect.Equal(t, "lease timer's minimum with the default timing", timers[0].Min, 135*time.Millisecond)
+	expect.Equal(t, "lease timer's maximum, compared with its minimum", timers[0].Max, timers[0].Min)
 	b.expectNoAnswer(t, "first lease read before its round", h)
 	b.settle()
 	b.expectReadIndex(t, "first lease read after its round", h, 1)
 	h = b.read(n, true)
 	b.expectReadIndex(t, "lease read during the lease", h, 1)
-	expect.Len(t, "messages sent for a lease read", n.out.Sends, 0)
+	expect.Len(t, "messages sent for a lease read", sendTexts(n.out.Sends), 0)
 	expect.Equal(t, "has a lease after a confirmed round", n.st.Lease, true)
 	b.expectNoAnswer(t, "read by index during the lease", b.read(n, false)) // a read without a lease needs a round
 	b.settle()
@@ -188,7 +188,7 @@ func TestALeaseCountsFromTheTimeOfSending(t *testing.T) {
 
 	b.read(n, true)
 	b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1, Round: 2})
-	expect.Equal(t, "lease after a reply in time", n.st.Lease, true)
+	expect.Equal(t, "has a lease after a timely reply", n.st.Lease, true)
 	expect.DeepEqual(t, "timers that the reply restarts", leaseTimers(n), nil)
 }
 
@@ -201,14 +201,14 @@ func TestHeartbeatsRenewALease(t *testing.T) {
 	for beat := range 6 {
 		b.fire(n, raft.TimerHeartbeat)
 		if len(leaseTimers(n)) != 1 {
-			t.Fatalf("heartbeat %d: timers %+v, want one lease timer", beat, n.out.Timers)
+			t.Fatalf("heartbeat %d started the lease timers %+v, want exactly 1", beat+1, leaseTimers(n))
 		}
 		b.settle()
 		// The older of the two leases may end now.
 		key := raft.TimerLeaseA + raft.TimerKey(beat%2)
 		b.fire(n, key)
 		if !n.st.Lease {
-			t.Fatalf("heartbeat %d: there is no lease, want it renewed", beat)
+			t.Fatalf("s1 has no lease once the older one expires, want heartbeat %d to have renewed it", beat+1)
 		}
 	}
 }
@@ -270,7 +270,7 @@ func challengeLease(t *testing.T, prepare func(b *bench, n *node), off ...string
 }
 
 // Dissertation, section 6.4.1.
-func TestNoLeaderIsElectedDuringALease(t *testing.T) {
+func TestLeaseReadsAreNotStaleAfterRestartsOrATransfer(t *testing.T) {
 	restart := func(b *bench, _ *node) {
 		for _, n := range b.nodes[1:4] {
 			b.crash(n, 0)
@@ -291,10 +291,12 @@ func TestNoLeaderIsElectedDuringALease(t *testing.T) {
 		{"abstain-after-restart", restart},
 		{"transfer-ends-lease", handOver},
 	} {
-		challengeLease(t, c.prepare) // with all rules, the bench finds no violation
-		if b := challengeLease(t, c.prepare, c.rule); b.violation == nil {
-			t.Errorf("without %s nothing is violated, want a stale read", c.rule)
-		}
+		t.Run("with "+c.rule, func(t *testing.T) { challengeLease(t, c.prepare) }) // the bench reports a stale read
+		t.Run("without "+c.rule, func(t *testing.T) {
+			if b := challengeLease(t, c.prepare, c.rule); b.violation == nil {
+				t.Error("got no violation, want s5 to take over during s1's lease and make s1's read stale")
+			}
+		})
 	}
 }
 

@@ -106,35 +106,37 @@ func nonsense(r *rand.Rand) raft.Message {
 // switched off. It does not check their behavior.
 func TestNothingMakesAServerPanic(t *testing.T) {
 	for seed := range uint64(slow.Count(60, 300)) {
-		r := rand.New(rand.NewPCG(seed, 2))
-		b := newBench(t, 1+r.IntN(5), someRules(r)...)
-		b.allowViolations = true
-		for range 60 {
-			b.violation = nil
-			b.chaos(r, 25)
-			n := b.nodes[r.IntN(len(b.nodes))]
-			if n.down {
-				continue
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 2))
+			b := newBench(t, 1+r.IntN(5), someRules(r)...)
+			b.allowViolations = true
+			for range 60 {
+				b.violation = nil
+				b.chaos(r, 25)
+				n := b.nodes[r.IntN(len(b.nodes))]
+				if n.down {
+					continue
+				}
+				switch r.IntN(8) {
+				case 5:
+					c := oddConfig(r)
+					b.step(n, &raft.ChangeMembership{Voters: c.Voters, Learners: c.Learners, Joint: r.IntN(4) == 0})
+				case 4:
+					b.step(n, &raft.Compact{Index: raft.Index(number(r))})
+				case 0:
+					b.step(n, &raft.SetRules{Without: someRules(r)})
+				case 1:
+					b.step(n, &raft.Saved{Seq: raft.SaveSeq(number(r))})
+				case 2:
+					b.step(n, &raft.TimerFired{Key: raft.TimerKey(r.IntN(12))})
+				case 3:
+					b.step(n, nil)
+				default:
+					b.step(n, &raft.Deliver{From: raft.ID(r.IntN(8)), Msg: nonsense(r)})
+				}
+				n.m.AppendState(nil)
 			}
-			switch r.IntN(8) {
-			case 5:
-				c := oddConfig(r)
-				b.step(n, &raft.ChangeMembership{Voters: c.Voters, Learners: c.Learners, Joint: r.IntN(4) == 0})
-			case 4:
-				b.step(n, &raft.Compact{Index: raft.Index(number(r))})
-			case 0:
-				b.step(n, &raft.SetRules{Without: someRules(r)})
-			case 1:
-				b.step(n, &raft.Saved{Seq: raft.SaveSeq(number(r))})
-			case 2:
-				b.step(n, &raft.TimerFired{Key: raft.TimerKey(r.IntN(12))})
-			case 3:
-				b.step(n, nil)
-			default:
-				b.step(n, &raft.Deliver{From: raft.ID(r.IntN(8)), Msg: nonsense(r)})
-			}
-			n.m.AppendState(nil)
-		}
+		})
 	}
 }
 
@@ -148,10 +150,14 @@ func TestAServerThatWasNotStartedIgnoresAllEvents(t *testing.T) {
 		&raft.Propose{Proposals: []raft.Proposal{{Handle: 1}}},
 		&raft.SetRules{},
 	} {
+		out.Reset()
 		m.Step(ev, &out)
-	}
-	if n := len(out.Saves) + len(out.Timers) + len(out.Applies) + len(out.Answers) + len(out.Sends); n != 0 {
-		t.Errorf("got effects %+v, want none", out)
+		where := fmt.Sprintf("after %T: ", ev)
+		expect.Len(t, where+"Saves", out.Saves, 0)
+		expect.Len(t, where+"timers set", out.Timers, 0)
+		expect.Len(t, where+"Applies", out.Applies, 0)
+		expect.Len(t, where+"answers", out.Answers, 0)
+		expect.Len(t, where+"messages sent", sendTexts(out.Sends), 0)
 	}
 	var st raft.Status
 	m.Inspect(&st)
@@ -176,10 +182,12 @@ func TestAStartWithoutAClusterLeavesTheServerStopped(t *testing.T) {
 		{"unsorted servers", 2, []raft.ID{3, 2, 1}},
 		{"too many servers", 1, many},
 	} {
-		m := core.New()
-		var out raft.Effects
-		m.Step(&raft.Start{ID: c.id, Servers: c.servers}, &out)
-		expect.Len(t, c.what+": timers set", out.Timers, 0)
+		t.Run(c.what, func(t *testing.T) {
+			m := core.New()
+			var out raft.Effects
+			m.Step(&raft.Start{ID: c.id, Servers: c.servers}, &out)
+			expect.Len(t, fmt.Sprintf("timers set by the invalid start of %v in %v", c.id, c.servers), out.Timers, 0)
+		})
 	}
 }
 
@@ -188,7 +196,7 @@ func TestMessagesFromNoneAndSelfAreIgnored(t *testing.T) {
 		t.Run(fmt.Sprint("from ", from), func(t *testing.T) {
 			b := newBench(t, 3)
 			n := b.nodes[0]
-			before := n.m.AppendState(nil)
+			expectUnchanged := watchState(t, n)
 			for _, m := range []raft.Message{
 				&raft.RequestVote{Term: 9, LastIndex: 9, LastTerm: 9},
 				&raft.RequestVoteReply{Term: 9, Granted: true},
@@ -196,29 +204,30 @@ func TestMessagesFromNoneAndSelfAreIgnored(t *testing.T) {
 				&raft.AppendEntriesReply{Term: 9, Success: true, Index: 9},
 			} {
 				b.step(n, &raft.Deliver{From: from, Msg: m})
+				expectUnchanged(m.Kind().String() + " of term 9")
 			}
-			expect.Equal(t, "state is unchanged", string(n.m.AppendState(nil)) == string(before), true)
-			expect.Len(t, "messages in flight", b.net, 0)
+			expect.Len(t, "messages in flight", b.netTexts(), 0)
 		})
 	}
 }
 
 func TestRepliesFromNonMembersAreIgnored(t *testing.T) {
 	for _, from := range []raft.ID{4, 99, math.MaxUint16} {
-		b := newBench(t, 3)
-		n := b.nodes[0]
-		before := n.m.AppendState(nil)
-		for _, m := range []raft.Message{
-			&raft.RequestVoteReply{Term: 9, Granted: true},
-			&raft.AppendEntriesReply{Term: 9, Success: true, Index: 9},
-			&raft.PreVoteReply{Term: 9},
-			&raft.InstallSnapshotReply{Term: 9},
-		} {
-			b.step(n, &raft.Deliver{From: from, Msg: m})
-		}
-		where := fmt.Sprintf("after replies from %v: ", from)
-		expect.Equal(t, where+"state is unchanged", string(n.m.AppendState(nil)) == string(before), true)
-		expect.Len(t, where+"messages in flight", b.net, 0)
+		t.Run(fmt.Sprint("from ", from), func(t *testing.T) {
+			b := newBench(t, 3)
+			n := b.nodes[0]
+			expectUnchanged := watchState(t, n)
+			for _, m := range []raft.Message{
+				&raft.RequestVoteReply{Term: 9, Granted: true},
+				&raft.AppendEntriesReply{Term: 9, Success: true, Index: 9},
+				&raft.PreVoteReply{Term: 9},
+				&raft.InstallSnapshotReply{Term: 9},
+			} {
+				b.step(n, &raft.Deliver{From: from, Msg: m})
+				expectUnchanged(m.Kind().String() + " of term 9")
+			}
+			expect.Len(t, "messages in flight", b.netTexts(), 0)
+		})
 	}
 }
 

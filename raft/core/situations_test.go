@@ -197,11 +197,11 @@ var switches = []struct {
 		b.start(n)
 		return fmt.Sprintf("%d entries", len(n.st.Log))
 	}},
-	{"save-before-send", "after Save 1", "after Save 0", func(t *testing.T, off []string) string {
+	{"save-before-send", "the reply waits for Save 1", "the reply waits for Save 0", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
 		n := b.nodes[0]
 		b.give(n, 2, &raft.AppendEntries{Term: 1, Entries: entries(1, 1)})
-		return fmt.Sprintf("after Save %d", n.out.Sends[0].After)
+		return fmt.Sprintf("the reply waits for Save %d", b.firstSend(n).After)
 	}},
 	{"pre-vote", "follower in term 0", "candidate in term 1", func(t *testing.T, off []string) string {
 		n := makeCandidate(newBench(t, 3, off...))
@@ -269,19 +269,22 @@ var switches = []struct {
 		b := newBench(t, 3, off...)
 		return fmt.Sprintf("%d answers", len(b.answers[b.read(b.elect(1), false)]))
 	}},
-	{"read-from-own-term", "from index 2", "from index 0", func(t *testing.T, off []string) string {
+	{"read-from-own-term", "read index 2", "read index 0", func(t *testing.T, off []string) string {
 		b, n := followerWithLog(t, 3, off, 1, 1)
 		makeLeader(b)
 		h := b.read(n, false)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 2, Index: 2, Round: 1})
-		return fmt.Sprintf("from index %d", b.answers[h][0].Index)
+		if len(b.answers[h]) == 0 {
+			return "the read waits"
+		}
+		return fmt.Sprintf("read index %d", b.answers[h][0].Index)
 	}},
-	{"lease-from-sending", "0 timers", "1 timers", func(t *testing.T, off []string) string {
+	{"lease-from-sending", "the reply starts 0 timers", "the reply starts 1 timers", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)
 		n := b.elect(1)
 		b.read(n, true)
 		b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1, Round: 1})
-		return fmt.Sprintf("%d timers", len(n.out.Timers))
+		return fmt.Sprintf("the reply starts %d timers", len(n.out.Timers))
 	}},
 	{"lease-shorter-than-timeout", "135ms", "300ms", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)
@@ -292,7 +295,7 @@ var switches = []struct {
 				return t.Max.String()
 			}
 		}
-		return "none"
+		return "no lease timer"
 	}},
 	{"refusal-omits-round", "the read waits", "the read is answered", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
@@ -332,7 +335,7 @@ var switches = []struct {
 	{"send-snapshot", "s3 applied 4", "s3 applied 0", func(t *testing.T, off []string) string {
 		return fmt.Sprintf("s3 applied %d", farBehind(t, off...).nodes[2].applied)
 	}},
-	{"repeat-only-lost-chunks", "0 chunks", "1 chunks", func(t *testing.T, off []string) string {
+	{"repeat-only-lost-chunks", "a heartbeat resends 0 chunks", "a heartbeat resends 1 chunks", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)
 		n := b.elect(1)
 		b.crash(b.nodes[2], 0)
@@ -344,9 +347,9 @@ var switches = []struct {
 		b.compact(n, n.applied)
 		b.propose(n, 1) // it starts the transfer
 		b.fire(n, raft.TimerHeartbeat)
-		return fmt.Sprintf("%d chunks", len(sends[*raft.InstallSnapshot](n)))
+		return fmt.Sprintf("a heartbeat resends %d chunks", len(sends[*raft.InstallSnapshot](n)))
 	}},
-	{"chunks-in-order", "14 bytes", "16 bytes", func(t *testing.T, off []string) string {
+	{"chunks-in-order", "14 of 16 bytes assembled", "a repeated chunk ends the transfer", func(t *testing.T, off []string) string {
 		b := newPlainBench(t, 3, off...)
 		b.fakeSnapshots = true
 		n := b.nodes[0]
@@ -354,9 +357,9 @@ var switches = []struct {
 			b.give(n, 2, &raft.InstallSnapshot{Term: 1, LastIndex: 5, LastTerm: 1, Size: 16, Offset: offset, Data: []byte("1234567")})
 		}
 		if n.st.Incoming.Index == 0 {
-			return "16 bytes" // the chunk of 16 bytes counts as the whole snapshot
+			return "a repeated chunk ends the transfer"
 		}
-		return fmt.Sprintf("%d bytes", n.st.Have)
+		return fmt.Sprintf("%d of 16 bytes assembled", n.st.Have)
 	}},
 	{"refuse-older-snapshot", "commit index 3", "commit index 1", func(t *testing.T, off []string) string {
 		b, n := followerWithLog(t, 3, off, 1, 1, 1)
@@ -387,11 +390,11 @@ var switches = []struct {
 		}
 		return fmt.Sprintf("%d saves", len(n.out.Saves))
 	}},
-	{"adopt-at-once", "in force: entry 2", "in force: entry 0", func(t *testing.T, off []string) string {
+	{"adopt-at-once", "configuration of index 2", "configuration of index 0", func(t *testing.T, off []string) string {
 		b := newBenchWith(t, 3, 1, off...)
 		n := b.elect(1)
 		b.change(n, []raft.ID{1, 2, 3}, []raft.ID{4})
-		return fmt.Sprintf("in force: entry %d", n.st.ConfigIndex)
+		return fmt.Sprintf("configuration of index %d", n.st.ConfigIndex)
 	}},
 	{"joint-consensus", "s1 s2 s3 and s1", "s1", func(t *testing.T, off []string) string {
 		b := newBench(t, 3, off...)

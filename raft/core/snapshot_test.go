@@ -1,7 +1,6 @@
 package core_test
 
 import (
-	"bytes"
 	"fmt"
 	"testing"
 
@@ -30,7 +29,7 @@ func TestCompactReplacesALogPrefixWithASnapshot(t *testing.T) {
 	if len(n.out.Saves) != 1 {
 		t.Fatalf("Saves for the compaction: got %+v, want exactly 1", n.out.Saves)
 	}
-	expect.Equal(t, "Save's first index", n.out.Saves[0].From, 0)
+	expect.Equal(t, "first log index in the compaction's Save (0 if it rewrites no entry)", n.out.Saves[0].From, 0)
 	expect.Equal(t, "saved term", n.out.Saves[0].State.Term, 1)
 	s := n.out.Saves[0].Snapshot
 	if s == nil {
@@ -48,12 +47,12 @@ func TestCompactReplacesALogPrefixWithASnapshot(t *testing.T) {
 		t.Fatalf("entries on disk: got %+v, want exactly 2", n.log)
 	}
 	expect.Equal(t, "first index on disk", n.log[0].Index, 4)
-	before := n.m.AppendState(nil)
+	expectUnchanged := watchState(t, n)
 	for _, i := range []raft.Index{0, 2, 3, 6, 1 << 63} { // too late, or not applied
 		b.step(n, &raft.Compact{Index: i, State: []byte("wrong")})
-		where := fmt.Sprintf("Compact at index %v: ", i)
-		expect.Equal(t, where+"state is unchanged", bytes.Equal(n.m.AppendState(nil), before), true)
-		expect.Len(t, where+"Saves", n.out.Saves, 0)
+		when := fmt.Sprintf("Compact at index %v, with 3 entries compacted and 5 applied", i)
+		expectUnchanged(when)
+		expect.Len(t, when+": Saves", n.out.Saves, 0)
 	}
 }
 
@@ -75,22 +74,20 @@ func TestRestartedServerResumesAfterItsSnapshot(t *testing.T) {
 
 func TestACrashBetweenAnyTwoSavesKeepsLogAndSnapshotTogether(t *testing.T) {
 	for survive := range 6 {
-		b := newBench(t, 3)
-		n := followerWithCommits(b, 2)
-		b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1, Entries: entries(3, 1, 1), Commit: 4})
-		b.compact(n, 4)
-		b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 4, PrevTerm: 1, Entries: entries(5, 1), Commit: 5})
-		b.compact(n, 5)
-		b.crash(n, min(survive, len(n.saves)))
-		b.start(n)
-		if b.violation != nil {
-			t.Errorf("%d Saves survive: %v", survive, b.violation)
-		}
-		where := fmt.Sprintf("%v Saves survive: ", survive)
-		expect.Equal(t, where+"last applied index", n.applied, n.base())
-		if n.last() < 2 {
-			t.Errorf("%v Saves survive: the last index is %v, want at least 2", survive, n.last())
-		}
+		t.Run(fmt.Sprint(survive, " Saves survive"), func(t *testing.T) {
+			b := newBench(t, 3)
+			n := followerWithCommits(b, 2)
+			b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1, Entries: entries(3, 1, 1), Commit: 4})
+			b.compact(n, 4)
+			b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: 4, PrevTerm: 1, Entries: entries(5, 1), Commit: 5})
+			b.compact(n, 5)
+			b.crash(n, min(survive, len(n.saves)))
+			b.start(n)
+			expect.Equal(t, "last applied index after the restart, compared with the saved snapshot's", n.applied, n.base())
+			if n.last() < 2 {
+				t.Errorf("the last index after the restart is %v, want at least 2, which was durable before", n.last())
+			}
+		})
 	}
 }
 
@@ -118,11 +115,11 @@ func TestAFollowerThatIsFarBehindGetsTheSnapshotInChunks(t *testing.T) {
 		}
 		if m, ok := e.msg.(*raft.InstallSnapshot); ok {
 			sizes += fmt.Sprintf("%d ", len(m.Data))
-			if p := n.st.Peers[1]; far.applied == 0 && (p.State != raft.PeerSnapshot || p.Snapshot.Index != 4) {
-				t.Errorf("s1 sees s3 as %+v, want it to be receiving the snapshot at index 4", p)
-			}
-			if far.applied == 0 && far.st.Have != int(m.Offset)+len(m.Data) {
-				t.Errorf("s3 has %d bytes after a chunk at %d, want %v", far.st.Have, m.Offset, int(m.Offset)+len(m.Data))
+			if far.applied == 0 {
+				where := fmt.Sprintf("after the chunk at offset %d: ", m.Offset)
+				expect.Equal(t, where+"s3's replication state", n.st.Peers[1].State, raft.PeerSnapshot)
+				expect.Equal(t, where+"index of the snapshot being sent", n.st.Peers[1].Snapshot.Index, 4)
+				expect.Equal(t, where+"bytes that s3 has", far.st.Have, int(m.Offset)+len(m.Data))
 			}
 		}
 	}
@@ -131,7 +128,7 @@ func TestAFollowerThatIsFarBehindGetsTheSnapshotInChunks(t *testing.T) {
 		want += fmt.Sprintf("%d ", min(left, 16))
 	}
 	if sizes != want {
-		t.Errorf("s3 received chunks with the sizes %q, want %q", sizes, want)
+		t.Errorf("s3 received chunks of %q bytes, want %q", sizes, want)
 	}
 	b.fire(n, raft.TimerHeartbeat)
 	b.settle()
@@ -169,7 +166,7 @@ func sendingASnapshot(t *testing.T) (b *bench, leader, far *node) {
 		b.deliver(0, false)
 	}
 	if len(b.net) != 1 {
-		t.Fatalf("starting the snapshot transfer: the messages in flight are %+v, want only the first chunk", b.net)
+		t.Fatalf("starting the snapshot transfer: the messages in flight are %q, want only the first chunk", b.netTexts())
 	}
 	if leader.st.Peers[1].State != raft.PeerSnapshot {
 		t.Fatalf("starting the snapshot transfer: s3's replication state is %v, want %v", leader.st.Peers[1].State, raft.PeerSnapshot)
@@ -183,7 +180,7 @@ func TestASnapshotSurvivesLossDuplicationAndReordering(t *testing.T) {
 	var seen []envelope
 	for round := 0; far.applied == 0; round++ {
 		if round > 200 {
-			t.Fatal("s3 hasn't installed the snapshot after 200 rounds")
+			t.Fatalf("after 200 rounds, s3 has %d of the snapshot's %d bytes, want it installed", far.st.Have, len(b.states[4]))
 		}
 		switch {
 		case len(b.net) == 0: // all messages were lost
@@ -234,9 +231,9 @@ func TestANewLeaderSendsASnapshotOfItsOwn(t *testing.T) {
 		b.fire(n, raft.TimerHeartbeat)
 		b.settle()
 	}
-	expect.Equal(t, "s3's last applied index", far.applied, n.applied)
+	expect.Equal(t, "s3's last applied index, compared with the new leader's", far.applied, n.applied)
 	if n.applied < 5 {
-		t.Errorf("s2's last applied index is %v, want at least 5", n.applied)
+		t.Errorf("the new leader s2's last applied index is %v, want at least 5, its no-op", n.applied)
 	}
 }
 
@@ -303,7 +300,7 @@ func TestLeaderRepeatsNoChunkThatMayBeInFlight(t *testing.T) {
 		b.flush(far)
 	}
 	want := (len(b.states[4]) + 15) / 16
-	expect.Equal(t, "chunks sent", chunks, want)
+	expect.Equal(t, fmt.Sprintf("16-byte chunks sent for a %d-byte snapshot over a slow link", len(b.states[4])), chunks, want)
 	expect.Equal(t, "s3's last applied index", far.applied, 4)
 }
 
@@ -333,18 +330,18 @@ func TestFollowerThatHasNoChunkGetsTheLatestSnapshot(t *testing.T) {
 // Otherwise a transfer under writes would be followed by the next one, forever.
 func TestLeaderKeepsEntriesUpToTheSizeOfItsSnapshot(t *testing.T) {
 	for size, want := range map[int]raft.PeerState{100: raft.PeerSnapshot, 1 << 20: raft.PeerReplicate} {
-		b := newLimitedBench(t, raft.Limits{Batch: 1000})
-		n := b.elect(1)
-		for range 100 { // s3 replies, but its link is slow
-			b.propose(n, 100)
-			b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: n.last()})
-			b.flush(n)
-		}
-		b.step(n, &raft.Compact{Index: n.applied, State: make([]byte, size)})
-		b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-		if got := n.st.Peers[1].State; got != want {
-			t.Errorf("after a snapshot of %d bytes, s3's replication state is %v, want %v", size, got, want)
-		}
+		t.Run(fmt.Sprintf("%d-byte snapshot", size), func(t *testing.T) {
+			b := newLimitedBench(t, raft.Limits{Batch: 1000})
+			n := b.elect(1)
+			for range 100 { // s3 replies, but its link is slow
+				b.propose(n, 100)
+				b.give(n, 2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: n.last()})
+				b.flush(n)
+			}
+			b.step(n, &raft.Compact{Index: n.applied, State: make([]byte, size)})
+			b.give(n, 3, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+			expect.Equal(t, "replication state of s3, which lags by about 10,000 compacted entries", n.st.Peers[1].State, want)
+		})
 	}
 }
 
@@ -364,10 +361,10 @@ func TestAppendOfCompactedEntriesIsAcknowledged(t *testing.T) {
 		{3, nil, 3},
 	} {
 		b.give(n, 2, &raft.AppendEntries{Term: 1, PrevIndex: c.prev, PrevTerm: 1, Entries: entries(c.prev+1, c.terms...)})
-		m, ok := n.out.Sends[0].Msg.(*raft.AppendEntriesReply)
+		m, ok := b.firstSend(n).Msg.(*raft.AppendEntriesReply)
 		where := fmt.Sprintf("append after index %v: ", c.prev)
 		if !ok {
-			t.Fatalf("append after index %v: got %+v, want an AppendEntriesReply", c.prev, n.out.Sends[0].Msg)
+			t.Fatalf("append after index %v: got %+v, want an AppendEntriesReply", c.prev, b.firstSend(n).Msg)
 		}
 		expect.Equal(t, where+"success", m.Success, true)
 		expect.Equal(t, where+"acknowledged index", m.Index, c.last)
@@ -393,7 +390,7 @@ func TestASnapshotReplacesALogThatDisagrees(t *testing.T) {
 	expect.Equal(t, "Save's first index", s[0].From, 5)
 	expect.Len(t, "entries in the Save", s[0].Entries, 0)
 	expect.Equal(t, "saved snapshot's index", s[0].Snapshot.Index, 4)
-	expect.Equal(t, "Save that the reply waits for", n.out.Sends[0].After, s[0].Seq)
+	expect.Equal(t, "Save that the reply waits for", b.firstSend(n).After, s[0].Seq)
 	b.flush(n)
 	expect.Len(t, "entries on disk", n.log, 0)
 	expect.Equal(t, "snapshot index on disk", n.base(), 4)
@@ -425,12 +422,11 @@ func TestInstallingASnapshotKeepsALaterConfiguration(t *testing.T) {
 // leader has compacted all of these entries. Then no heartbeat can reveal the missing
 // entries. The same applies to a single append that later entries wait for.
 func TestAFollowerWithAFullWindowGetsASnapshot(t *testing.T) {
-	fullWindow(t, 1)
-	fullWindow(t, 8, "gather-small-appends")
+	t.Run("one append in flight", func(t *testing.T) { fullWindow(t, 1) })
+	t.Run("eight appends in flight", func(t *testing.T) { fullWindow(t, 8, "gather-small-appends") })
 }
 
 func fullWindow(t *testing.T, window int, off ...string) {
-	t.Helper()
 	b := newBench(t, 3, off...)
 	n, far := b.elect(1), b.nodes[2]
 	b.settle()
@@ -440,10 +436,10 @@ func fullWindow(t *testing.T, window int, off ...string) {
 		b.settle()
 	}
 	p := n.st.Peers[1]
-	expect.Equal(t, fmt.Sprintf("window %v, s3 down: s3's replication state", window), p.State, raft.PeerReplicate)
-	expect.Equal(t, fmt.Sprintf("window %v, s3 down: appends in flight to s3", window), p.InFlight, window)
+	expect.Equal(t, "s3's replication state while it's down", p.State, raft.PeerReplicate)
+	expect.Equal(t, "appends in flight to s3 while it's down", p.InFlight, window)
 	if p.Next > n.st.Commit {
-		t.Fatalf("window %v, s3 down: s3's next index is %v, want at most the commit index, %v", window, p.Next, n.st.Commit)
+		t.Fatalf("s3's next index is %v while it's down, want at most the commit index, %v", p.Next, n.st.Commit)
 	}
 	b.silence(n) // otherwise the leader keeps the entries for s3
 	b.compact(n, n.st.Commit)
@@ -455,53 +451,60 @@ func fullWindow(t *testing.T, window int, off ...string) {
 		b.fire(n, raft.TimerHeartbeat)
 		b.settle()
 	}
-	expect.Equal(t, fmt.Sprintf("window %v, s3 restarted: s3's last applied index", window), far.applied, n.st.Commit)
-	expect.Equal(t, fmt.Sprintf("window %v, s3 restarted: s3's replication state", window), n.st.Peers[1].State, raft.PeerReplicate)
+	expect.Equal(t, "s3's last applied index after its restart", far.applied, n.st.Commit)
+	expect.Equal(t, "s3's replication state after its restart", n.st.Peers[1].State, raft.PeerReplicate)
 }
 
 // The bench limits chunks to 16 bytes.
 func TestALargeSnapshotTakesABoundedNumberOfChunks(t *testing.T) {
 	for size, want := range map[int]int{10: 10, 17: 16, 64 * 16: 16, 64*16 + 1: 17, 100_000: 1563} {
-		b := newBench(t, 3)
-		n := b.elect(1)
-		b.crash(b.nodes[2], 0)
-		b.silence(n)
-		b.propose(n, 3)
-		b.settle()
-		b.step(n, &raft.Compact{Index: 4, State: make([]byte, size)})
-		b.flush(n)
-		far := b.nodes[2]
-		far.log = nil // as after the loss of its disk
-		b.start(far)
-		b.fire(n, raft.TimerHeartbeat)
-		got := -1
-		for len(b.net) > 0 && got < 0 {
-			if m, ok := b.net[0].msg.(*raft.InstallSnapshot); ok {
-				got = len(m.Data)
-				continue
+		t.Run(fmt.Sprintf("%d-byte snapshot", size), func(t *testing.T) {
+			b := newBench(t, 3)
+			n := b.elect(1)
+			b.crash(b.nodes[2], 0)
+			b.silence(n)
+			b.propose(n, 3)
+			b.settle()
+			b.step(n, &raft.Compact{Index: 4, State: make([]byte, size)})
+			b.flush(n)
+			far := b.nodes[2]
+			far.log = nil // as after the loss of its disk
+			b.start(far)
+			b.fire(n, raft.TimerHeartbeat)
+			got := -1
+			for len(b.net) > 0 && got < 0 {
+				if m, ok := b.net[0].msg.(*raft.InstallSnapshot); ok {
+					got = len(m.Data)
+					continue
+				}
+				b.deliver(0, false)
+				for _, n := range b.nodes {
+					b.flush(n)
+				}
 			}
-			b.deliver(0, false)
-			for _, n := range b.nodes {
-				b.flush(n)
+			if got < 0 {
+				t.Fatal("s1 sent s3 no chunk, want the snapshot")
 			}
-		}
-		expect.Equal(t, fmt.Sprintf("size of the first chunk of a %v-byte snapshot", size), got, want)
+			expect.Equal(t, "bytes in the first chunk (up to 16, or a 64th of a large snapshot)", got, want)
+		})
 	}
 }
 
 func TestSnapshotStartsOnceTheNextEntryIsCompacted(t *testing.T) {
 	for _, off := range [][]string{nil, {"gather-small-appends"}} {
-		b := newBench(t, 3, off...)
-		n := b.elect(1)
-		b.crash(b.nodes[1], 0)
-		for n.last() < n.st.Peers[0].Next {
+		t.Run(rulesName(off), func(t *testing.T) {
+			b := newBench(t, 3, off...)
+			n := b.elect(1)
+			b.crash(b.nodes[1], 0)
+			for n.last() < n.st.Peers[0].Next {
+				b.propose(n, 1)
+				b.settle()
+			}
+			b.silence(n)
+			b.compact(n, n.last())
 			b.propose(n, 1)
-			b.settle()
-		}
-		b.silence(n)
-		b.compact(n, n.last())
-		b.propose(n, 1)
-		expect.Equal(t, fmt.Sprint("s2's replication state without ", off), n.st.Peers[0].State, raft.PeerSnapshot)
+			expect.Equal(t, "s2's replication state after the compaction", n.st.Peers[0].State, raft.PeerSnapshot)
+		})
 	}
 }
 
@@ -521,7 +524,7 @@ func TestReplacedEntriesDoNotMakeASnapshotDurable(t *testing.T) {
 	b.give(n, 3, &raft.AppendEntries{Term: 2}) // so that the reply needn't wait for the term
 	b.flush(n)
 	b.give(n, 3, &raft.InstallSnapshot{Term: 2, LastIndex: 3, LastTerm: 2})
-	expect.Equal(t, "Save that the reply waits for", n.out.Sends[0].After, n.out.Saves[0].Seq)
+	expect.Equal(t, "Save that the reply waits for", b.firstSend(n).After, b.firstSave(n).Seq)
 	b.flush(n)
 	expect.Equal(t, "last durable Save", n.st.DurableSave, n.seq)
 }

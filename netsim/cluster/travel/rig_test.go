@@ -28,14 +28,16 @@ func must(t testing.TB, step string, err error) {
 func equal[T comparable](t testing.TB, what string, got, want T) {
 	t.Helper()
 	if got != want {
-		t.Fatalf("%s: got %v, want %v", what, got, want)
+		t.Fatalf("%s: got %+v, want %+v", what, got, want)
 	}
 }
 
 func parse(t testing.TB, text string) *script.Scenario {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "test")
-	must(t, "parsing the scenario", err)
+	if err != nil {
+		t.Fatalf("parsing the scenario: %v\n%s", err, text)
+	}
 	return sc
 }
 

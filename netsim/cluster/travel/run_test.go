@@ -21,13 +21,15 @@ func lines(r *Run) string {
 	return strings.Join(list, ", ")
 }
 
-func TestAnActionInThePastStartsAFuture(t *testing.T) {
+func TestAnActionInThePastStartsAFutureThatCanBeComparedRenamedAndDeleted(t *testing.T) {
 	r := play(open(t, "at 3s heal"), 2*second)
 	act(t, r, "crash s3")
 	old, digest := r.Current(), goTo(r, 4*second)
 	goTo(r, second)
 	equal(t, "steps saved with the playhead in the past", lines(r), "crash s3, heal")
-	equal(t, "the saved file needs no format line", strings.HasPrefix(written(t, r.Scenario()), "servers"), true)
+	if text := written(t, r.Scenario()); !strings.HasPrefix(text, "servers") {
+		t.Fatalf("a run with one future needs no format line: want its file to start with \"servers\", got:\n%s", text)
+	}
 	fork := r.Now()
 	act(t, r, "pause s1 s2")
 	next := r.Current()
@@ -37,16 +39,16 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 	goTo(r, 5*second)
 	c, err := r.Compare(old, next)
 	must(t, "comparing the old and the new future", err)
-	equal(t, "first difference", c.First.What, fmt.Sprint("event ", fork.Events+1))
+	equal(t, "first difference between the old and the new future", c.First.What, fmt.Sprint("event ", fork.Events+1))
 	if !slices.ContainsFunc(c.Differences, func(d Difference) bool { return d.What == "state of S3" && d.A == "crashed" }) {
-		t.Errorf("differences: %v, want S3 crashed in the old future", c.Differences)
+		t.Errorf("the futures differ in %+v, want \"state of S3\" with A (the old future) crashed", c.Differences)
 	}
 	r.Switch(old)
 	r.head.finishSeek()
-	equal(t, "digest after switching back to the old future", r.Session().Digest(), digest)
+	equal(t, "the old future's digest after switching back, compared with before the fork", r.Session().Digest(), digest)
 	equal(t, "the new future's name", r.Name(next), "what if S1 and S2 had paused at 1s, and S3 had not crashed at 2s")
 	must(t, "renaming the new future", r.Rename(next, " slow "))
-	equal(t, "name after Rename", r.Name(next), "slow")
+	equal(t, `name after Rename(" slow "), which trims spaces`, r.Name(next), "slow")
 	if r.Rename(old, "slow") == nil {
 		t.Error("Rename accepts another future's name, want an error")
 	}
@@ -73,7 +75,9 @@ func TestUndoMovesActionsToAnotherFuture(t *testing.T) {
 	act(t, r, "crash s3")
 	act(t, r, "crash s4")
 	play(r, 5*second)
-	equal(t, "results of three Undos after two actions", fmt.Sprint(r.Undo(), r.Undo(), r.Undo()), "true true false")
+	equal(t, "Undo of `crash s4` succeeds", r.Undo(), true)
+	equal(t, "Undo of `crash s3` succeeds", r.Undo(), true)
+	equal(t, "Undo with no action left succeeds", r.Undo(), false)
 	equal(t, "playhead after undoing both actions", r.Now(), before)
 	equal(t, "number of futures (one with the actions, one without)", len(r.tree.futures), 2)
 	equal(t, "name of the future with the undone actions", r.Name(r.tree.futures[0]), "what if S3 had crashed at 1s, and S4 had crashed at 1s")
@@ -102,13 +106,13 @@ func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
 		r.SeekNotable(true)
 		r.head.finishSeek()
 	}
-	if len(events) < 7 { // the start, two elections, three commits, the crash
-		t.Fatalf("notable events: %v, want at least 7", events)
+	if len(events) < 7 {
+		t.Fatalf("seeking forward stopped at the events %v, want at least 7: the start, two elections, three commits and the crash", events)
 	}
 	for _, want := range slices.Backward(events) {
 		r.SeekNotable(false)
 		r.head.finishSeek()
-		equal(t, "notable event on the way back", r.Now().Events, want)
+		equal(t, fmt.Sprint("event reached by seeking back through ", events), r.Now().Events, want)
 	}
 }
 
@@ -116,7 +120,9 @@ func TestASeekShowsProgressAndCanBeCancelled(t *testing.T) {
 	r := open(t, "for 0")
 	r.SeekEvent(1001)
 	r.Work(250)
-	equal(t, "Seeking()'s progress and flag after 250 events", fmt.Sprint(r.Seeking()), "250 true")
+	permille, seeking := r.Seeking()
+	equal(t, "still seeking after 250 of 1000 events", seeking, true)
+	equal(t, "progress in permille after 250 of 1000 events", permille, 250)
 	r.Cancel()
 	r.head.finishSeek()
 	r.Extend(2 * second)
@@ -130,7 +136,7 @@ func TestCopyReplaysTheCurrentFuture(t *testing.T) {
 	act(t, r, "crash s1")
 	want := goTo(r, 7*second)
 	s := r.Copy(func(s *cluster.Session) bool { return s.Now() < 4*second })
-	equal(t, "event at which the copy starts", s.Events(), lastingEvery)
+	equal(t, "event at which the copy starts (the last checkpoint before 4s)", s.Events(), lastingEvery)
 	s.AdvanceTo(7 * second)
 	equal(t, "the copy's digest at 7s, compared with the run's", s.Digest(), want)
 }
@@ -145,8 +151,8 @@ func TestFuturesNestUpToTheLimit(t *testing.T) {
 	}
 	want := goTo(r, 6*second)
 	r = open(t, written(t, r.Scenario()))
-	equal(t, "digest after saving and reopening", goTo(r, 6*second), want)
-	equal(t, "digest of an uninterrupted run", straight(t, r.Scenario(), 6*second), want)
+	equal(t, "digest at 6s after saving and reopening, compared with the original's", goTo(r, 6*second), want)
+	equal(t, "an uninterrupted run's digest at 6s, compared with the deepest future's", straight(t, r.Scenario(), 6*second), want)
 	equal(t, "nesting depth of the current future", r.Current().depth(), script.MaxFutures)
 	goTo(r, second)
 	_, err := r.Act(script.Heal{})
@@ -160,14 +166,18 @@ func TestAMillionActionsAreRefused(t *testing.T) {
 
 func TestASavedRunHasTheSameEvents(t *testing.T) {
 	for _, text := range []string{"for 0", "for 0\nloss 5%\nfaults crash", "for 5s\nloss 5%\nfaults crash", "faults pause", "at 4s put c5 x 1"} {
-		r := play(open(t, text), 3*second) // a run of 5 s is healed now
-		act(t, r, "heal")
-		act(t, r, "clients 2")
-		want := goTo(r, 9*second)
-		goTo(r, second)
-		sc := parse(t, written(t, r.Saved()))
-		equal(t, fmt.Sprintf("%q: the saved length %v is at least 9s", text, sc.Config.For), netsim.Time(sc.Config.For) >= 9*second, true)
-		equal(t, fmt.Sprintf("digest of the saved run %q", text), straight(t, sc, 9*second), want)
+		t.Run(strings.ReplaceAll(text, "\n", "; "), func(t *testing.T) {
+			r := play(open(t, text), 3*second) // a run of 5 s is healed now
+			act(t, r, "heal")
+			act(t, r, "clients 2")
+			want := goTo(r, 9*second)
+			goTo(r, second)
+			sc := parse(t, written(t, r.Saved()))
+			if netsim.Time(sc.Config.For) < 9*second {
+				t.Fatalf("the saved run lasts %v, want at least the 9s that were played", sc.Config.For)
+			}
+			equal(t, "the saved run's digest at 9s, compared with the original's", straight(t, sc, 9*second), want)
+		})
 	}
 }
 
@@ -192,6 +202,9 @@ func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 	for i := range 2 {
 		goTo(r, 0)
 		equal(t, fmt.Sprintf("play %d: Advance went past the violation", i+1), r.Advance(3*second, unlimited), false)
+		if len(r.Session().Judge().Violations()) == 0 {
+			t.Fatalf("play %d stopped at %v without a violation, want Figure 8's", i+1, r.Now().At)
+		}
 		equal(t, fmt.Sprintf("play %d: the playhead's event, compared with the violation's", i+1), r.Now().Events, r.Session().Judge().Violations()[0].Event)
 	}
 }
@@ -199,22 +212,24 @@ func TestPlayStopsAtAViolationEachTime(t *testing.T) {
 // The files in testdata stand for those that users have saved. Do not change them.
 func TestSavedFilesKeepOpening(t *testing.T) {
 	for _, name := range []string{"format2-free-play.txt", "format2-faults.txt"} {
-		text, err := os.ReadFile("testdata/" + name)
-		must(t, "reading the saved file", err)
-		r := open(t, string(text))
-		equal(t, name+" saved again", written(t, r.Scenario()), string(text))
-		r.Survey(unlimited)
-		// Event numbers and digests change with the machines. Times do not.
-		sc := parse(t, string(text))
-		for i, f := range r.Futures() {
-			saved := sc.Futures[i]
-			equal(t, fmt.Sprintf("%s: end of future %d", name, i+1), f.End().At, saved.Until)
-			r.Switch(f)
-			equal(t, fmt.Sprintf("%s: digest of future %d", name, i+1), goTo(r, saved.Until), straight(t, &script.Scenario{Config: sc.Config, Steps: saved.Steps}, saved.Until))
-			for _, st := range saved.Steps {
-				equal(t, fmt.Sprintf("%s: %q was performed", name, st), st.In(r.Session().Scenario().Steps), st.At <= saved.Until)
+		t.Run(name, func(t *testing.T) {
+			text, err := os.ReadFile("testdata/" + name)
+			must(t, "reading the saved file", err)
+			r := open(t, string(text))
+			equal(t, "text after opening and saving again", written(t, r.Scenario()), string(text))
+			r.Survey(unlimited)
+			// Event numbers and digests change with the machines. Times do not.
+			sc := parse(t, string(text))
+			for i, f := range r.Futures() {
+				saved := sc.Futures[i]
+				equal(t, fmt.Sprint("end of future ", i+1), f.End().At, saved.Until)
+				r.Switch(f)
+				equal(t, fmt.Sprintf("future %d's digest, compared with an uninterrupted run's", i+1), goTo(r, saved.Until), straight(t, &script.Scenario{Config: sc.Config, Steps: saved.Steps}, saved.Until))
+				for _, st := range saved.Steps {
+					equal(t, fmt.Sprintf("future %d performed %q by its end at %v", i+1, st, saved.Until), st.In(r.Session().Scenario().Steps), st.At <= saved.Until)
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -224,24 +239,26 @@ func TestCheckpointsStayWithinTheirMemoryBudget(t *testing.T) {
 	r.checkpoints.budget = 2 << 20
 	play(r, 90*second)
 	r.SeekEvent(r.Now().Events - 1)
-	equal(t, "the first step back finishes within lastingEvery events", r.Work(lastingEvery), true)
+	equal(t, fmt.Sprintf("the first step back replays at most %d events", lastingEvery), r.Work(lastingEvery), true)
 	r.SeekEvent(r.Now().Events - 1)
-	equal(t, "the second step back finishes within nearEvery events", r.Work(nearEvery), true)
+	equal(t, fmt.Sprintf("the second step back replays at most %d events", nearEvery), r.Work(nearEvery), true)
 	if held := release(r); held > r.checkpoints.budget*5/4 {
 		t.Errorf("checkpoints hold %d bytes, want at most a quarter more than the budget of %d", held, r.checkpoints.budget)
 	}
 }
 
 func TestShowLeavesTheRunUnchangedIfItRefusesTheTitle(t *testing.T) {
-	for _, title := range []string{"taken", " taken ", strings.Repeat("x", script.MaxName+1)} {
-		r := play(open(t, "for 0"), second)
-		must(t, "naming the first future", r.Rename(r.Current(), "taken"))
-		before := r.Now()
-		steps := []script.Step{{At: second, Action: script.Heal{}}, {At: 2 * second, Action: script.Heal{}}}
-		if err := r.Show(&cluster.Demo{Title: title, Steps: steps}); err == nil {
-			t.Errorf("Show accepts the title %q, want an error", title)
-		}
-		equal(t, fmt.Sprintf("after refusing the title %q: number of futures", title), len(r.Futures()), 1)
-		equal(t, fmt.Sprintf("after refusing the title %q: position", title), r.Now(), before)
+	for name, title := range map[string]string{"in use": "taken", "in use once trimmed": " taken ", "too long": strings.Repeat("x", script.MaxName+1)} {
+		t.Run(name, func(t *testing.T) {
+			r := play(open(t, "for 0"), second)
+			must(t, "naming the first future", r.Rename(r.Current(), "taken"))
+			before := r.Now()
+			steps := []script.Step{{At: second, Action: script.Heal{}}, {At: 2 * second, Action: script.Heal{}}}
+			if err := r.Show(&cluster.Demo{Title: title, Steps: steps}); err == nil {
+				t.Errorf("Show accepts the title %q, want an error", title)
+			}
+			equal(t, "number of futures after the refusal", len(r.Futures()), 1)
+			equal(t, "playhead after the refusal", r.Now(), before)
+		})
 	}
 }

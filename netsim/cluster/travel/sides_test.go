@@ -1,7 +1,7 @@
 package travel
 
 import (
-	"fmt"
+	"strings"
 	"testing"
 )
 
@@ -18,12 +18,14 @@ func TestAnUndonePartitionIsNamedByItsChange(t *testing.T) {
 		{[]string{first, "partition s1 s3 c1 | s2 s4 s5 c2"}, "the partition had changed"},
 		{[]string{"isolate s1", "partition s1 s2 | s3 s4 s5"}, "the partition had changed"},
 	} {
-		r := play(open(t, "clients 2"), second)
-		for _, line := range c.lines {
-			act(t, r, line)
-		}
-		old := r.Current()
-		equal(t, fmt.Sprintf("Undo succeeds after %q", c.lines), r.Undo(), true)
-		equal(t, fmt.Sprintf("name after undoing the last of %q", c.lines), r.Name(old), "what if "+c.want)
+		t.Run(strings.Join(c.lines, "; "), func(t *testing.T) {
+			r := play(open(t, "clients 2"), second)
+			for _, line := range c.lines {
+				act(t, r, line)
+			}
+			old := r.Current()
+			equal(t, "Undo of the last partition succeeds", r.Undo(), true)
+			equal(t, "name of the future that keeps the undone partition", r.Name(old), "what if "+c.want)
+		})
 	}
 }
