@@ -130,7 +130,7 @@ func TestCheckersReportEachBrokenNode(t *testing.T) {
 				t.Fatalf("want a violation of %s, got %s", g.property, describeVerdict(v))
 			}
 			if text := first(v, g.property).Text; !strings.Contains(text, g.text) {
-				t.Errorf("the violation's text is %q, want %q in it", text, g.text)
+				t.Errorf("the first violation of %s says %q, want %q in it", g.property, text, g.text)
 			}
 			if v.Safety {
 				t.Errorf("the verdict has Safety true, want false after a violation of %s", g.property)
@@ -139,7 +139,7 @@ func TestCheckersReportEachBrokenNode(t *testing.T) {
 	}
 }
 
-func TestEveryCheckerCatchesABrokenMachine(t *testing.T) {
+func TestEveryPropertyHasARuleOrBrokenNodeThatTestsIt(t *testing.T) {
 	caught := map[check.Property]bool{}
 	for _, r := range rules() {
 		if r.Kind != raft.Cost {
@@ -151,11 +151,11 @@ func TestEveryCheckerCatchesABrokenMachine(t *testing.T) {
 	}
 	for _, p := range properties {
 		if !caught[p] {
-			t.Errorf("no disabled rule or broken node violates %s, want one for each property", p)
+			t.Errorf("no rule defends %q and no node in the table guilty violates it, want one to show that its checker can fail", p)
 		}
 		delete(caught, p)
 	}
 	for p := range caught {
-		t.Errorf("a rule or broken node names the property %q, which is missing in properties", p)
+		t.Errorf("a rule or broken node names the property %q, want it in this file's list of properties too", p)
 	}
 }

@@ -314,7 +314,7 @@ func TestEachCostRuleKeepsItsCostWithinALimit(t *testing.T) {
 			t.Parallel()
 			p, ok := prices[rule.Name]
 			if !ok {
-				t.Fatal("nothing here shows what a run costs without this rule: give it an entry in prices")
+				t.Fatal("this optimisation has no entry in the table prices; add a run that costs more without it")
 			}
 			with := p.bill(t)
 			without := p.bill(t, rule.Name)
@@ -323,13 +323,13 @@ func TestEachCostRuleKeepsItsCostWithinALimit(t *testing.T) {
 				t.Errorf("%s, with the rule: got %d, want 0 to %d", p.what, with, p.most)
 			}
 			if without <= p.most {
-				t.Errorf("%s, without the rule: got %d, want more than %d", p.what, without, p.most)
+				t.Errorf("%s, without the rule: got %d, want more than %d, to show that the rule saves something", p.what, without, p.most)
 			}
 		})
 	}
 	for name := range prices {
 		if !isRule(name, raft.Cost) {
-			t.Errorf("prices has an entry for %s, which is not a rule of cost", name)
+			t.Errorf("prices has an entry for %s, want only rules of the kind raft.Cost", name)
 		}
 	}
 }
@@ -351,14 +351,14 @@ func (p *price) bill(t *testing.T, without ...string) int {
 	var err error
 	b.s, err = cluster.Open(ours(), &script.Scenario{Config: cfg, Steps: steps}, cluster.Options{Trace: -1, Observe: b.observe})
 	if err != nil {
-		t.Fatalf("opening the run without the rules %v: %v", without, err)
+		t.Fatalf("opening the run with the disabled rules %v: %v", without, err)
 	}
 	n := p.count(b)
 	if v := b.s.Final(); !v.OK() {
-		t.Errorf("without %v: want no violation, got %s", without, describeVerdict(v))
+		t.Errorf("run with the disabled rules %v: want no violation, got %s", without, describeVerdict(v))
 	}
 	if skipped := b.s.Skipped(); len(skipped) > 0 {
-		t.Errorf("without %v: the step %v was skipped, want all performed: %v", without, skipped[0].Step.Action, skipped[0].Err)
+		t.Errorf("run with the disabled rules %v: the step %v was skipped, want all performed: %v", without, skipped[0].Step.Action, skipped[0].Err)
 	}
 	return n
 }

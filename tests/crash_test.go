@@ -61,7 +61,7 @@ func TestCrashesBetweenAnyTwoSavesLoseNothing(t *testing.T) {
 		if branches, err := betweenSaves(t, code); err != nil {
 			t.Error(err)
 		} else if branches < 200 {
-			t.Errorf("tried %d crashes, want at least 200", branches)
+			t.Errorf("tried only %d crashes (two after each save), want at least 200 for enough coverage", branches)
 		}
 	})
 }
@@ -72,6 +72,6 @@ func TestCrashesBetweenSavesRevealANonAtomicSnapshot(t *testing.T) {
 	slow.Test(t, "repeats a run with a crash after each save")
 	t.Parallel()
 	if branches, err := betweenSaves(t, ours(), "snapshot-with-state", "gather-small-appends"); err == nil {
-		t.Errorf("without snapshot-with-state, all %d crashes passed, want a violation", branches)
+		t.Errorf("without snapshot-with-state, none of %d crashes caused a violation, want one from a partly saved snapshot", branches)
 	}
 }

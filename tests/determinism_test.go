@@ -49,7 +49,7 @@ func runTo(s *cluster.Session, at time.Duration) {
 
 // state returns the values that are equal in two equal runs.
 func state(s *cluster.Session) string {
-	return fmt.Sprintf("%v, %d events, digest %016x, state %016x, %+v",
+	return fmt.Sprintf("time %v, %d events, run digest %016x, state digest %016x, stats %+v",
 		s.Now(), s.Events(), s.Digest(), netsim.Digest(s.AppendState(nil)), s.Stats())
 }
 
@@ -103,7 +103,7 @@ func TestObservingARunDoesNotChangeIt(t *testing.T) {
 		s.Choices(nil)
 	}
 	runTo(s, s.Config().For)
-	expect.Equal(t, "final state of the observed run", state(s), state(want))
+	expect.DeepEqual(t, "final state of the observed run, against the same run unobserved", state(s), state(want))
 	if seen < int(s.Events())-2 { // the observer was added after the start
 		t.Errorf("the observer saw %d of %d events, want all but at most 2", seen, s.Events())
 	}
@@ -111,39 +111,41 @@ func TestObservingARunDoesNotChangeIt(t *testing.T) {
 
 func TestCloneIsEqualAndIndependent(t *testing.T) {
 	eachNode(t, func(t *testing.T, code cluster.Code) {
-		for _, cfg := range []script.Config{everything(5), lockstep(5)} {
-			want := openSession(t, code, cfg)
-			runTo(want, cfg.For)
+		for name, cfg := range map[string]script.Config{"all faults": everything(5), "simultaneous events": lockstep(5)} {
+			t.Run(name, func(t *testing.T) {
+				want := openSession(t, code, cfg)
+				runTo(want, cfg.For)
 
-			s := openSession(t, code, cfg)
-			var clones []*cluster.Session
-			for i := range slow.Count(4, 8) {
-				// Stop not only at round times, but also between simultaneous events.
-				runTo(s, cfg.For*time.Duration(i)/8)
-				for range i * 7 {
-					s.Step()
+				s := openSession(t, code, cfg)
+				var clones []*cluster.Session
+				for i := range slow.Count(4, 8) {
+					// Stop not only at round times, but also between simultaneous events.
+					runTo(s, cfg.For*time.Duration(i)/8)
+					for range i * 7 {
+						s.Step()
+					}
+					clones = append(clones, s.Clone())
 				}
-				clones = append(clones, s.Clone())
-			}
-			// Run the clones first, the newest before the oldest. One of them gets an additional
-			// action.
-			astray := clones[3].Clone()
-			if _, err := astray.Do("crash all"); err != nil {
-				t.Fatalf("run of %v: crashing all servers of a clone: %v", cfg.For, err)
-			}
-			runTo(astray, cfg.For)
-			for i := len(clones) - 1; i >= 0; i-- {
-				runTo(clones[i], cfg.For)
-				expect.Equal(t, fmt.Sprintf("run of %v: final state of clone %d", cfg.For, i), state(clones[i]), state(want))
-				if got, want := fmt.Sprintf("%+v", clones[i].Final()), fmt.Sprintf("%+v", want.Final()); got != want {
-					t.Errorf("run of %v: verdict of clone %d:\n got %s\nwant %s", cfg.For, i, got, want)
+				// Run the clones first, the newest before the oldest. One of them gets an additional
+				// action.
+				astray := clones[3].Clone()
+				if _, err := astray.Do("crash all"); err != nil {
+					t.Fatalf("crashing all servers of a clone: %v", err)
 				}
-			}
-			runTo(s, cfg.For)
-			expect.Equal(t, fmt.Sprintf("run of %v: final state of the original after its clones ran", cfg.For), state(s), state(want))
-			if state(astray) == state(want) {
-				t.Errorf("run of %v: a clone in which all servers crashed ends like the others, want another state", cfg.For)
-			}
+				runTo(astray, cfg.For)
+				for i := len(clones) - 1; i >= 0; i-- {
+					runTo(clones[i], cfg.For)
+					expect.DeepEqual(t, fmt.Sprintf("final state of clone %d, against a run without clones", i), state(clones[i]), state(want))
+					if got, want := fmt.Sprintf("%+v", clones[i].Final()), fmt.Sprintf("%+v", want.Final()); got != want {
+						t.Errorf("verdict of clone %d, against a run without clones:\n got %s\nwant %s", i, got, want)
+					}
+				}
+				runTo(s, cfg.For)
+				expect.DeepEqual(t, "final state of the original after its clones ran, against a run without clones", state(s), state(want))
+				if state(astray) == state(want) {
+					t.Error("a clone in which all servers crashed ends like the others, want another state")
+				}
+			})
 		}
 	})
 }
@@ -157,7 +159,7 @@ var hands = []string{
 }
 
 func TestReplayingAJournalReproducesTheRun(t *testing.T) {
-	for name, cfg := range map[string]script.Config{"everything": everything(6), "lockstep": lockstep(6), "quiet": script.DefaultConfig()} {
+	for name, cfg := range map[string]script.Config{"all faults": everything(6), "simultaneous events": lockstep(6), "quiet": script.DefaultConfig()} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			if cfg.For > 6*time.Second {
@@ -181,9 +183,9 @@ func TestReplayingAJournalReproducesTheRun(t *testing.T) {
 			runTo(s, 6*time.Second)
 
 			if again := replayed(t, ours(), s); state(again) != state(s) {
-				t.Errorf("final state of the replay:\n got %s\nwant %s", state(again), state(s))
+				t.Errorf("final state of the replay, against the original run:\n got %s\nwant %s", state(again), state(s))
 			} else if n := len(again.Scenario().Steps); n < 20 {
-				t.Errorf("the journal has %d steps, want at least 20", n)
+				t.Errorf("the journal has %d steps after %d manual actions, want at least 20", n, len(hands))
 			}
 		})
 	}
@@ -216,15 +218,17 @@ func replayed(t *testing.T, code cluster.Code, s *cluster.Session) *cluster.Sess
 func TestClonesAndJournalsReproduceChaoticRuns(t *testing.T) {
 	eachNode(t, func(t *testing.T, code cluster.Code) {
 		for i := range uint64(max(*hunt/15, 1)) {
-			cfg, steps := chaos(*firstSeed + i)
-			s := openSession(t, code, cfg, steps...)
-			runTo(s, cfg.For/3)
-			clone := s.Clone()
-			runTo(clone, cfg.For)
-			runTo(s, cfg.For)
-			expect.Equal(t, fmt.Sprintf("seed %d: final state of the clone", cfg.Seed), state(clone), state(s))
-			expect.Equal(t, fmt.Sprintf("seed %d: final state of the replay", cfg.Seed), state(replayed(t, code, s)), state(s))
-			expect.Equal(t, fmt.Sprintf("seed %d: final state of the clone's replay", cfg.Seed), state(replayed(t, code, clone)), state(s))
+			t.Run(fmt.Sprint("seed ", *firstSeed+i), func(t *testing.T) {
+				cfg, steps := chaos(*firstSeed + i)
+				s := openSession(t, code, cfg, steps...)
+				runTo(s, cfg.For/3)
+				clone := s.Clone()
+				runTo(clone, cfg.For)
+				runTo(s, cfg.For)
+				expect.DeepEqual(t, "final state of the clone, against the original run", state(clone), state(s))
+				expect.DeepEqual(t, "final state of the replay, against the original run", state(replayed(t, code, s)), state(s))
+				expect.DeepEqual(t, "final state of the clone's replay, against the original run", state(replayed(t, code, clone)), state(s))
+			})
 		}
 	})
 }

@@ -47,7 +47,7 @@ func TestSuitesDetectMissingRules(t *testing.T) {
 			t.Parallel()
 			test, ok := suite.Named(tc.test)
 			if !ok {
-				t.Fatalf("there is no test %s", tc.test)
+				t.Fatalf("package suite has no test named %s", tc.test)
 			}
 			test.Without = []string{tc.rule}
 			failure := firstFailingRun(t, &test)
@@ -74,7 +74,7 @@ func TestSuitesDetectMissingRules(t *testing.T) {
 			if len(failure.Violations) > 0 {
 				got = got[:min(len(got), len(failure.Violations))]
 			}
-			expect.Equal(t, "violations in the saved scenario", fmt.Sprint(got), fmt.Sprint(failure.Violations))
+			expect.DeepEqual(t, fmt.Sprintf("seed %d: violations in the replayed scenario, against the original failure", failure.Seed), fmt.Sprint(got), fmt.Sprint(failure.Violations))
 		})
 	}
 }
@@ -92,14 +92,14 @@ func firstFailingRun(t *testing.T, test *suite.Test) *suite.Failure {
 			t.Fatalf("running seed %d: %v", seed, err)
 		}
 	}
-	t.Fatal("the test passed on each of ten seeds, want a failure")
+	t.Fatalf("%s passed on seeds 1 to 10 without the rules %v, want a failure", test.Name, test.Without)
 	return nil
 }
 
 func TestTheTwelveLastAsLongAsTheCourse(t *testing.T) {
 	tests := suite.Tests()
 	if len(tests) != 12 {
-		t.Fatalf("there are %d tests, want 12", len(tests))
+		t.Fatalf("suite.Tests returns %d tests, want 12", len(tests))
 	}
 	var least time.Duration
 	for i := range tests {
@@ -107,7 +107,7 @@ func TestTheTwelveLastAsLongAsTheCourse(t *testing.T) {
 	}
 	// The course's own tests take 205 to 230 s in real time.
 	if least < 214*time.Second {
-		t.Errorf("the minimum lengths of the twelve tests add up to %v of virtual time, want at least 214s", least)
+		t.Errorf("the minimum lengths of the twelve tests add up to %v of virtual time, want at least 3m34s, about as long as the course's own tests", least)
 	}
 }
 

@@ -87,16 +87,17 @@ func TestRandomRunsWithRandomFaults(t *testing.T) {
 		t.Logf("%d runs from seed %d: %d operations; linearizability unknown in %d, progress in %d",
 			*hunt, *firstSeed, operations.Load(), unknown.Load(), still.Load())
 		// A hunt with too many unknown verdicts would be useless.
-		if n := uint64(*hunt); n >= 100 && (unknown.Load() > n/50 || still.Load() > n/50) {
-			t.Errorf("of %d runs, linearizability is unknown in %d and progress in %d, want at most %d each",
-				n, unknown.Load(), still.Load(), n/50)
+		for property, undecided := range map[string]uint64{"linearizability": unknown.Load(), "progress": still.Load()} {
+			if n := uint64(*hunt); n >= 100 && undecided > n/50 {
+				t.Errorf("the checkers couldn't decide %s in %d of %d runs, want at most %d (2%%)", property, undecided, n, n/50)
+			}
 		}
 	})
 }
 
 // describeVerdict describes a verdict in words.
 func describeVerdict(v check.Verdict) string {
-	text := fmt.Sprintf("safety %t, exactly once %t, linearizable %s, progress %s", v.Safety, v.ExactlyOnce, v.Linearizable, v.Progress)
+	text := fmt.Sprintf("the verdict (safe: %t, exactly once: %t, linearizable: %s, progress: %s)", v.Safety, v.ExactlyOnce, v.Linearizable, v.Progress)
 	for i, one := range v.Violations {
 		if i == 5 {
 			return text + fmt.Sprintf("\n  and %d more", len(v.Violations)-i)
@@ -111,7 +112,7 @@ func saveScenario(t testing.TB, s *cluster.Session) string {
 	t.Helper()
 	name, err := suite.Store(s.Scenario(), "hunt")
 	if err != nil {
-		return err.Error()
+		return "not saved: " + err.Error()
 	}
 	return name
 }

@@ -12,7 +12,7 @@ import (
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if err := selectTwelve(); err != nil {
-		log.Fatal(err)
+		log.Fatalf("applying -twelve: %v", err)
 	}
 	suite.Main(m)
 }

@@ -19,32 +19,34 @@ func TestReplyToAnOldTermEchoesNothingFromTheRequest(t *testing.T) {
 		"core": core.New, "second": secondnode.Implementation().New, "reference": referencenode.Node().New,
 	}
 	for name, newNode := range rafts {
-		r := rand.New(rand.NewPCG(1, 1))
-		replies := 0
-		for range 500 {
-			node := newNode()
-			var out raft.Effects
-			node.Step(&raft.Start{
-				ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: raft.HardState{Term: current},
-				Log: []raft.Entry{{Term: 1, Index: 1}, {Term: 2, Index: 2}, {Term: 2, Index: 3}}[:r.IntN(4)],
-			}, &out)
-			if name == "core" { // it ignores vote requests after a restart
-				node.Step(&raft.TimerFired{Key: raft.TimerStickiness}, &out)
-			}
-			old := 1 + raft.Term(r.IntN(current-1))
-			request, want := oldRequest(r, old, current)
-			out.Reset()
-			node.Step(&raft.Deliver{From: 2, Msg: request}, &out)
-			for _, send := range out.Sends {
-				replies++
-				if !reflect.DeepEqual(send.Msg, want) {
-					t.Fatalf("%s answers %T%+v with %+v, want %+v", name, request, request, send.Msg, want)
+		t.Run(name, func(t *testing.T) {
+			r := rand.New(rand.NewPCG(1, 1))
+			replies := 0
+			for range 500 {
+				node := newNode()
+				var out raft.Effects
+				node.Step(&raft.Start{
+					ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: raft.HardState{Term: current},
+					Log: []raft.Entry{{Term: 1, Index: 1}, {Term: 2, Index: 2}, {Term: 2, Index: 3}}[:r.IntN(4)],
+				}, &out)
+				if name == "core" { // it ignores vote requests after a restart
+					node.Step(&raft.TimerFired{Key: raft.TimerStickiness}, &out)
+				}
+				old := 1 + raft.Term(r.IntN(current-1))
+				request, want := oldRequest(r, old, current)
+				out.Reset()
+				node.Step(&raft.Deliver{From: 2, Msg: request}, &out)
+				for _, send := range out.Sends {
+					replies++
+					if !reflect.DeepEqual(send.Msg, want) {
+						t.Fatalf("a server in term %d answers the stale %T%+v:\n got %+v\nwant %+v", current, request, request, send.Msg, want)
+					}
 				}
 			}
-		}
-		if replies < 100 {
-			t.Errorf("%s sent %d replies to 500 requests, want at least 100", name, replies)
-		}
+			if replies < 100 {
+				t.Errorf("got %d replies to 500 stale requests, want at least 100 to check", replies)
+			}
+		})
 	}
 }
 

@@ -1,6 +1,7 @@
 package tests
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -198,10 +199,12 @@ func TestReadsWithoutTheLogBreakNothingWhileAllRulesHold(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for i := range uint64(*hunt) {
-				cfg, steps := by(*firstSeed + i)
-				if s, v := runToEnd(t, ours(), cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d: want a linearizable run without violations, got %s\n  scenario: %s", cfg.Seed, describeVerdict(v), saveScenario(t, s))
-				}
+				t.Run(fmt.Sprint("seed ", *firstSeed+i), func(t *testing.T) {
+					cfg, steps := by(*firstSeed + i)
+					if s, v := runToEnd(t, ours(), cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
+						t.Errorf("want a linearizable run without violations, got %s\n  scenario: %s", describeVerdict(v), saveScenario(t, s))
+					}
+				})
 			}
 		})
 	}
@@ -226,8 +229,11 @@ func TestExcessiveClockDriftCausesAStaleLeaseRead(t *testing.T) {
 		}
 		caught++
 		t.Logf("seed %d: %s", seed, first(v, check.Linearizability).Text)
-		if !v.Safety || !v.ExactlyOnce {
-			t.Errorf("seed %d: want safety and exactly once to hold despite stale reads, got %s", seed, describeVerdict(v))
+		if !v.Safety {
+			t.Errorf("seed %d: want safety to hold despite stale reads, got %s", seed, describeVerdict(v))
+		}
+		if !v.ExactlyOnce {
+			t.Errorf("seed %d: want each write applied exactly once despite stale reads, got %s", seed, describeVerdict(v))
 		}
 		byIndex := cfg
 		byIndex.Reads = kv.ReadsByIndex
@@ -240,7 +246,7 @@ func TestExcessiveClockDriftCausesAStaleLeaseRead(t *testing.T) {
 		}
 	}
 	if caught == 0 {
-		t.Errorf("no stale read within %d seeds, want at least one", staleSeeds)
+		t.Errorf("with clocks off by up to 40%%, got no stale lease read within %d seeds, want at least one", staleSeeds)
 	}
 }
 
@@ -259,7 +265,7 @@ func TestReadsStayCorrectWithoutEachCostRule(t *testing.T) {
 					cfg, steps := by(seed)
 					cfg.Without = []string{rule.Name}
 					if _, v := runToEnd(t, ours(), cfg, steps...); !v.OK() || v.Linearizable == check.No {
-						t.Fatalf("seed %d, reads by %v: want no violation, got %s", seed, cfg.Reads, describeVerdict(v))
+						t.Fatalf("seed %d, reads by %v, this rule off: want no violation, got %s", seed, cfg.Reads, describeVerdict(v))
 					}
 				}
 			}
@@ -309,7 +315,7 @@ at 6s     heal
 func TestARetriedGetCompletesAfterItsReadIndexWasTruncated(t *testing.T) {
 	sc, err := script.Parse(strings.NewReader(deposedReader), "deposed reader")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario deposedReader: %v", err)
 	}
 	s, v := runToEnd(t, ours(), sc.Config, sc.Steps...)
 	if !v.OK() || v.Linearizable != check.Yes {
@@ -317,6 +323,6 @@ func TestARetriedGetCompletesAfterItsReadIndexWasTruncated(t *testing.T) {
 	}
 	var view cluster.View
 	s.View(&view)
-	expect.Equal(t, "C1 is still waiting", view.Clients[0].Busy, false)
-	expect.Equal(t, "C1's completed operations", view.Clients[0].Completed, 2)
+	expect.Equal(t, "C1 is still waiting for its Get at the end of the run", view.Clients[0].Busy, false)
+	expect.Equal(t, "C1's completed operations (an earlier one and the retried Get)", view.Clients[0].Completed, 2)
 }

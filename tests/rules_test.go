@@ -1,6 +1,7 @@
 package tests
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -324,7 +325,7 @@ func TestEveryRuleIsNecessary(t *testing.T) {
 			t.Parallel()
 			o, ok := offences[rule.Name]
 			if !ok {
-				t.Fatal("this rule has no entry in offences; add a run that fails without it")
+				t.Fatal("this rule has no entry in the table offences; add a run that fails without it")
 			}
 			code := ours()
 			if o.patient {
@@ -342,16 +343,16 @@ func TestEveryRuleIsNecessary(t *testing.T) {
 				t.Logf("seed %d: %s", seed, first(v, property).Text)
 				cfg.Without = o.besides
 				if _, v := runToEnd(t, code, cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d, with the rule: want a linearizable run without violations, got %s", seed, describeVerdict(v))
+					t.Errorf("seed %d violates the property without the rule; with the rule on, want a linearizable run without violations, got %s", seed, describeVerdict(v))
 				}
 				return
 			}
-			t.Errorf("without the rule, %s held on all %d seeds, want a violation", property, o.seeds)
+			t.Errorf("without the rule, %s held on seeds %d to %d (other disabled rules: %v), want a violation", property, o.skip+1, o.skip+o.seeds, o.besides)
 		})
 	}
 	for name := range offences {
 		if !slices.ContainsFunc(rules(), func(r raft.Rule) bool { return r.Name == name && r.Kind != raft.Cost }) {
-			t.Errorf("offences has an entry for %s, which is not a rule of safety or liveness", name)
+			t.Errorf("the table offences lists %q, want only existing safety and liveness rules", name)
 		}
 	}
 }
@@ -373,11 +374,13 @@ func first(v check.Verdict, p check.Property) check.Violation {
 func TestChaosBreaksNothingWhileAllRulesHold(t *testing.T) {
 	eachNode(t, func(t *testing.T, code cluster.Code) {
 		for i := range uint64(*hunt) {
-			cfg, steps := chaos(*firstSeed + i)
-			if s, v := runToEnd(t, code, cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
-				t.Errorf("seed %d: want a linearizable run without violations, got %s\n  replay: go test ./tests -run '^%s$' -seed %d -hunt 1 -v\n  scenario: %s",
-					cfg.Seed, describeVerdict(v), t.Name(), cfg.Seed, saveScenario(t, s))
-			}
+			t.Run(fmt.Sprint("seed ", *firstSeed+i), func(t *testing.T) {
+				cfg, steps := chaos(*firstSeed + i)
+				if s, v := runToEnd(t, code, cfg, steps...); !v.OK() || v.Linearizable != check.Yes {
+					t.Errorf("want a linearizable run without violations, got %s\n  replay: go test ./tests -run '^%s$' -seed %d -hunt 1 -v\n  scenario: %s",
+						describeVerdict(v), t.Name(), cfg.Seed, saveScenario(t, s))
+				}
+			})
 		}
 	})
 }
@@ -393,11 +396,13 @@ func TestDisablingAnOptimisationViolatesNothing(t *testing.T) {
 		t.Run(rule.Name, func(t *testing.T) {
 			t.Parallel()
 			for seed := uint64(1); seed <= 20; seed++ {
-				cfg, steps := chaos(seed)
-				cfg.Without = []string{rule.Name}
-				if _, v := runToEnd(t, ours(), cfg, steps...); !v.OK() {
-					t.Fatalf("seed %d: want no violation, got %s", seed, describeVerdict(v))
-				}
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+					cfg, steps := chaos(seed)
+					cfg.Without = []string{rule.Name}
+					if _, v := runToEnd(t, ours(), cfg, steps...); !v.OK() {
+						t.Fatalf("chaotic run with this optimisation off: want no violation, got %s", describeVerdict(v))
+					}
+				})
 			}
 		})
 	}

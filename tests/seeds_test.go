@@ -43,7 +43,7 @@ func TestTheHuntDetectsEachMissingRuleAtItsListedSeed(t *testing.T) {
 	slow.Test(t, "hunts for each rule")
 	text, err := os.ReadFile("../" + seedTable)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the seed table: %v", err)
 	}
 	needed := map[string]uint64{}
 	for line := range strings.Lines(string(text)) {
@@ -73,10 +73,14 @@ func TestTheHuntDetectsEachMissingRuleAtItsListedSeed(t *testing.T) {
 			for seed := first; seed <= last; seed++ {
 				// First try all rules: a failure with all rules on is a bug, whatever the table
 				// says.
-				if r, err := hunting.Try(ours(), with, seed); err != nil || r.Failed() {
-					t.Fatalf("seed %d fails with all rules, which is a bug: got the error %v and the verdict %s", seed, err, describeVerdict(r.Verdict))
+				r, err := hunting.Try(ours(), with, seed)
+				if err != nil {
+					t.Fatalf("running seed %d with all rules: %v", seed, err)
 				}
-				r, err := hunting.Try(ours(), without, seed)
+				if r.Failed() {
+					t.Fatalf("seed %d fails with all rules, which is a bug: want no violation, got %s", seed, describeVerdict(r.Verdict))
+				}
+				r, err = hunting.Try(ours(), without, seed)
 				if err != nil {
 					t.Fatalf("running seed %d without the rule: %v", seed, err)
 				}
@@ -107,7 +111,7 @@ var shownByAnother = map[string]string{
 func TestHuntFindsTheDefendedPropertyFirst(t *testing.T) {
 	text, err := os.ReadFile("../" + seedTable)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the seed table: %v", err)
 	}
 	first := map[string]string{}
 	for line := range strings.Lines(string(text)) {
@@ -126,7 +130,7 @@ func TestHuntFindsTheDefendedPropertyFirst(t *testing.T) {
 			}
 		}
 		if seen != want {
-			t.Errorf("without %s, which defends %q, the hunt's first violation is of %q, want %q", rule.Name, rule.Defends, seen, want)
+			t.Errorf("without %s, which defends %q, %s lists %q as the first violated property, want %q", rule.Name, rule.Defends, seedTable, seen, want)
 		}
 	}
 }

@@ -102,12 +102,13 @@ func TestSessionsBreakNothingWhileAllRulesHold(t *testing.T) {
 				cfg, steps := run.by(*firstSeed + i)
 				s, v := runToEnd(t, ours(), cfg, steps...)
 				if !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d: want a linearizable run without violations, got %s\n  scenario: %s", cfg.Seed, describeVerdict(v), saveScenario(t, s))
+					t.Errorf("seed %d (%d clients, session limit %d, window %d): want a linearizable run without violations, got %s\n  scenario: %s",
+						cfg.Seed, cfg.Clients, cfg.Sessions, cfg.Window, describeVerdict(v), saveScenario(t, s))
 				}
 				total += run.seen(s.Stats())
 			}
 			if total == 0 {
-				t.Errorf("Stats.%s is 0 in all runs, want more in at least one", run.counter)
+				t.Errorf("Stats.%s is 0 in all runs, want it above 0 in one, or no run tests %s", run.counter, name)
 			}
 		})
 	}

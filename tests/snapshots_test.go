@@ -44,7 +44,7 @@ func withSnapshots(t *testing.T) {
 	t.Parallel()
 	test, ok := suite.Named(t.Name())
 	if !ok {
-		t.Fatalf("the suite has no test %s", t.Name())
+		t.Fatalf("package suite has no test named %s", t.Name())
 	}
 	for i := range *seeds {
 		test.Judge(t, ours(), *firstSeed+uint64(i))
@@ -161,16 +161,20 @@ func TestSnapshotsBreakNothingWhileAllRulesHold(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for i := range uint64(min(*hunt, 60)) {
-				cfg, steps := by(*firstSeed + i)
-				s, v := runToEnd(t, ours(), cfg, steps...)
-				if !v.OK() || v.Linearizable != check.Yes {
-					t.Errorf("seed %d: want a linearizable run without violations, got %s\n  scenario: %s", cfg.Seed, describeVerdict(v), saveScenario(t, s))
-				}
-				var view cluster.View
-				s.View(&view)
-				if l := view.Leader(); l == nil || l.Raft.Snapshot.Index == 0 {
-					t.Errorf("seed %d: at the end no leader has a snapshot, want a leader with one", cfg.Seed)
-				}
+				t.Run(fmt.Sprint("seed ", *firstSeed+i), func(t *testing.T) {
+					cfg, steps := by(*firstSeed + i)
+					s, v := runToEnd(t, ours(), cfg, steps...)
+					if !v.OK() || v.Linearizable != check.Yes {
+						t.Errorf("want a linearizable run without violations, got %s\n  scenario: %s", describeVerdict(v), saveScenario(t, s))
+					}
+					var view cluster.View
+					s.View(&view)
+					if l := view.Leader(); l == nil {
+						t.Error("the run ends without a leader, want one")
+					} else if l.Raft.Snapshot.Index == 0 {
+						t.Errorf("the final leader %v has no snapshot, want one, or the run doesn't test snapshots", l.ID)
+					}
+				})
 			}
 		})
 	}
@@ -180,17 +184,19 @@ func TestSnapshotsBreakNothingWhileAllRulesHold(t *testing.T) {
 // with a repetition from the journal.
 func TestClonesAndJournalsReproduceRunsWithSnapshots(t *testing.T) {
 	for seed := uint64(1); seed <= 5; seed++ {
-		cfg, steps := folding(seed)
-		s := openSession(t, ours(), cfg, steps...)
-		runTo(s, cfg.For/2)
-		c := s.Clone()
-		runTo(s, cfg.For)
-		runTo(c, cfg.For)
-		expect.Equal(t, fmt.Sprintf("seed %d: final state of the clone", seed), state(c), state(s))
-		sc := s.Scenario()
-		again := openSession(t, ours(), sc.Config, sc.Steps...)
-		runTo(again, cfg.For)
-		expect.Equal(t, fmt.Sprintf("seed %d: final state of the replay", seed), state(again), state(s))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			cfg, steps := folding(seed)
+			s := openSession(t, ours(), cfg, steps...)
+			runTo(s, cfg.For/2)
+			c := s.Clone()
+			runTo(s, cfg.For)
+			runTo(c, cfg.For)
+			expect.DeepEqual(t, "final state of the clone, against the original run", state(c), state(s))
+			sc := s.Scenario()
+			again := openSession(t, ours(), sc.Config, sc.Steps...)
+			runTo(again, cfg.For)
+			expect.DeepEqual(t, "final state of the replay, against the original run", state(again), state(s))
+		})
 	}
 }
 

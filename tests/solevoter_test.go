@@ -19,14 +19,14 @@ func TestShrinkingToOneVoterViolatesNothing(t *testing.T) {
 		text := shrinking(seed)
 		sc, err := script.Parse(strings.NewReader(text), "shrinking")
 		if err != nil {
-			t.Fatalf("seed %d: parsing the scenario: %v", seed, err)
+			t.Fatalf("seed %d: parsing the scenario: %v\n%s", seed, err, text)
 		}
 		result, err := hunting.Run(ours(), sc)
 		if err != nil {
-			t.Fatalf("cannot run the scenario: %v\n%s", err, text)
+			t.Fatalf("seed %d: running the scenario: %v\n%s", seed, err, text)
 		}
 		if v, failed := result.First(); failed {
-			t.Fatalf("got a violation of %s, want none: %s\nscenario:\n%s", v.Property, v.Text, text)
+			t.Fatalf("seed %d: got a violation of %s, want none: %s\nscenario:\n%s", seed, v.Property, v.Text, text)
 		}
 	}
 }

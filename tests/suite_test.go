@@ -73,7 +73,7 @@ func twelve(t *testing.T, stated suite.Test) {
 func course(t *testing.T) {
 	test, ok := suite.Named(t.Name())
 	if !ok {
-		t.Fatalf("the suite has no test %s", t.Name())
+		t.Fatalf("package suite has no test named %s", t.Name())
 	}
 	judge(t, test)
 }

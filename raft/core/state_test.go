@@ -43,7 +43,7 @@ func TestCloneCopiesEachField(t *testing.T) {
 		},
 	})
 	if n.Clone().(*Node).log.ownsTail {
-		t.Error("the clone may write after the end of the shared log, want only the original to do so")
+		t.Error("the clone's log.ownsTail is true, want false: only the original may append to the shared log")
 	}
 }
 
@@ -65,6 +65,6 @@ func TestStateEncodingTellsAdjacentFlagsApart(t *testing.T) {
 	a := Node{heardLeader: true}
 	b := Node{repliedEarly: true}
 	if got := a.AppendState(nil); bytes.Equal(got, b.AppendState(nil)) {
-		t.Errorf("heardLeader and repliedEarly are both encoded as %x, want different bytes", got)
+		t.Errorf("a node with only heardLeader and one with only repliedEarly are both encoded as %x, want different bytes", got)
 	}
 }

@@ -1,6 +1,7 @@
 package core_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"testing"
 
@@ -17,10 +18,10 @@ func TestEachSwitchHasItsDocumentedEffect(t *testing.T) {
 	for _, s := range switches {
 		t.Run(s.rule, func(t *testing.T) {
 			if got := s.see(t, nil); got != s.with {
-				t.Errorf("with the rule: got %s, want %s", got, s.with)
+				t.Errorf("with the rule: observed %q, want %q", got, s.with)
 			}
 			if got := s.see(t, []string{s.rule}); got != s.without {
-				t.Errorf("without the rule: got %s, want %s", got, s.without)
+				t.Errorf("without the rule: observed %q, want %q", got, s.without)
 			}
 		})
 		delete(left, s.rule)
@@ -42,7 +43,7 @@ func TestWithoutAReadRuleChaosFindsAStaleRead(t *testing.T) {
 					return
 				}
 			}
-			t.Error("no violation in 600 runs, want at least one")
+			t.Error("with this rule off, got no violation in 600 chaotic runs, want at least one")
 		})
 	}
 }
@@ -68,7 +69,7 @@ func TestWithoutASafetyRuleChaosFindsAViolation(t *testing.T) {
 					return
 				}
 			}
-			t.Error("no violation in 600 runs, want at least one")
+			t.Error("with this rule off, got no violation in 600 chaotic runs, want at least one")
 		})
 	}
 }
@@ -86,7 +87,7 @@ func TestWithoutAMembershipRuleChaosFindsAViolation(t *testing.T) {
 					return
 				}
 			}
-			t.Error("no violation in 2000 runs, want at least one")
+			t.Error("with this rule off, got no violation in 2000 chaotic runs, want at least one")
 		})
 	}
 }
@@ -116,27 +117,29 @@ func TestWithoutASnapshotRuleALateMessageLosesACommittedEntry(t *testing.T) {
 		{"compacted-prefix-matches", &raft.AppendEntries{Term: 1, PrevIndex: 0, Entries: entries(1, 1)}},
 	} {
 		for _, off := range [][]string{nil, {c.rule}} {
-			b := newPlainBench(t, 3, off...)
-			b.allowViolations = off != nil
-			n := b.elect(1)
-			b.crash(b.nodes[2], 0)
-			b.propose(n, 1)
-			b.settle()
-			b.fire(n, raft.TimerHeartbeat)
-			b.settle()
-			b.compact(b.nodes[1], 2)
-			b.propose(n, 3) // s2 stores them, but does not know yet that they are committed
-			b.settle()
-			if m, ok := c.late.(*raft.InstallSnapshot); ok {
-				m.Data = []byte(b.states[3])
-				m.Size = uint64(len(m.Data))
-			}
-			b.give(b.nodes[1], 1, c.late)
-			b.flush(b.nodes[1])
-			replaceLeader(b)
-			if off != nil && b.violation == nil {
-				t.Errorf("without %v: got no violation, want a lost committed entry", off)
-			}
+			t.Run(fmt.Sprintf("late %v, rules off %v", c.late.Kind(), off), func(t *testing.T) {
+				b := newPlainBench(t, 3, off...)
+				b.allowViolations = off != nil
+				n := b.elect(1)
+				b.crash(b.nodes[2], 0)
+				b.propose(n, 1)
+				b.settle()
+				b.fire(n, raft.TimerHeartbeat)
+				b.settle()
+				b.compact(b.nodes[1], 2)
+				b.propose(n, 3) // s2 stores them, but does not know yet that they are committed
+				b.settle()
+				if m, ok := c.late.(*raft.InstallSnapshot); ok {
+					m.Data = []byte(b.states[3])
+					m.Size = uint64(len(m.Data))
+				}
+				b.give(b.nodes[1], 1, c.late)
+				b.flush(b.nodes[1])
+				replaceLeader(b)
+				if off != nil && b.violation == nil {
+					t.Errorf("without %v: got no violation after s2 received the late message and the leader crashed, want a lost committed entry", off)
+				}
+			})
 		}
 	}
 }
@@ -146,41 +149,43 @@ func TestWithoutASnapshotRuleALateMessageLosesACommittedEntry(t *testing.T) {
 // of the change that s1 had started. In that change, s4 and s5 elect s1.
 func TestWithoutChangeInOwnTermACommittedChangeIsLost(t *testing.T) {
 	for _, off := range [][]string{nil, {"change-in-own-term"}} {
-		b := newBenchWith(t, 4, 1, append(append([]string{"learners-catch-up"}, plainRules...), off...)...)
-		b.allowViolations = off != nil
-		s1, s2, s3, s4 := b.elect(1), b.nodes[1], b.nodes[2], b.nodes[3]
-		b.beat(s1)
-		b.group = 1<<1 | 1<<5
-		b.change(s1, ids(1, 2, 3, 4, 5), nil)
-		b.beat(s1)
-		b.group = 1<<2 | 1<<3 | 1<<4
-		b.fire(s2, raft.TimerElection)
-		b.flush(s2)
-		for _, n := range []*node{s3, s4} {
-			b.settleOnly(n.id)
-			b.flush(n)
-		}
-		b.settleOnly(2)
-		h := b.change(s2, ids(2, 3, 4), nil)
-		for range 3 {
+		t.Run(fmt.Sprint("rules off ", off), func(t *testing.T) {
+			b := newBenchWith(t, 4, 1, append(append([]string{"learners-catch-up"}, plainRules...), off...)...)
+			b.allowViolations = off != nil
+			s1, s2, s3, s4 := b.elect(1), b.nodes[1], b.nodes[2], b.nodes[3]
+			b.beat(s1)
+			b.group = 1<<1 | 1<<5
+			b.change(s1, ids(1, 2, 3, 4, 5), nil)
+			b.beat(s1)
+			b.group = 1<<2 | 1<<3 | 1<<4
+			b.fire(s2, raft.TimerElection)
 			b.flush(s2)
-			b.settleOnly(3)
-			b.flush(s3)
+			for _, n := range []*node{s3, s4} {
+				b.settleOnly(n.id)
+				b.flush(n)
+			}
 			b.settleOnly(2)
-		}
-		if want := []raft.Outcome{raft.Busy, raft.Accepted}[len(off)]; b.answers[h][0].Outcome != want {
-			t.Errorf("without %v, the answers to s2's change are %+v, want %v first", off, b.answers[h], want)
-		}
-		b.net = nil
-		b.group = 1<<1 | 1<<4 | 1<<5
-		b.crash(s1, 0)
-		b.start(s1)
-		b.campaign(1) // fails: s4 has voted in this term
-		b.campaign(1)
-		b.group = 0
-		b.beat(s1)
-		if off != nil && b.violation == nil {
-			t.Errorf("without %v: got no violation, want a lost committed entry", off)
-		}
+			h := b.change(s2, ids(2, 3, 4), nil)
+			for range 3 {
+				b.flush(s2)
+				b.settleOnly(3)
+				b.flush(s3)
+				b.settleOnly(2)
+			}
+			if want := []raft.Outcome{raft.Busy, raft.Accepted}[len(off)]; len(b.answers[h]) == 0 || b.answers[h][0].Outcome != want {
+				t.Errorf("s2 starts a change before it has committed in its term: got the answers %+v, want %v first", b.answers[h], want)
+			}
+			b.net = nil
+			b.group = 1<<1 | 1<<4 | 1<<5
+			b.crash(s1, 0)
+			b.start(s1)
+			b.campaign(1) // fails: s4 has voted in this term
+			b.campaign(1)
+			b.group = 0
+			b.beat(s1)
+			if off != nil && b.violation == nil {
+				t.Errorf("without %v: got no violation after s1's re-election, want s2's committed change lost", off)
+			}
+		})
 	}
 }

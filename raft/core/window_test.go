@@ -31,7 +31,7 @@ func transferAfterRestart(t *testing.T, overtaken bool) int {
 		b.flush(far)
 	}
 	if far.st.Have != 20 {
-		t.Fatalf("before its crash, s3 has %v bytes of the snapshot, want 20", far.st.Have)
+		t.Fatalf("setup: before its crash, s3 has %v bytes of the snapshot, want 20", far.st.Have)
 	}
 	b.crash(far, 9)
 	b.start(far)
@@ -76,10 +76,12 @@ func transferAfterRestart(t *testing.T, overtaken bool) int {
 }
 
 func TestChunksSentBeforeARestartDoNotFillTheWindow(t *testing.T) {
-	for _, overtaken := range []bool{false, true} {
-		if beats := transferAfterRestart(t, overtaken); beats > 4 {
-			t.Errorf("with the first chunk overtaken = %v: the snapshot takes %d heartbeats, want at most 4", overtaken, beats)
-		}
+	for name, overtaken := range map[string]bool{"chunks in order": false, "first chunk overtaken": true} {
+		t.Run(name, func(t *testing.T) {
+			if beats := transferAfterRestart(t, overtaken); beats > 4 {
+				t.Errorf("after s3 restarted mid-transfer, resending the snapshot takes %d heartbeats (the test stops at 200), want at most 4", beats)
+			}
+		})
 	}
 }
 
@@ -103,7 +105,7 @@ func TestNewLeaderKeepsEntriesUntilItsFirstQuorumCheck(t *testing.T) {
 		b.flush(m)
 	}
 	if m.st.Role != raft.Leader {
-		t.Fatalf("after its election, s2 is a %v, want leader", m.st.Role)
+		t.Fatalf("setup: after its election, s2 is a %v, want leader", m.st.Role)
 	}
 	b.propose(m, 1)
 	b.flush(m)
@@ -121,6 +123,6 @@ func TestNewLeaderKeepsEntriesUntilItsFirstQuorumCheck(t *testing.T) {
 		sent = sent || b.snapshots(3) > 0
 	}
 	if sent {
-		t.Error("s2 sent a snapshot to s3, want only the few entries that s3 lacks")
+		t.Error("the new leader s2 compacted its log before s3's first reply and sent s3 a snapshot, want only the few entries that s3 lacks")
 	}
 }

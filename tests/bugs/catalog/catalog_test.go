@@ -43,11 +43,21 @@ func TestCatalogHasValidBugsForAtLeast25Rules(t *testing.T) {
 			t.Errorf("the bug report of %s has %d words, want 20 to 80", e.Name, n)
 		}
 	}
-	if len(all) < 25 || len(rules) < 25 {
-		t.Errorf("got %d bugs of %d rules, want at least 25 of each", len(all), len(rules))
+	if len(all) < 25 {
+		t.Errorf("the catalog has %d bugs, want at least 25", len(all))
+	}
+	if len(rules) < 25 {
+		t.Errorf("the bugs cover %d different rules, want at least 25", len(rules))
 	}
 	if len(Bugs()) != len(all) {
-		t.Errorf("%d of %d bugs have a scenario; `go run ./tests/bugs` makes them", len(Bugs()), len(all))
+		t.Errorf("%d of %d bugs have a scenario, want all; `go run ./tests/bugs` makes them", len(Bugs()), len(all))
+	}
+}
+
+func expectHidden(t *testing.T, what, text, rule string) {
+	t.Helper()
+	if strings.Contains(text, rule) {
+		t.Errorf("%s names the rule %s, want it hidden from the player:\n%s", what, rule, text)
 	}
 }
 
@@ -57,14 +67,13 @@ func TestNoVisibleTextRevealsTheRuleOfABug(t *testing.T) {
 	for i := range code.Bugs {
 		b := &code.Bugs[i]
 		for _, rule := range code.RuleNames() {
-			if strings.Contains(b.Noticed, rule) || rule == b.Rule && strings.Contains(b.Scenario, rule) {
-				t.Errorf("the report or scenario of %s names the rule %s, want it hidden", b.Name, rule)
-			}
+			expectHidden(t, b.Name+": the bug report", b.Noticed, rule)
 		}
+		expectHidden(t, b.Name+": the scenario", b.Scenario, b.Rule)
 		sc := scenario(t, code, b)
 		s, err := cluster.Open(code, sc, cluster.Options{Narrate: true, Observe: func(r *netsim.Record) {
 			if strings.Contains(cluster.Describe(r), b.Rule) {
-				t.Errorf("%s: event %d names %s, want that rule hidden", b.Name, r.ID, b.Rule)
+				t.Errorf("%s: event %d names %s, want that rule hidden: %s", b.Name, r.ID, b.Rule, cluster.Describe(r))
 			}
 		}})
 		if err != nil {
@@ -85,8 +94,9 @@ func TestNoVisibleTextRevealsTheRuleOfABug(t *testing.T) {
 				}
 			}
 			var notes []cluster.Note
-			if notes, told = s.Notes(told); slices.ContainsFunc(notes, func(n cluster.Note) bool { return strings.Contains(n.Text, b.Rule) }) {
-				t.Errorf("%s: the narration names %s, want it hidden", b.Name, b.Rule)
+			notes, told = s.Notes(told)
+			for _, note := range notes {
+				expectHidden(t, b.Name+": the narration", note.Text, b.Rule)
 			}
 			if done {
 				break
@@ -96,9 +106,7 @@ func TestNoVisibleTextRevealsTheRuleOfABug(t *testing.T) {
 		_, err = s.Scenario().WriteTo(&journal)
 		expect.Equal(t, b.Name+": error from writing the journal", err, nil)
 		expect.Contains(t, b.Name+": the journal", journal.String(), "bug "+b.Name)
-		if strings.Contains(journal.String(), b.Rule) {
-			t.Errorf("%s: the journal names %s, want it hidden:\n%s", b.Name, b.Rule, &journal)
-		}
+		expectHidden(t, b.Name+": the journal", journal.String(), b.Rule)
 	}
 }
 
@@ -124,21 +132,22 @@ func property(name string) check.Property {
 func TestEachBugViolatesOnlyItsPropertyAndItsRuleFixesIt(t *testing.T) {
 	code := code()
 	for i := range code.Bugs {
-		b := &code.Bugs[i]
-		sc := scenario(t, code, b)
-		r, err := hunt.Run(code, sc)
-		if err != nil {
-			t.Fatalf("running the scenario of %s: %v", b.Name, err)
-		}
-		expect.DeepEqual(t, b.Name+": violated properties", r.Properties(), []check.Property{property(b.Name)})
-		s, err := bug.Solve(code, b)
-		if err != nil {
-			t.Errorf("solving %s: %v", b.Name, err)
-			continue
-		}
-		if holds, err := s.Holds(code); err != nil || !holds {
-			t.Errorf("%s with its rule on: the properties hold: %t (error %v), want true", b.Name, holds, err)
-		}
+		t.Run(code.Bugs[i].Name, func(t *testing.T) {
+			b := &code.Bugs[i]
+			sc := scenario(t, code, b)
+			r, err := hunt.Run(code, sc)
+			if err != nil {
+				t.Fatalf("running the scenario of %s: %v", b.Name, err)
+			}
+			expect.DeepEqual(t, "violated properties", r.Properties(), []check.Property{property(b.Name)})
+			s, err := bug.Solve(code, b)
+			if err != nil {
+				t.Fatalf("solving the bug: %v", err)
+			}
+			if holds, err := s.Holds(code); err != nil || !holds {
+				t.Errorf("with the rule %s on, all properties hold: got %t (error %v), want true", b.Rule, holds, err)
+			}
+		})
 	}
 }
 
@@ -146,59 +155,59 @@ func TestOnlyAFullyCorrectAnswerGetsAllPoints(t *testing.T) {
 	slow.Test(t, "runs all seeded bugs")
 	code := code()
 	for i := range code.Bugs {
-		b := &code.Bugs[i]
-		s, err := bug.Solve(code, b)
-		if err != nil {
-			t.Errorf("solving %s: %v", b.Name, err)
-			continue
-		}
-		if s.First.ID == 0 || s.First.ID > s.Violation.Event {
-			t.Errorf("%s: the first wrong event is %d, want one from 1 to the violation at %d", b.Name, s.First.ID, s.Violation.Event)
-		}
-		expect.Equal(t, b.Name+": the solution's rule", s.Rule.Name, b.Rule)
-		right := bug.Answer{Property: property(b.Name), Event: s.First.ID, Rule: b.Rule}
-		if m := grade(t, s, code, right); !m.Full() {
-			t.Errorf("%s: the right answer has %d points, want all: %+v", b.Name, m.Points(), m)
-		}
-		m := grade(t, s, code, bug.Answer{})
-		expect.Equal(t, b.Name+", empty answer: points", m.Points(), 0)
-		expect.Equal(t, b.Name+", empty answer: has a hint for the property", m.Property.Hint != "", true)
-		expect.Equal(t, b.Name+", empty answer: has a hint for the event", m.Event.Hint != "", true)
-		expect.Equal(t, b.Name+", empty answer: has a hint for the rule", m.Rule.Hint != "", true)
-		wrong := right
-		wrong.Property = check.CommitMonotonic
-		m = grade(t, s, code, wrong)
-		expect.Equal(t, b.Name+", wrong property: marked right", m.Property.Right, false)
-		expect.Equal(t, b.Name+", wrong property: points", m.Property.Points, 0)
-		expect.Equal(t, b.Name+", wrong property: has a hint", m.Property.Hint != "", true)
-		expect.Equal(t, b.Name+", wrong property: the event is marked right", m.Event.Right, true)
-		expect.Equal(t, b.Name+", wrong property: the rule is marked right", m.Rule.Right, true)
-		for _, id := range []netsim.EventID{s.First.ID - 1, s.First.ID + 1, s.Violation.Event, s.Violation.Event + 1} {
-			wrong = right
-			wrong.Event = id
-			if slices.Contains(s.Wrong, id) { // it may be the first of the other chain: see TestBothChainsOfCausesCount
-				continue
+		t.Run(code.Bugs[i].Name, func(t *testing.T) {
+			b := &code.Bugs[i]
+			s, err := bug.Solve(code, b)
+			if err != nil {
+				t.Fatalf("solving the bug: %v", err)
 			}
+			if s.First.ID == 0 || s.First.ID > s.Violation.Event {
+				t.Errorf("the first wrong event is %d, want one from 1 to the violation at %d", s.First.ID, s.Violation.Event)
+			}
+			expect.Equal(t, "the solution's rule", s.Rule.Name, b.Rule)
+			right := bug.Answer{Property: property(b.Name), Event: s.First.ID, Rule: b.Rule}
+			if m := grade(t, s, code, right); !m.Full() {
+				t.Errorf("the right answer has %d points, want all: %+v", m.Points(), m)
+			}
+			m := grade(t, s, code, bug.Answer{})
+			expect.Equal(t, "empty answer: points", m.Points(), 0)
+			expect.Equal(t, "empty answer: has a hint for the property", m.Property.Hint != "", true)
+			expect.Equal(t, "empty answer: has a hint for the event", m.Event.Hint != "", true)
+			expect.Equal(t, "empty answer: has a hint for the rule", m.Rule.Hint != "", true)
+			wrong := right
+			wrong.Property = check.CommitMonotonic
 			m = grade(t, s, code, wrong)
-			what := fmt.Sprintf("%s, event %d instead of %d", b.Name, id, s.First.ID)
-			expect.Equal(t, what+": marked right", m.Event.Right, false)
-			expect.Equal(t, what+": has a hint", m.Event.Hint != "", true)
-			most := bug.PointsEvent / 2
-			if id < s.First.ID {
-				most = 0
+			expect.Equal(t, "wrong property: marked right", m.Property.Right, false)
+			expect.Equal(t, "wrong property: points", m.Property.Points, 0)
+			expect.Equal(t, "wrong property: has a hint", m.Property.Hint != "", true)
+			expect.Equal(t, "wrong property: the event is marked right", m.Event.Right, true)
+			expect.Equal(t, "wrong property: the rule is marked right", m.Rule.Right, true)
+			for _, id := range []netsim.EventID{s.First.ID - 1, s.First.ID + 1, s.Violation.Event, s.Violation.Event + 1} {
+				wrong = right
+				wrong.Event = id
+				if slices.Contains(s.Wrong, id) { // it may be the first of the other chain: see TestBothChainsOfCausesCount
+					continue
+				}
+				m = grade(t, s, code, wrong)
+				what := fmt.Sprintf("answer with event %d instead of %d", id, s.First.ID)
+				expect.Equal(t, what+": marked right", m.Event.Right, false)
+				expect.Equal(t, what+": has a hint", m.Event.Hint != "", true)
+				most := bug.PointsEvent / 2
+				if id < s.First.ID {
+					most = 0
+				}
+				if m.Event.Points > most {
+					t.Errorf("%s: got %d points, want at most %d", what, m.Event.Points, most)
+				}
 			}
-			if m.Event.Points > most {
-				t.Errorf("%s: got %d points, want at most %d", what, m.Event.Points, most)
-			}
-		}
-		wrong = right
-		wrong.Rule = "batching" // no bug has the property of this rule
-		m = grade(t, s, code, wrong)
-		expect.Equal(t, b.Name+", wrong rule: marked right", m.Rule.Right, false)
-		expect.Equal(t, b.Name+", wrong rule: points", m.Rule.Points, 0)
-		if m.Rule.Hint == "" || strings.Contains(m.Rule.Hint, b.Rule) {
-			t.Errorf("%s, wrong rule: got the hint %q, want one that doesn't name %s", b.Name, m.Rule.Hint, b.Rule)
-		}
+			wrong = right
+			wrong.Rule = "batching" // no bug has the property of this rule
+			m = grade(t, s, code, wrong)
+			expect.Equal(t, "wrong rule: marked right", m.Rule.Right, false)
+			expect.Equal(t, "wrong rule: points", m.Rule.Points, 0)
+			expect.Equal(t, "wrong rule: has a hint", m.Rule.Hint != "", true)
+			expectHidden(t, "the hint for a wrong rule", m.Rule.Hint, b.Rule)
+		})
 	}
 }
 
@@ -264,12 +273,15 @@ func TestBothChainsOfCausesCount(t *testing.T) {
 				halves++
 			}
 			if got := grade(t, s, code, bug.Answer{Event: id}).Event.Points; got != want {
-				t.Errorf("%s: event %d gets %d of %d points, want %d", b.Name, id, got, bug.PointsEvent, want)
+				t.Errorf("%s: event %d gets %d of %d points, want %d, the better of its grades by the two chains", b.Name, id, got, bug.PointsEvent, want)
 			}
 		}
 	}
-	if raised == 0 || halves < 10 {
-		t.Errorf("the second chain raises %d grades, and %d events get half the points; want at least 1 and 10", raised, halves)
+	if raised == 0 {
+		t.Error("the contradicted event's chain raises no grade in any bug, want at least one")
+	}
+	if halves < 10 {
+		t.Errorf("in all bugs, %d events get half the points, want at least 10", halves)
 	}
 }
 
@@ -285,9 +297,8 @@ func TestBugLingAcceptsTheFirstWrongEventOfEitherChain(t *testing.T) {
 		if err != nil {
 			t.Fatalf("marking event %d: %v", event, err)
 		}
-		if r.Event.Points != bug.PointsEvent || r.Solution.Event != 51 {
-			t.Errorf("event %d gets %+v, and the solution names event %d; want all points and event 51", event, r.Event, r.Solution.Event)
-		}
+		expect.Equal(t, fmt.Sprintf("points for answering event %d (hint %q)", event, r.Event.Hint), r.Event.Points, bug.PointsEvent)
+		expect.Equal(t, fmt.Sprintf("the solution's event after answering event %d", event), r.Solution.Event, 51)
 	}
 }
 
@@ -297,35 +308,37 @@ func TestARunWithABugIsDeterministic(t *testing.T) {
 	slow.Test(t, "plays each bug twice")
 	code := code()
 	for i := range code.Bugs {
-		b := &code.Bugs[i]
-		sc := scenario(t, code, b)
-		end := netsim.Time(sc.Config.For)
-		open := func(sc *script.Scenario, twins bool) *cluster.Session {
-			s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, Twins: twins})
-			if err != nil {
-				t.Fatalf("opening the run of %s with Twins %t: %v", b.Name, twins, err)
+		t.Run(code.Bugs[i].Name, func(t *testing.T) {
+			b := &code.Bugs[i]
+			sc := scenario(t, code, b)
+			end := netsim.Time(sc.Config.For)
+			open := func(sc *script.Scenario, twins bool) *cluster.Session {
+				s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, Twins: twins})
+				if err != nil {
+					t.Fatalf("opening the run of %s with Twins %t: %v", b.Name, twins, err)
+				}
+				return s
 			}
-			return s
-		}
-		through := func(s *cluster.Session) uint64 {
-			for !s.AdvanceTo(end) {
+			through := func(s *cluster.Session) uint64 {
+				for !s.AdvanceTo(end) {
+				}
+				return s.Digest()
 			}
-			return s.Digest()
-		}
-		first := open(sc, true)
-		first.AdvanceTo(end / 2)
-		clone := first.Clone()
-		want, got := through(first), through(clone)
-		expect.Equal(t, b.Name+": the clone's digest", got, want)
-		if !slices.Equal(first.Departures(), clone.Departures()) {
-			t.Errorf("%s: the clone's departures are %v, want %v", b.Name, clone.Departures(), first.Departures())
-		}
-		expect.Equal(t, b.Name+": the digest without twins", through(open(sc, false)), want)
-		again := open(first.Scenario(), true)
-		expect.Equal(t, b.Name+": the replay's digest", through(again), want)
-		if !slices.Equal(first.Departures(), again.Departures()) {
-			t.Errorf("%s: the replay's departures are %v, want %v", b.Name, again.Departures(), first.Departures())
-		}
+			first := open(sc, true)
+			first.AdvanceTo(end / 2)
+			clone := first.Clone()
+			want, got := through(first), through(clone)
+			expect.Equal(t, "the clone's digest, against the original run's", got, want)
+			if !slices.Equal(first.Departures(), clone.Departures()) {
+				t.Errorf("the clone's Departures are %v, want the original run's %v", clone.Departures(), first.Departures())
+			}
+			expect.Equal(t, "the digest without Options.Twins, against the one with it", through(open(sc, false)), want)
+			again := open(first.Scenario(), true)
+			expect.Equal(t, "the replay's digest, against the original run's", through(again), want)
+			if !slices.Equal(first.Departures(), again.Departures()) {
+				t.Errorf("the replay's Departures are %v, want the original run's %v", again.Departures(), first.Departures())
+			}
+		})
 	}
 }
 
@@ -340,7 +353,7 @@ func TestEnablingTheRuleDoesNotRepairTheBug(t *testing.T) {
 		t.Fatalf("opening the run of %s with %s switched on: %v", b.Name, b.Rule, err)
 	}
 	if s.AdvanceTo(netsim.Time(sc.Config.For)) {
-		t.Errorf("%s with %s switched on: got no violation, want one", b.Name, b.Rule)
+		t.Errorf("%s with %s switched on: got no violation, want one, because a player's switch must not affect a seeded bug", b.Name, b.Rule)
 	}
 }
 
@@ -348,21 +361,24 @@ func TestAnUnavailableBugIsRefused(t *testing.T) {
 	code := code()
 	name := code.Bugs[0].Name
 	for _, c := range []struct {
-		cut  func(*cluster.Code)
-		name string
-		want string
+		situation string
+		cut       func(*cluster.Code)
+		name      string
+		want      string
 	}{
-		{func(*cluster.Code) {}, name + "x", "did you mean `" + name + "`?"},
-		{func(*cluster.Code) {}, "nothing-like-it", "the bugs are anchovy, barbel, "},
-		{func(c *cluster.Code) { c.Bugs = nil }, name, "has no seeded bugs"},
-		{func(c *cluster.Code) { c.Raft.Rules = []raft.Rule{}; c.Server.Rules = nil; c.Client.Rules = nil }, name, "lacks the rule"},
+		{"misspelt name", func(*cluster.Code) {}, name + "x", "did you mean `" + name + "`?"},
+		{"unknown name", func(*cluster.Code) {}, "nothing-like-it", "the bugs are anchovy, barbel, "},
+		{"code without bugs", func(c *cluster.Code) { c.Bugs = nil }, name, "has no seeded bugs"},
+		{"code without rules", func(c *cluster.Code) { c.Raft.Rules = []raft.Rule{}; c.Server.Rules = nil; c.Client.Rules = nil }, name, "lacks the rule"},
 	} {
-		cfg := script.DefaultConfig()
-		cfg.Bug = c.name
-		other := code
-		c.cut(&other)
-		if _, err := cluster.New(other, cfg, cluster.Options{}); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("bug %s: got the error %v, want one with %q", c.name, err, c.want)
-		}
+		t.Run(c.situation, func(t *testing.T) {
+			cfg := script.DefaultConfig()
+			cfg.Bug = c.name
+			other := code
+			c.cut(&other)
+			if _, err := cluster.New(other, cfg, cluster.Options{}); err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Errorf("starting a run with the bug %q: got the error %v, want one with %q", c.name, err, c.want)
+			}
+		})
 	}
 }

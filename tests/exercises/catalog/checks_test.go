@@ -15,11 +15,13 @@ import (
 func TestTheReferencePassesAllChecks(t *testing.T) {
 	code := course.Complete(cluster.Code{Raft: node.Node(), Server: service.Server(), Client: service.Client()})
 	for _, e := range catalog.All() {
-		e.Tests = e.Checks
-		for _, res := range e.Run(code, lab.Options{Whole: true}, nil, nil) {
-			if !res.Passed {
-				t.Errorf("%s: the reference fails %s: %s", e.Name, res.Name, res.Reason)
+		t.Run(e.Name, func(t *testing.T) {
+			e.Tests = e.Checks
+			for _, res := range e.Run(code, lab.Options{Whole: true}, nil, nil) {
+				if !res.Passed {
+					t.Errorf("the reference solution fails the check %q, want a pass: %s", res.Name, res.Reason)
+				}
 			}
-		}
+		})
 	}
 }

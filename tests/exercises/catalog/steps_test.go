@@ -33,10 +33,12 @@ func TestEachTestBelongsToOneStep(t *testing.T) {
 		slices.Sort(inSteps)
 		slices.Sort(tests)
 		if !slices.Equal(inSteps, tests) {
-			t.Errorf("%s: the steps name\n%v, want each test and each check once:\n%v", e.Name, inSteps, tests)
+			t.Errorf("%s: the steps must name each test and check once:\n got %q\nwant %q", e.Name, inSteps, tests)
 		}
-		if len(slices.Compact(tests)) != len(e.Tests)+len(e.Checks) {
-			t.Errorf("%s: two tests or checks have the same name, want unique names", e.Name)
+		for i := 1; i < len(tests); i++ {
+			if tests[i] == tests[i-1] {
+				t.Errorf("%s: two tests or checks are named %q, want unique names", e.Name, tests[i])
+			}
 		}
 	}
 }
@@ -59,7 +61,7 @@ func TestAnExerciseRepeatsTheChecksOfTheOneThatItBuildsOn(t *testing.T) {
 			got = e.Earlier().Name
 		}
 		if want := entry.Continues + entry.Below; got != want {
-			t.Errorf("%s repeats the checks of %q, want %q", e.Name, got, want)
+			t.Errorf("%s repeats the checks of %q, want %q, as in the syllabus", e.Name, got, want)
 		}
 	}
 }
@@ -74,10 +76,10 @@ func TestReadmesListTheSameStepsAsTheCode(t *testing.T) {
 			want = append(want, step.Heading())
 		}
 		if got := stepHeading.FindAllString(readme(t, e.Name), -1); !slices.Equal(got, want) {
-			t.Errorf("the README of %s has the steps\n%s\nwant\n%s", e.Name, strings.Join(got, "\n"), strings.Join(want, "\n"))
+			t.Errorf("the README of %s has the steps\n%s\nwant the code's steps\n%s", e.Name, strings.Join(got, "\n"), strings.Join(want, "\n"))
 		}
 		if row := fmt.Sprintf("(%s) | %d | %d |", e.Name, e.Of(), len(want)); len(want) > 0 && !strings.Contains(overview, row) {
-			t.Errorf("the overview lacks %q", row)
+			t.Errorf("tests/exercises/README.md lacks a row with %q (folder, points, steps)", row)
 		}
 	}
 }
@@ -87,7 +89,7 @@ func readme(t *testing.T, exercise string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("..", exercise, "README.md"))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading a README: %v", err)
 	}
 	return string(text)
 }

@@ -29,49 +29,53 @@ func newLearner(t *testing.T) *learner {
 	return &learner{t, stepper{ladder: steps, exercise: steps.Exercise(), dir: lab.Folder("02-replication")}}
 }
 
-// next checks the regression that `next` finds for a text of node.go that finishes some steps. want is "" for none.
+// describeRegression puts r into words, or returns "none" for nil.
+func describeRegression(r *regression) string {
+	if r == nil {
+		return "none"
+	}
+	return fmt.Sprintf("changes since step %d: %v", r.finished, r.changes)
+}
+
+// next checks the regression that `next` finds for a text of node.go that finishes some steps.
 func (l *learner) next(text string, done int, want string) {
 	l.t.Helper()
 	v := new(verdict)
 	if done < len(l.ladder.Steps) {
 		v.failure = &lab.Result{Name: l.ladder.TestsOf(done + 1)[0]}
 	}
-	got := ""
 	l.compareWithCheckpoint(version{"node.go": text}, v)
-	if r := v.regression; r != nil {
-		got = fmt.Sprint(r.finished, r.changes)
-	}
-	if got != want {
-		l.t.Errorf("node.go %q finishes %d steps: got the regression (steps finished before, changed lines) %q, want %q", text, done, got, want)
+	if got := describeRegression(v.regression); got != want {
+		l.t.Errorf("node.go (%d lines, starting %.40q) finishes %d steps: got the regression %q, want %q", strings.Count(text, "\n"), text, done, got, want)
 	}
 }
 
 func TestARegressionNamesTheChangesSinceTheBestVersion(t *testing.T) {
 	l := newLearner(t)
-	l.next(lines("a"), 0, "")
-	l.next(lines("a b"), 1, "")
-	l.next(lines("a b c"), 1, "")
-	l.next(lines("a b c x"), 0, "1 [node.go:4]")
-	l.next(lines("y a b c x"), 0, "1 [node.go:1 node.go:5]")
-	l.next(lines("a b c d"), 2, "")
-	l.next(lines("a b c z"), 1, "2 [node.go:4]")
+	l.next(lines("a"), 0, "none")
+	l.next(lines("a b"), 1, "none")
+	l.next(lines("a b c"), 1, "none")
+	l.next(lines("a b c x"), 0, "changes since step 1: [node.go:4]")
+	l.next(lines("y a b c x"), 0, "changes since step 1: [node.go:1 node.go:5]")
+	l.next(lines("a b c d"), 2, "none")
+	l.next(lines("a b c z"), 1, "changes since step 2: [node.go:4]")
 }
 
 func TestAFailureWithoutChangedLinesIsNotARegression(t *testing.T) {
 	l := newLearner(t)
-	l.next(lines("a b"), 2, "")
-	l.next(lines("a _ b"), 1, "")
-	l.next(lines("a b c"), 1, "") // these lines never finished step 2 for certain
+	l.next(lines("a b"), 2, "none")
+	l.next(lines("a _ b"), 1, "none")
+	l.next(lines("a b c"), 1, "none") // these lines never finished step 2 for certain
 }
 
 func TestASingleStepReadsTheCheckpointButDoesNotChangeIt(t *testing.T) {
 	l := newLearner(t)
-	l.next(lines("a"), 1, "")
+	l.next(lines("a"), 1, "none")
 	l.onlyStep = 2
-	l.next(lines("a b"), 2, "")
-	l.next(lines("a c"), 1, "")
+	l.next(lines("a b"), 2, "none")
+	l.next(lines("a c"), 1, "none")
 	l.onlyStep = 1
-	l.next(lines("a c"), 0, "1 [node.go:2]")
+	l.next(lines("a c"), 0, "changes since step 1: [node.go:2]")
 }
 
 func TestNextWorksAfterLosingItsCheckpoint(t *testing.T) {
@@ -79,13 +83,13 @@ func TestNextWorksAfterLosingItsCheckpoint(t *testing.T) {
 		return func(l *learner) error { return os.WriteFile(checkpointFile(l.dir), []byte(text), 0o600) }
 	}
 	for name, lose := range map[string]func(*learner) error{
-		"missing":        func(l *learner) error { return os.Remove(checkpointFile(l.dir)) },
-		"truncated":      replaceWith(`{"done":2,"fil`),
-		"without files":  replaceWith(`{"done":2}`),
-		"too many steps": replaceWith(`{"done":3,"files":{"node.go":"a"}}`),
-		"start":          func(l *learner) error { return start(l.exercise, startOptions{}, io.Discard) },
-		"skeleton": func(l *learner) error {
-			l.next(readVersion(l.dir)["node.go"], 0, "")
+		"missing":                 func(l *learner) error { return os.Remove(checkpointFile(l.dir)) },
+		"truncated":               replaceWith(`{"done":2,"fil`),
+		"without files":           replaceWith(`{"done":2}`),
+		"too many steps":          replaceWith(`{"done":3,"files":{"node.go":"a"}}`),
+		"after the start command": func(l *learner) error { return start(l.exercise, startOptions{}, io.Discard) },
+		"back to the skeleton": func(l *learner) error {
+			l.next(readVersion(l.dir)["node.go"], 0, "none")
 			return nil
 		},
 		"another course": func(l *learner) error {
@@ -95,12 +99,12 @@ func TestNextWorksAfterLosingItsCheckpoint(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLearner(t)
-			l.next(lines("a"), 2, "")
+			l.next(lines("a"), 2, "none")
 			if err := lose(l); err != nil {
 				t.Fatalf("discarding the checkpoint: %v", err)
 			}
-			l.next(lines("b"), 1, "")
-			l.next(lines("c"), 0, "1 [node.go:1]")
+			l.next(lines("b"), 1, "none")
+			l.next(lines("c"), 0, "changes since step 1: [node.go:1]")
 		})
 	}
 }
@@ -110,7 +114,7 @@ func TestAnExerciseIsTheSkeletonUntilOneOfItsFilesIsWritten(t *testing.T) {
 		files := readVersion(filepath.Join("..", exercise))
 		files["other.go"] = ownRaft
 		if !files.isSkeleton(exercise) {
-			t.Errorf("isSkeleton is false for the given files of %s, want true", exercise)
+			t.Errorf("isSkeleton is false for the given files of %s plus a new other.go, want true", exercise)
 		}
 		files[file] = "package main\n"
 		if files.isSkeleton(exercise) {
@@ -129,17 +133,18 @@ func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
 		cause         *lab.Result
 		want          string
 	}{
-		{"a", "direct", nil, "&{0 [node.go:4]}"},
-		{"a b", "early", &lab.Result{Name: "ex1-votes"}, "&{0 [node.go:4-5]}"},
-		{"a b c", "early", &lab.Result{Name: "ex1-votes"}, "&{0 [node.go:4-6]}"},
-		{"a b c", "late", nil, "<nil>"},
-		{"a b c d", "late", nil, "<nil>"},
-		{"a b c d e", "late", &lab.Result{Name: "ex1-votes"}, "&{1 [node.go:7-8]}"},
+		{"a", "direct", nil, "changes since step 0: [node.go:4]"},
+		{"a b", "early", &lab.Result{Name: "ex1-votes"}, "changes since step 0: [node.go:4-5]"},
+		{"a b c", "early", &lab.Result{Name: "ex1-votes"}, "changes since step 0: [node.go:4-6]"},
+		{"a b c", "late", nil, "none"},
+		{"a b c d", "late", nil, "none"},
+		{"a b c d e", "late", &lab.Result{Name: "ex1-votes"}, "changes since step 1: [node.go:7-8]"},
 	} {
 		v := &verdict{failure: &lab.Result{Name: c.failed}, cause: c.cause}
 		l.compareWithCheckpoint(version{"node.go": ownRaft + lines(c.added)}, v)
-		expect.Equal(t, "new work (finished steps, changed lines) after adding "+c.added, fmt.Sprint(v.newWork), c.want)
-		expect.Equal(t, "regression after adding "+c.added, v.regression, nil)
+		what := fmt.Sprintf("with the added lines %q and the failing test %q", c.added, c.failed)
+		expect.Equal(t, what+": new work", describeRegression(v.newWork), c.want)
+		expect.Equal(t, what+": regression", describeRegression(v.regression), "none")
 	}
 }
 
@@ -152,8 +157,8 @@ func TestStartingOverIsNotARegression(t *testing.T) {
 		return text.String()
 	}
 	l := newLearner(t)
-	l.next(numbered(400), 2, "")
-	l.next(numbered(385), 1, "2 [node.go:385 (lines removed below it)]")
-	l.next(numbered(300), 1, "")
-	l.next(numbered(300)+lines("a"), 0, "1 [node.go:301]")
+	l.next(numbered(400), 2, "none")
+	l.next(numbered(385), 1, "changes since step 2: [node.go:385 (lines removed below it)]")
+	l.next(numbered(300), 1, "none")
+	l.next(numbered(300)+lines("a"), 0, "changes since step 1: [node.go:301]")
 }

@@ -26,7 +26,7 @@ func (l logging) Step(ev raft.Event, out *raft.Effects) {
 	l.Machine.Step(ev, out)
 }
 
-func TestFatalFailsATestLikeAPanic(t *testing.T) {
+func TestLogFatalFailsATestLikeAPanicButLogPrintDoesNot(t *testing.T) {
 	var output strings.Builder
 	logger := log.New(&output, "", log.LstdFlags)
 	prints.PanicOnFatal(logger)
@@ -42,13 +42,13 @@ func TestFatalFailsATestLikeAPanic(t *testing.T) {
 	for name, method := range map[string]func(...any){"Fatal": logger.Fatal, "Fatalln": logger.Fatalln, "Fatalf": fatalf} {
 		const want = "panic: log.Fatal: timeout (fatal_test.go:"
 		res := run(method)
-		expect.Contains(t, "the reason after "+name, res.Reason, want)
-		expect.Equal(t, "the failure after "+name+" has a scenario", res.Scenario != "", true)
+		expect.Contains(t, "the failure's reason after a node calls log."+name, res.Reason, want)
+		expect.Equal(t, "the failure after log."+name+" has a scenario to replay", res.Scenario != "", true)
 	}
 	if res := run(logger.Print); !res.Passed {
-		t.Errorf("after Print, got the failure %q, want none", res.Reason)
+		t.Errorf("a node that calls log.Print fails with %q, want a pass", res.Reason)
 	}
 	if want := "timeout\n"; !strings.HasPrefix(output.String(), want) {
-		t.Errorf("Print wrote %.40q, want %q at the start", &output, want)
+		t.Errorf("log.Print wrote %.40q, want %q at the start, without a timestamp", &output, want)
 	}
 }

@@ -61,7 +61,7 @@ func TestHuntUsesTheFeaturesOfTheExercise(t *testing.T) {
 					}
 					found = slices.Contains(res.Properties(), properties.Contract)
 				}
-				expect.Equal(t, "the hunt sent this event within 8 seeds", found, number >= test.from)
+				expect.Equal(t, fmt.Sprintf("within 8 seeds, the hunt sent this event, which exercise %d introduces", test.from), found, number >= test.from)
 			})
 		}
 	}

@@ -26,11 +26,11 @@ func raftOf(exercise string) string { return "package main\n\nfunc Node() {} // 
 func finaleRoom(t *testing.T, files map[string]string, complete ...string) *joiner {
 	classroom(t, files, append([]string{"02-replication"}, finaleRafts...)...)
 	if err := os.Mkdir(finaleFolder, 0o777); err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the finale's folder: %v", err)
 	}
 	if _, ok := files[finaleService+"/node.go"]; ok {
 		if err := os.Remove(filepath.Join(finaleService, raftFile)); err != nil {
-			t.Fatal(err)
+			t.Fatalf("removing the given Raft from the service: %v", err)
 		}
 	}
 	grade := func(_ context.Context, dir string) (points, of int, err error) {
@@ -67,20 +67,23 @@ func TestTheFinaleTakesTheLatestRaftWithAllPoints(t *testing.T) {
 			wantInFile(t, "finale/service/server.go", "package service\n")
 			wantInFile(t, "finale/machines.go", `/tests/exercises/finale/node"`)
 			if copied, _ := filepath.Glob("finale/*/*.go"); len(copied) != 2 {
-				t.Errorf("got the files %q, want only one for each package", copied)
+				t.Errorf("start copied %q, want only node/node.go and service/server.go", copied)
 			}
 		})
 	}
 }
 
 func TestTheFinaleRefusesUnfinishedWork(t *testing.T) {
-	for want, files := range map[string]map[string]string{
-		"is still the skeleton": {"05-snapshots/node.go": raftOf("5")},
-		"none of your Rafts":    {finaleService + "/server.go": ownService, finaleService + "/node.go": raftOf("7")},
+	for _, c := range []struct {
+		name, want string
+		files      map[string]string
+	}{
+		{"unwritten service", "is still the skeleton", map[string]string{"05-snapshots/node.go": raftOf("5")}},
+		{"no finished Raft", "none of your Rafts", map[string]string{finaleService + "/server.go": ownService, finaleService + "/node.go": raftOf("7")}},
 	} {
-		t.Run(want, func(t *testing.T) {
-			err := finaleRoom(t, files, "05-snapshots").join(t.Context(), startOptions{})
-			expect.Contains(t, "the error of start", fmt.Sprint(err), want, "--from reference")
+		t.Run(c.name, func(t *testing.T) {
+			err := finaleRoom(t, c.files, "05-snapshots").join(t.Context(), startOptions{})
+			expect.Contains(t, "the error of start", fmt.Sprint(err), c.want, "--from reference")
 			if written, _ := os.ReadDir(finaleFolder); len(written) > 0 {
 				t.Errorf("the refused start wrote %v, want nothing", written)
 			}
@@ -123,7 +126,7 @@ func TestTheFinaleReplacesItsCopiesOnlyWithForce(t *testing.T) {
 	wantInFile(t, "finale/node/node.go", "// of 2")
 	wantInFile(t, "finale/service/server.go", "func Client() {}")
 	if copied, _ := filepath.Glob("finale/*/*.go"); len(copied) != 2 {
-		t.Errorf("got the files %q, want none of the reference", copied)
+		t.Errorf("after start --force, the finale has %q, want only the student's node.go and server.go", copied)
 	}
 }
 
@@ -148,7 +151,7 @@ func TestACopyHasTheFilesThatItsMachinesNeed(t *testing.T) {
 	for name := range files {
 		_, err := os.Stat(filepath.Join(dir, name))
 		if want := name != "node.go" && name != "vote.go"; (err == nil) != want {
-			t.Errorf("%s was copied: %t, want %t", name, err == nil, want)
+			t.Errorf("%s was copied: got %t, want %t (Server needs all files but node.go and vote.go)", name, err == nil, want)
 		}
 	}
 	wantInFile(t, filepath.Join(dir, "server.go"), "// package main\npackage service // mine\ntype")
@@ -156,13 +159,15 @@ func TestACopyHasTheFilesThatItsMachinesNeed(t *testing.T) {
 
 func TestNextPointsToTheFinaleAfterTheServiceAndTheLastRaft(t *testing.T) {
 	for name, want := range map[string]bool{"06-service": false, "07-exactly-once": true, "08-reads": false, "09-membership": true} {
-		var out strings.Builder
-		e := lab.Listed(name, lab.Exercise{})
-		steps := ladder.Of(&e)
-		s := stepper{ladder: steps, exercise: steps.Exercise(), out: &out, diag: &out}
-		s.print(new(verdict))
-		if got := strings.HasSuffix(out.String(), "go run ./tests/exercises/finale start\n"); got != want {
-			t.Errorf("%s: the output of next ends with the finale's start command: got %t, want %t:\n%s", name, got, want, &out)
-		}
+		t.Run(name, func(t *testing.T) {
+			var out strings.Builder
+			e := lab.Listed(name, lab.Exercise{})
+			steps := ladder.Of(&e)
+			s := stepper{ladder: steps, exercise: steps.Exercise(), out: &out, diag: &out}
+			s.print(new(verdict))
+			if got := strings.HasSuffix(out.String(), "go run ./tests/exercises/finale start\n"); got != want {
+				t.Errorf("the output of next ends with the finale's start command: got %t, want %t:\n%s", got, want, &out)
+			}
+		})
 	}
 }

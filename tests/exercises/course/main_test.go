@@ -1,7 +1,6 @@
 package course
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -16,26 +15,31 @@ func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
 		{Name: "c", Of: 1, Reason: "second reason"},
 	}
 	for _, c := range []struct {
+		name     string
 		exercise string
 		selected bool
 		all      bool // all failures have details
 	}{
-		{"01-election", false, false},
-		{"01-election", true, true},
-		{"10-find-the-bug", false, true},
+		{"whole exercise", "01-election", false, false},
+		{"selected tests all have details", "01-election", true, true},
+		{"seeded bugs all have details", "10-find-the-bug", false, true},
 	} {
-		var b strings.Builder
-		if err := printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected, nil); err != nil {
-			t.Fatalf("printing the results of %s: %v", c.exercise, err)
-		}
-		text := b.String()
-		what := fmt.Sprintf("report of %s, selected tests %t", c.exercise, c.selected)
-		expect.Contains(t, what, text, "first reason", "FAIL   0/1   c")
-		if want := "1 of 3 points\n"; !strings.HasSuffix(text, want) {
-			t.Errorf("%s: want %q at the end, got:\n%s", what, want, text)
-		}
-		expect.Equal(t, what+": explains the second failure", strings.Contains(text, "second reason"), c.all)
-		expect.Equal(t, what+": suggests --tests c", strings.Contains(text, "add --tests c\n"), !c.all)
+		t.Run(c.name, func(t *testing.T) {
+			var b strings.Builder
+			if err := printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected, nil); err != nil {
+				t.Fatalf("printing the results of %s: %v", c.exercise, err)
+			}
+			text := b.String()
+			expect.Contains(t, "the report", text, "first reason", "FAIL   0/1   c")
+			if want := "1 of 3 points\n"; !strings.HasSuffix(text, want) {
+				t.Errorf("want %q at the end of the report, got:\n%s", want, text)
+			}
+			for part, want := range map[string]bool{"second reason": c.all, "add --tests c\n": !c.all} {
+				if got := strings.Contains(text, part); got != want {
+					t.Errorf("the report contains %q: got %t, want %t:\n%s", part, got, want, text)
+				}
+			}
+		})
 	}
 }
 
@@ -53,6 +57,6 @@ func TestCheckShowsNoFailureForATestThatCouldNotBeGraded(t *testing.T) {
 1 of 1 point; 2 more could not be graded: run them again
 `
 	if out.String() != want {
-		t.Errorf("got the report\n%swant\n%s", &out, want)
+		t.Errorf("with test a passed and test b not graded, got the report\n%swant\n%s", &out, want)
 	}
 }

@@ -3,10 +3,10 @@ package course
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/prints"
@@ -42,16 +42,14 @@ func TestEachPrintAppearsOnceWithItsTimeAndServer(t *testing.T) {
 		t.Fatalf("running the test %s with a printing node: %v", test.Name, err)
 	}
 	want := []string{"0.000s  S1  start", "0.000s  S2  start", "0.000s  S3  start", "0.000s  S1* start", "0.500s  S2  start"}
-	if !slices.Equal(output.Lines, want) {
-		t.Errorf("got the printed lines %q, want %q", output.Lines, want)
-	}
+	expect.DeepEqual(t, "lines from nodes that print at each start (S2 restarts, and S1* is a node outside the cluster)", output.Lines, want)
 }
 
 func TestEachShownPrintTakesOneRow(t *testing.T) {
 	fits := strings.Repeat("ä", 78)
 	want := "  " + fits + "\n  " + strings.Repeat("ä", 77) + "…\n"
 	if got := lastRows([]string{"first", fits, fits + "b"}, 2); got != want {
-		t.Errorf("lines of 78 and 79 characters are shown as %q, want %q", got, want)
+		t.Errorf("lines of 78 and 79 characters must be shown whole and cut to 77 plus an ellipsis, respectively:\n got %q\nwant %q", got, want)
 	}
 }
 
@@ -60,7 +58,7 @@ func TestAHuntWithoutASavedRunSuggestsDebugInsteadOfShowingPrints(t *testing.T) 
 	hung := lab.Result{Name: lab.HuntName, Seed: 3, Limit: "time"}
 	const want = "01-election debug hunt --seed 3\n"
 	if got := collectPrints(t.Context(), "", t.TempDir(), &e, &lab.Options{}, &hung); !strings.HasSuffix(got, want) {
-		t.Errorf("got the prints %q, want the command %q at their end", got, want)
+		t.Errorf("for a hunt that timed out, collectPrints returns %q, want the command %q at the end", got, want)
 	}
 }
 
@@ -68,9 +66,6 @@ func TestAFailureThatNamesARuleIsReportedFirst(t *testing.T) {
 	results := []lab.Result{{Name: "a", Reason: "waits"}, {Name: "b", Reason: "rule", Directed: true}}
 	var b strings.Builder
 	printResults(&b, &lab.Exercise{Name: "02-replication"}, results, false, func(*lab.Result) string { return "" })
-	for _, want := range []string{"Fix b first", "FAIL b: rule", "To see it, add --tests b\n"} {
-		if !strings.Contains(b.String(), want) {
-			t.Errorf("want %q in the report, got:\n%s", want, &b)
-		}
-	}
+	expect.Contains(t, "the report when tests a and b fail and only b names a rule", b.String(),
+		"Fix b first", "FAIL b: rule", "To see it, add --tests b\n")
 }

@@ -26,7 +26,7 @@ func TestASaveCountsOnlyWhenTheFolderHasSettled(t *testing.T) {
 		return now
 	}
 	if got := awaitSave(t.Context(), old, read, polls); !maps.Equal(got, saved) {
-		t.Errorf("awaitSave returns the folder's state %v, want the settled state %v", got, saved)
+		t.Errorf("after an editor removes, recreates and fills node.go, awaitSave returns the folder's state %+v, want the settled state %+v", got, saved)
 	}
 }
 
@@ -35,7 +35,7 @@ func TestTheWaitForASaveEndsWithItsContext(t *testing.T) {
 	cancel()
 	old := folderState{"node.go": {checksum: 1}}
 	if got := awaitSave(ctx, old, nil, nil); !maps.Equal(got, old) {
-		t.Errorf("a cancelled awaitSave returns the folder's state %v, want the old state %v", got, old)
+		t.Errorf("a cancelled awaitSave returns the folder's state %+v, want the old state %+v", got, old)
 	}
 }
 
@@ -45,10 +45,10 @@ func TestOnlyChangesOfTheStudentsFilesCount(t *testing.T) {
 	write := func(name, text string) {
 		path := filepath.Join(dir, name)
 		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing a student's file: %v", err)
 		}
 		if err := os.Chtimes(path, sameTime, sameTime); err != nil {
-			t.Fatal(err)
+			t.Fatalf("resetting the modification time: %v", err)
 		}
 	}
 	for _, name := range []string{"node.go", "kept.go", "removed.go"} {
@@ -60,10 +60,10 @@ func TestOnlyChangesOfTheStudentsFilesCount(t *testing.T) {
 		write(name, "b")
 	}
 	if err := os.Remove(filepath.Join(dir, "removed.go")); err != nil {
-		t.Fatal(err)
+		t.Fatalf("removing a student's file: %v", err)
 	}
 	got := readFolderState(dir).changedSince(before)
 	if want := []string{"added.go", "node.go", "removed.go"}; !slices.Equal(got, want) {
-		t.Errorf("got the changes %v, want %v", got, want)
+		t.Errorf("got the changed files %q, want %q (editors' temporary files and README.md don't count)", got, want)
 	}
 }

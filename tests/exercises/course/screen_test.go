@@ -1,6 +1,7 @@
 package course
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -17,7 +18,7 @@ func TestHeightCountsWrappedRowsButNoColors(t *testing.T) {
 		"\tabc\n":                          2,
 	} {
 		if got := s.height(text); got != want {
-			t.Errorf("%q takes %d rows, want %d", text, got, want)
+			t.Errorf("%q takes %d rows on a screen of %d columns, want %d", text, got, s.columns, want)
 		}
 	}
 }
@@ -34,24 +35,29 @@ func TestAPageHasTheLongestReportThatFits(t *testing.T) {
 		2:  rows("c", minReportRows) + "warning\n" + shortenedLine,
 	} {
 		if got := (screen{columns: 80, rows: height}).page("step\n", reports, "warning\n"); got != "step\n"+want {
-			t.Errorf("in %d rows, got\n%s\nwant\nstep\n%s", height, got, want)
+			t.Errorf("page for a screen of %d rows, from reports of 20 (a), 15 (b) and 10 (c) rows:\n got %q\nwant %q", height, got, "step\n"+want)
 		}
 	}
 }
 
 func TestTheStepAndTheMessageStayOnTheScreen(t *testing.T) {
 	for seed := range uint64(300) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		s := screen{columns: 60 + random.IntN(60), rows: 20 + random.IntN(20)}
-		report := "\nthe message\n"
-		for range random.IntN(40) {
-			report += strings.Repeat("x", random.IntN(200)) + "\n"
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			s := screen{columns: 60 + random.IntN(60), rows: 20 + random.IntN(20)}
+			report := "\nthe message\n"
+			for range random.IntN(40) {
+				report += strings.Repeat("x", random.IntN(200)) + "\n"
+			}
 
-		const top = "Step 1. Vote\nRead    README.md:1\n"
-		page := s.page(top, []string{report}, "")
-		if s.height(page) >= s.rows || !strings.HasPrefix(page, top+"\nthe message\n") {
-			t.Fatalf("seed %d: on the screen %+v, want a page that fits and starts with the step and the message, got %d rows:\n%s", seed, s, s.height(page), page)
-		}
+			const top = "Step 1. Vote\nRead    README.md:1\n"
+			page := s.page(top, []string{report}, "")
+			if height := s.height(page); height >= s.rows {
+				t.Errorf("at %d columns, the page takes %d rows, want fewer than the screen's %d:\n%s", s.columns, height, s.rows, page)
+			}
+			if want := top + "\nthe message\n"; !strings.HasPrefix(page, want) {
+				t.Errorf("at %d columns and %d rows, want the page to start with %q, got:\n%s", s.columns, s.rows, want, page)
+			}
+		})
 	}
 }

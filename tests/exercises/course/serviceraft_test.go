@@ -34,7 +34,7 @@ func startService(t *testing.T, o startOptions) (map[string]string, error) {
 	for _, path := range paths {
 		text, err := os.ReadFile(path)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a student's file after start: %v", err)
 		}
 		files[filepath.Base(path)] = string(text)
 	}
@@ -53,12 +53,12 @@ func TestStartAddsTheStudentsRaftAndKeepsTheService(t *testing.T) {
 		t.Fatalf("starting exercise 6: %v", err)
 	}
 	if got, want := slices.Sorted(maps.Keys(files)), []string{"client.go", "node.go", "raft.go", "server.go"}; !slices.Equal(got, want) {
-		t.Errorf("got the files %v, want %v", got, want)
+		t.Errorf("after start, exercise 6 has the files %v, want %v", got, want)
 	}
 	if !strings.HasPrefix(files["server.go"], ownServer) {
-		t.Errorf("server.go is %q, want %q at its start", files["server.go"], ownServer)
+		t.Errorf("after start, server.go is %q, want it to begin with the student's %q", files["server.go"], ownServer)
 	}
-	expect.Equal(t, "raft.go is still the given Raft", isGivenRaft([]byte(files["raft.go"])), false)
+	expect.Equal(t, "after start, raft.go is the given Raft instead of the student's file", isGivenRaft([]byte(files["raft.go"])), false)
 }
 
 func TestStartReplacesAnEarlierCopyOfTheRaftOnlyWithForce(t *testing.T) {
@@ -66,12 +66,12 @@ func TestStartReplacesAnEarlierCopyOfTheRaftOnlyWithForce(t *testing.T) {
 	classroom(t, map[string]string{raftFolder + "/node.go": ownRaft, serviceFolder + "/node.go": edited}, raftFolder, serviceFolder)
 
 	files, err := startService(t, startOptions{})
-	expect.Contains(t, "the error without --force", fmt.Sprint(err), "--force")
-	expect.Equal(t, "node.go without --force", files["node.go"], edited)
+	expect.Contains(t, "the error of start without --force", fmt.Sprint(err), "--force")
+	expect.Equal(t, "node.go after start without --force", files["node.go"], edited)
 	files, err = startService(t, startOptions{force: true})
-	expect.Equal(t, "the error with --force", err, nil)
-	expect.Equal(t, "node.go with --force", files["node.go"], ownRaft)
-	expect.Equal(t, "raft.go with --force", files["raft.go"], "")
+	expect.Equal(t, "the error of start with --force", err, nil)
+	expect.Equal(t, "node.go after start with --force", files["node.go"], ownRaft)
+	expect.Equal(t, "raft.go after start with --force (which removes the given Raft)", files["raft.go"], "")
 }
 
 func TestStartListsClashesAndChangesNothing(t *testing.T) {
@@ -84,12 +84,9 @@ func TestStartListsClashesAndChangesNothing(t *testing.T) {
 			}, raftFolder, serviceFolder)
 
 			files, err := startService(t, startOptions{force: force})
-			for _, want := range []string{"the file client.go\n", "the name request, at node.go:5 and server.go:5\n"} {
-				if err == nil || !strings.Contains(err.Error(), want) {
-					t.Errorf("got the error %v, want it to list %q", err, want)
-				}
-			}
-			expect.Equal(t, "node.go after the refused start", files["node.go"], "")
+			expect.Contains(t, "the error of start when the Raft and the service share a file and a name", fmt.Sprint(err),
+				"the file client.go\n", "the name request, at node.go:5 and server.go:5\n")
+			expect.Equal(t, "node.go after the refused start (which must not copy it)", files["node.go"], "")
 			expect.Equal(t, "raft.go after the refused start", files["raft.go"], givenRaft)
 			expect.Contains(t, "client.go after the refused start", files["client.go"], "func Client()")
 		})
@@ -99,7 +96,7 @@ func TestStartListsClashesAndChangesNothing(t *testing.T) {
 func TestStartStillTakesAWholeServiceFromAnotherFolder(t *testing.T) {
 	classroom(t, map[string]string{"server.go": ownServer}, serviceFolder)
 	files, err := startService(t, startOptions{from: "."})
-	expect.Equal(t, "the error of start", err, nil)
-	expect.Equal(t, "server.go after start", files["server.go"], ownServer)
-	expect.Equal(t, "raft.go after start", files["raft.go"], givenRaft)
+	expect.Equal(t, "the error of start --from .", err, nil)
+	expect.Equal(t, "server.go after start --from .", files["server.go"], ownServer)
+	expect.Equal(t, "raft.go after start --from .", files["raft.go"], givenRaft)
 }

@@ -29,21 +29,22 @@ func TestSkeletonFilesAreRecognised(t *testing.T) {
 		for _, name := range files {
 			text, err := os.ReadFile(name)
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("reading a given file: %v", err)
 			}
 			// Exercise 0 is already complete, and the Raft below a service may stay.
 			want := !strings.Contains(name, "00-hello") && filepath.Base(name) != "raft.go"
-			if filepath.Base(name) == raftFile && (string(text) != givenRaft || !isGivenRaft(text)) {
-				t.Errorf("%s differs from the file that start writes", name)
+			if filepath.Base(name) == raftFile {
+				expect.Equal(t, name+", against the file that start writes", string(text), givenRaft)
+				expect.Equal(t, "isGivenRaft of "+name, isGivenRaft(text), true)
 			}
 			if isSkeleton(name, text) != want {
 				t.Errorf("isSkeleton(%s) = %t, want %t; its checksum is %#x", folderAndName(name), !want, want, checksum(text))
 			}
 			for _, byteOrderMark := range []string{"", "\ufeff"} {
 				saved := []byte(byteOrderMark + strings.ReplaceAll(string(text), "\n", "\r\n"))
-				if isSkeleton(name, saved) != want || isGivenRaft(saved) != isGivenRaft(text) {
-					t.Errorf("%s counts as another file with CRLF and the prefix %q, want it recognised as before", name, byteOrderMark)
-				}
+				what := fmt.Sprintf("%s with CRLF and the byte order mark %q", name, byteOrderMark)
+				expect.Equal(t, "isSkeleton of "+what, isSkeleton(name, saved), want)
+				expect.Equal(t, "isGivenRaft of "+what, isGivenRaft(saved), isGivenRaft(text))
 			}
 			if isSkeleton(name, append(text, "// mine\n"...)) && !strings.Contains(string(text), "This file is the skeleton.") {
 				t.Errorf("isSkeleton(%s) is true after adding a comment, want false", name)
@@ -66,7 +67,7 @@ func TestStartCopiesThePreviousSolution(t *testing.T) {
 	expect.Contains(t, "the error of a start from a skeleton", fmt.Sprint(start(e, startOptions{}, &out)), "is still the skeleton")
 	mine := []byte("package main\n\n// mine\n")
 	if err := os.WriteFile(filepath.Join("01-election", "node.go"), mine, 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing exercise 1's solution: %v", err)
 	}
 	if err := start(e, startOptions{}, &out); err != nil {
 		t.Fatalf("starting exercise 2 from a solved exercise 1: %v", err)
@@ -83,13 +84,13 @@ func classroom(t *testing.T, files map[string]string, exercises ...string) {
 	root := t.TempDir()
 	for _, name := range exercises {
 		if err := os.CopyFS(filepath.Join(root, name), os.DirFS(filepath.Join("..", name))); err != nil {
-			t.Fatal(err)
+			t.Fatalf("copying an exercise: %v", err)
 		}
 	}
 	t.Chdir(root)
 	for name, text := range files {
 		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing a student's file: %v", err)
 		}
 	}
 }
@@ -126,7 +127,7 @@ func TestStartLeavesOneRaftBelowTheService(t *testing.T) {
 				count += bytes.Count(text, []byte("\nfunc Node()"))
 			}
 			if count != 1 {
-				t.Errorf("the files declare Node %d times (error %v), want once", count, err)
+				t.Errorf("after start, the exercise's files declare Node %d times (error %v), want once", count, err)
 			}
 		})
 	}
@@ -143,12 +144,12 @@ func TestStartHasNoReferenceForAnExerciseThatContinuesNone(t *testing.T) {
 func TestStartKeepsWorkThatWasWrittenIntoAPlaceholder(t *testing.T) {
 	classroom(t, nil, "01-election", "02-replication")
 	if err := os.WriteFile(filepath.Join("01-election", "node.go"), []byte("package main\n"), 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing exercise 1's solution: %v", err)
 	}
 	file := filepath.Join("02-replication", "node.go")
 	placeholder, err := os.ReadFile(file)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the placeholder: %v", err)
 	}
 
 	for addition, isWork := range map[string]bool{
@@ -160,13 +161,12 @@ func TestStartKeepsWorkThatWasWrittenIntoAPlaceholder(t *testing.T) {
 	} {
 		edited := string(placeholder) + addition
 		if err := os.WriteFile(file, []byte(edited), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("editing the placeholder: %v", err)
 		}
 		err := start(&lab.Exercise{Number: 2, Name: "02-replication"}, startOptions{}, io.Discard)
 		after := readAll(t, []string{file})[0]
-		if kept := after == edited; kept != isWork || (err != nil) != isWork {
-			t.Errorf("after adding %q: start gives the error %v and keeps the file: %t; want an error and a kept file: %t", addition, err, kept, isWork)
-		}
+		expect.Equal(t, fmt.Sprintf("after adding %q, start keeps the file", addition), after == edited, isWork)
+		expect.Equal(t, fmt.Sprintf("after adding %q, start refuses (error %v)", addition, err), err != nil, isWork)
 	}
 }
 
@@ -187,7 +187,7 @@ func TestStartKeepsACopyOfAnEditedPlaceholder(t *testing.T) {
 		t.Run(c.exercise+"/"+c.file, func(t *testing.T) {
 			folder, err := filepath.Abs(filepath.Join("..", c.exercise))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("locating the exercise: %v", err)
 			}
 			classroom(t, map[string]string{"mine.go": ownRaft}, c.exercise)
 
@@ -199,10 +199,10 @@ func TestStartKeepsACopyOfAnEditedPlaceholder(t *testing.T) {
 				}
 				copies, _ := filepath.Glob(filepath.Join(c.exercise, "*.old*"))
 				if got := readAll(t, copies); !slices.Equal(got, want) {
-					t.Fatalf("after the note %q, got the copies %q, want %q", note, got, want)
+					t.Fatalf("after the note %q, the *.old* backups must hold each edited version:\n got %q\nwant %q", note, got, want)
 				}
 				if note != "" && !strings.Contains(said, copies[len(copies)-1]) {
-					t.Errorf("start said %q, want the name %s", said, copies[len(copies)-1])
+					t.Errorf("start said %q, want it to name the backup %s", said, copies[len(copies)-1])
 				}
 			}
 		})
@@ -215,7 +215,7 @@ func startWithNote(t *testing.T, folder, file, note string) (edited, said string
 	t.Helper()
 	e := lab.Listed(filepath.Base(folder), lab.Exercise{})
 	if err := os.RemoveAll(filepath.Join(e.Name, "mine.go")); err != nil {
-		t.Fatal(err)
+		t.Fatalf("removing the previous start's copy: %v", err)
 	}
 	originals, err := lab.StudentFiles(folder)
 	if err != nil {
@@ -228,7 +228,7 @@ func startWithNote(t *testing.T, folder, file, note string) (edited, said string
 			edited = text
 		}
 		if err := os.WriteFile(filepath.Join(e.Name, name), []byte(text), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("resetting the exercise: %v", err)
 		}
 	}
 
@@ -244,7 +244,7 @@ func readAll(t *testing.T, files []string) (texts []string) {
 	for _, name := range files {
 		text, err := os.ReadFile(name)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading an exercise's file: %v", err)
 		}
 		texts = append(texts, string(text))
 	}

@@ -2,9 +2,9 @@ package ladder
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -15,12 +15,12 @@ func tests(names ...string) (list []lab.Test) {
 	return list
 }
 
-// describe returns "NAME STEP" for each rung, and adds the origin of an earlier check.
+// describe returns "NAME in step N" for each rung, and adds the origin of an earlier check.
 func describe(l *Ladder) (list []string) {
 	for _, r := range l.Rungs {
-		text := fmt.Sprintf("%s %d", r.Test.Name, r.Step.Number)
+		text := fmt.Sprintf("%s in step %d", r.Test.Name, r.Step.Number)
 		if r.Origin != r.Step {
-			text += fmt.Sprintf(" from %s/%d", r.Origin.Exercise, r.Origin.Number)
+			text += fmt.Sprintf(" (from exercise %s, step %d)", r.Origin.Exercise, r.Origin.Number)
 		}
 		list = append(list, text)
 	}
@@ -42,12 +42,10 @@ func TestTheLastStepRepeatsOnlyTheChecksOfAllEarlierExercises(t *testing.T) {
 		Earlier: func() lab.Exercise { return second },
 	}
 
-	want := []string{"y 1", "a 1", "ex1-a 2 from 01/2", "ex2-a 2 from 02/1", "x 2"}
-	if got := describe(Of(&third)); !slices.Equal(got, want) {
-		t.Errorf("got the tests and their steps %q, want %q", got, want)
-	}
+	want := []string{"y in step 1", "a in step 1", "ex1-a in step 2 (from exercise 01, step 2)", "ex2-a in step 2 (from exercise 02, step 1)", "x in step 2"}
+	expect.DeepEqual(t, "the tests in exercise 3's ladder", describe(Of(&third)), want)
 	if got := len(third.Tests); got != 2 {
-		t.Errorf("the exercise now has %d graded tests, want its own 2", got)
+		t.Errorf("Of changed its input: the exercise now has %d graded tests, want its own 2", got)
 	}
 }
 
@@ -56,14 +54,13 @@ func TestALadderFollowsATeachersChangesOfTheGradedTests(t *testing.T) {
 		Tests: tests("added", "kept"),
 		Steps: []lab.Step{{Tests: []string{"kept"}}, {Tests: []string{"removed"}}},
 	}
-	if got, want := describe(Of(&e)), []string{"kept 1", "added 2"}; !slices.Equal(got, want) {
-		t.Errorf("got the tests and their steps %q, want %q", got, want)
-	}
+	want := []string{"kept in step 1", "added in step 2"}
+	expect.DeepEqual(t, "the ladder after a teacher removed step 2's test and added one without a step", describe(Of(&e)), want)
 }
 
 func TestAStepIsFoundInAReadmeWithWindowsLineEndings(t *testing.T) {
 	const readme = "# Title\r\n\r\n### 12. Count\r\n### 2. Count\r\n"
 	if got := (Step{Number: 2, Title: "Count"}).Line(readme); got != 4 {
-		t.Errorf("the heading of step 2 is found in line %d, want 4", got)
+		t.Errorf("in the README %q, step 2's heading is found in line %d, want 4", readme, got)
 	}
 }

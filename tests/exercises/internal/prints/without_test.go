@@ -57,34 +57,36 @@ func trace()             { lines = append(lines, 1); println(1) }
 
 // In these bodies, « and » enclose the statements that must be skipped.
 func TestOnlyPrintStatementsAreSkipped(t *testing.T) {
-	for _, body := range []string{
-		`«fmt.Println(a)»; «log.Printf("%v", b)»`,
-		`if a { «print(1)» } else { «println(2)» }`,
-		`switch { case a: «fmt.Print(1)» }; «print()»`,
-		"«fmt.Print(\nfunc() { print(1) })»",
-		`«logger.Printf("%v", n)»; «n.out.Debug("a")»; «log.Default().Print(1)»`,
-		`«slog.Info("step", "state", *n)»; l := slog.With("a", 1); «l.Warn("b")»`,
-		`«n.debug("%+v", *n)»; «n.dump()»`,
-		`«fmt.Fprintln(os.Stdout, a)»; «fmt.Fprint(system.Stderr, a)»; «tracef("%v", n)»`,
-		`«os.Stderr.WriteString(a)»; «io.WriteString(os.Stdout, a)»; «_, _ = os.Stdout.Write(a)»`,
-		`sink = io.Discard; «fmt.Fprint(sink, a)»; «buffered.WriteString(a)»; «buffered.Flush()»`,
-		`l := log.New(os.Stderr, "", 0); «l.Print(a)»`,
-		`sink = &snapshot; fmt.Fprint(sink, a)`,
-		`encode := func(sink io.Writer) { fmt.Fprint(sink, a) }`,
-		`fmt.Fprint(io.MultiWriter(os.Stderr, &b), a); size, _ := os.Stderr.Write(a)`,
-		`if fmt.Println(1); a {}`,
-		`log.Fatal(1); log.Panicf("a"); logger.Fatal(1)`,
-		`n.log.Print(); fmt.Fprint(&b, 1)`,
-		`_, err := fmt.Println(1)`,
-		`n.count(); n.advance(); n.encode(b); st.Reset(); assert(a); trace()`,
+	for name, body := range map[string]string{
+		"fmt and log":                `«fmt.Println(a)»; «log.Printf("%v", b)»`,
+		"built-ins in branches":      `if a { «print(1)» } else { «println(2)» }`,
+		"in a switch":                `switch { case a: «fmt.Print(1)» }; «print()»`,
+		"nested print":               "«fmt.Print(\nfunc() { print(1) })»",
+		"logger values":              `«logger.Printf("%v", n)»; «n.out.Debug("a")»; «log.Default().Print(1)»`,
+		"slog":                       `«slog.Info("step", "state", *n)»; l := slog.With("a", 1); «l.Warn("b")»`,
+		"helpers that only print":    `«n.debug("%+v", *n)»; «n.dump()»`,
+		"Fprint to standard streams": `«fmt.Fprintln(os.Stdout, a)»; «fmt.Fprint(system.Stderr, a)»; «tracef("%v", n)»`,
+		"writes to standard streams": `«os.Stderr.WriteString(a)»; «io.WriteString(os.Stdout, a)»; «_, _ = os.Stdout.Write(a)»`,
+		"streams in variables":       `sink = io.Discard; «fmt.Fprint(sink, a)»; «buffered.WriteString(a)»; «buffered.Flush()»`,
+		"local logger":               `l := log.New(os.Stderr, "", 0); «l.Print(a)»`,
+		"redirected writer":          `sink = &snapshot; fmt.Fprint(sink, a)`,
+		"shadowed writer":            `encode := func(sink io.Writer) { fmt.Fprint(sink, a) }`,
+		"writes with other effects":  `fmt.Fprint(io.MultiWriter(os.Stderr, &b), a); size, _ := os.Stderr.Write(a)`,
+		"init statement":             `if fmt.Println(1); a {}`,
+		"Fatal and Panic":            `log.Fatal(1); log.Panicf("a"); logger.Fatal(1)`,
+		"not a logger or stream":     `n.log.Print(); fmt.Fprint(&b, 1)`,
+		"result is used":             `_, err := fmt.Println(1)`,
+		"helpers with other effects": `n.count(); n.advance(); n.encode(b); st.Reset(); assert(a); trace()`,
 	} {
-		file := "package main\nfunc f() { n.steps++; " + body + "}\n"
-		text := strings.NewReplacer("«", "", "»", "").Replace(file)
-		want := strings.NewReplacer("«", "if false { ", "»", " }").Replace(file)
+		t.Run(name, func(t *testing.T) {
+			file := "package main\nfunc f() { n.steps++; " + body + "}\n"
+			text := strings.NewReplacer("«", "", "»", "").Replace(file)
+			want := strings.NewReplacer("«", "if false { ", "»", " }").Replace(file)
 
-		got := prints.Without(map[string][]byte{"f.go": []byte(text), "node.go": []byte(declarations)})["f.go"]
-		if string(got) != want {
-			t.Errorf("the file with its prints skipped:\n got %q\nwant %q", got, want)
-		}
+			got := prints.Without(map[string][]byte{"f.go": []byte(text), "node.go": []byte(declarations)})["f.go"]
+			if string(got) != want {
+				t.Errorf("Without must wrap exactly the print statements in `if false`:\n got %q\nwant %q", got, want)
+			}
+		})
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -30,12 +31,12 @@ func expectSafe(t *testing.T, design string) {
 	code := nodeWith(design)
 	for level := Elections; level <= Snapshots; level++ {
 		if got := check(code, level); got != nil {
-			t.Errorf("safe design %q, level %s: the checks report %+v, want no broken promise", design, levelNames[level], got)
+			t.Errorf("level %s: for a safe node, the checks report %+v, want no broken promise", levelNames[level], got)
 		}
 	}
 	for seed := range uint64(slow.Count(20, 200)) {
 		if harm := randomRun(seed)(code); harm != "" {
-			t.Errorf("safe design %q, seed %d: a random run shows the harm %q, want none", design, seed, harm)
+			t.Errorf("seed %d: a random run of safe nodes shows the harm %q, want none", seed, harm)
 		}
 	}
 }
@@ -47,22 +48,22 @@ func TestAllSafeDesignsTogetherKeepThePromises(t *testing.T) {
 func TestEachSafeDesignKeepsThePromises(t *testing.T) {
 	slow.Test(t, "plays all tables for each design")
 	for _, design := range designs {
-		expectSafe(t, design)
+		t.Run(design, func(t *testing.T) { expectSafe(t, design) })
 	}
 }
 
 // A combination is left out if the server doesn't reach its state, so a mistake in a table could disarm it silently.
 func TestEachLevelReachesAllItsCombinations(t *testing.T) {
-	for level, want := range [...][2]int{
+	for level, want := range [...]struct{ requests, replies int }{
 		Elections: {1258, 58},
 		Logs:      {8366, 106},
 		Disks:     {11374, 202},
 		Snapshots: {14030, 266},
 	} {
-		code := nodeWith("")
-		got := [2]int{CheckRequests(code, Level(level)), CheckReplies(code, Level(level))}
-		if got != want {
-			t.Errorf("level %s: got %v combinations with requests and with replies, want %v", levelNames[level], got, want)
-		}
+		t.Run(levelNames[level], func(t *testing.T) {
+			code := nodeWith("")
+			expect.Equal(t, "combinations that CheckRequests reaches with a correct node", CheckRequests(code, Level(level)), want.requests)
+			expect.Equal(t, "combinations that CheckReplies reaches with a correct node", CheckReplies(code, Level(level)), want.replies)
+		})
 	}
 }

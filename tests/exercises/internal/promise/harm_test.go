@@ -119,13 +119,15 @@ func check(code raft.Implementation, level Level) *spy.Mismatch {
 
 func TestBreakingAPromiseHarmsACluster(t *testing.T) {
 	for _, c := range flaws {
-		if got := c.run(nodeWith(c.flaw)); got != c.harm {
-			t.Errorf("a cluster with the flaw %q: got the harm %q, want %q", c.flaw, got, c.harm)
-		}
-		flaw, design, _ := strings.Cut(c.flaw, ", ")
-		if got := c.run(nodeWith(design)); got != "" {
-			t.Errorf("without the flaw %q: got the harm %q, want none", flaw, got)
-		}
+		t.Run(c.flaw, func(t *testing.T) {
+			if got := c.run(nodeWith(c.flaw)); got != c.harm {
+				t.Errorf("a cluster with this flaw: got the harm %q, want %q", got, c.harm)
+			}
+			flaw, design, _ := strings.Cut(c.flaw, ", ")
+			if got := c.run(nodeWith(design)); got != "" {
+				t.Errorf("the same run without the flaw %q: got the harm %q, want none", flaw, got)
+			}
+		})
 	}
 }
 
@@ -133,24 +135,28 @@ func TestEachLevelNamesTheBrokenPromise(t *testing.T) {
 	for _, c := range flaws {
 		lastLevel := Level(slow.Count(int(c.level), int(Snapshots)))
 		for level := c.level; level <= lastLevel; level++ {
-			got := check(nodeWith(c.flaw), level)
-			what := fmt.Sprintf("a node that %s, level %s", c.flaw, levelNames[level])
-			if expect.Equal(t, what+": the checks detect the flaw", got != nil, true) {
-				expect.Equal(t, what+": the reported mistake", got.Mistake, c.promise.mistake)
-				expect.Equal(t, what+": the exercise that the report refers to", got.Exercise, c.promise.exercise)
-				expect.Equal(t, what+": the step that the report refers to", got.Step, c.promise.step)
-			}
+			t.Run(fmt.Sprintf("node %s, level %s", c.flaw, levelNames[level]), func(t *testing.T) {
+				got := check(nodeWith(c.flaw), level)
+				if got == nil {
+					t.Fatalf("the checks pass, want them to report %q", c.promise.mistake)
+				}
+				expect.Equal(t, "the reported mistake", got.Mistake, c.promise.mistake)
+				expect.Equal(t, "the exercise that the report refers to", got.Exercise, c.promise.exercise)
+				expect.Equal(t, "the step that the report refers to", got.Step, c.promise.step)
+			})
 		}
 	}
 }
 
 func TestAFalseSuccessIsReportedBeforeItsApply(t *testing.T) {
 	for level := Logs; level <= Snapshots; level++ {
-		got := check(nodeWith("trusts a new commit index"), level)
-		what := "a node that trusts a new commit index, level " + levelNames[level]
-		if expect.Equal(t, what+": the checks detect the flaw", got != nil, true) {
-			expect.Equal(t, what+": the reported mistake", got.Mistake, acknowledgesOnlyMatches.mistake)
-			expect.Contains(t, what+": the report's expectation", got.Expected, "has a log with the terms")
-		}
+		t.Run("node trusts a new commit index, level "+levelNames[level], func(t *testing.T) {
+			got := check(nodeWith("trusts a new commit index"), level)
+			if got == nil {
+				t.Fatalf("the checks pass, want them to report %q", acknowledgesOnlyMatches.mistake)
+			}
+			expect.Equal(t, "the reported mistake", got.Mistake, acknowledgesOnlyMatches.mistake)
+			expect.Contains(t, "the report's expectation", got.Expected, "has a log with the terms")
+		})
 	}
 }

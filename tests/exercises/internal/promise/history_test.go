@@ -26,7 +26,7 @@ func TestAllowedRequestsFitOneCorrectCluster(t *testing.T) {
 		for _, a := range allowed {
 			for _, b := range allowed {
 				if conflict := conflictBetween(a, b); conflict != "" {
-					t.Fatalf("the history allows both %+v and %+v, which together break %s, want one of them refused", a, b, conflict)
+					t.Fatalf("the history allows two requests that together break %s, want one refused:\n%+v\n%+v", conflict, a, b)
 				}
 			}
 		}
@@ -53,12 +53,15 @@ func conflictBetween(a, b request) string {
 
 func TestALeaderHasOnlyItsOwnEntriesAndThoseOfItsPredecessor(t *testing.T) {
 	for term := raft.Term(1); term <= lastPlannedTerm; term++ {
-		l := plannedTerms[term]
-		inherited := l.log.before(term)
-		what := fmt.Sprintf("term %d, log %v", term, l.log)
-		expect.Equal(t, what+": starts with the base", l.log.hasPrefix(base), true)
-		expect.Equal(t, what+": last term", l.log.lastTerm(), term)
-		expect.Equal(t, what+": its older entries come from its predecessor", plannedTerms[l.parent].log.hasPrefix(inherited), true)
-		expect.Equal(t, what+": its terms are in order", slices.IsSorted([]byte(l.log)), true)
+		t.Run(fmt.Sprint("planned leader of term ", term), func(t *testing.T) {
+			l := plannedTerms[term]
+			inherited := l.log.before(term)
+			what := fmt.Sprintf("log with the terms %v", l.log)
+			expect.Equal(t, fmt.Sprintf("%s: starts with the common base %v", what, base), l.log.hasPrefix(base), true)
+			expect.Equal(t, what+": last term", l.log.lastTerm(), term)
+			expect.Equal(t, fmt.Sprintf("%s: its older entries %v are a prefix of its predecessor's log %v", what, inherited, plannedTerms[l.parent].log),
+				plannedTerms[l.parent].log.hasPrefix(inherited), true)
+			expect.Equal(t, what+": its terms are in order", slices.IsSorted([]byte(l.log)), true)
+		})
 	}
 }

@@ -14,17 +14,19 @@ import (
 // the reference, package core has pre-votes, pipelining and chunks. Package wrong has the solutions that must fail.
 func TestSafeClustersReachTheCombinationsAndPass(t *testing.T) {
 	for _, c := range []struct {
-		code raft.Implementation
-		want [3]int
+		code      raft.Implementation
+		transfers int
 	}{
-		{reference.Node(), [3]int{84, 337, 76}},
-		{core.Implementation(), [3]int{84, 337, 304}},
+		{reference.Node(), 76},
+		{core.Implementation(), 304},
 	} {
-		var got [3]int
-		err := driver.Catch(func() {
-			got = [3]int{CheckReads(c.code), CheckReadsDuringChanges(c.code), CheckTransfers(c.code)}
+		t.Run(c.code.Name, func(t *testing.T) {
+			err := driver.Catch(func() {
+				expect.Equal(t, "combinations that CheckReads reaches", CheckReads(c.code), 84)
+				expect.Equal(t, "combinations that CheckReadsDuringChanges reaches", CheckReadsDuringChanges(c.code), 337)
+				expect.Equal(t, "combinations that CheckTransfers reaches", CheckTransfers(c.code), c.transfers)
+			})
+			expect.Equal(t, "the failure that the checks report for this correct Raft", err, nil)
 		})
-		expect.Equal(t, c.code.Name+": failure", err, nil)
-		expect.Equal(t, c.code.Name+": numbers of reached combinations of reads, changes and transfers", got, c.want)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
 
@@ -19,33 +20,36 @@ func TestStatusChangesAreDescribedAccurately(t *testing.T) {
 	grant := raft.Effects{Sends: []raft.Send{{To: 2, Msg: &raft.RequestVoteReply{Term: 2, Granted: true}}}}
 
 	for _, c := range []struct {
+		name          string
 		event         raft.Event
 		out           raft.Effects
 		before, after status
 		want          string
 	}{
-		{event: request, before: candidate(1), after: status{ID: 1, Term: 2, Vote: 1}, want: "become a follower in term 2, keep its vote for S1"},
-		{event: request, before: status{Term: 1, Vote: 2}, after: status{Term: 2, Vote: 2}, want: "move to term 2 as a follower, keep its vote for S2"},
-		{event: request, out: grant, before: status{Term: 1, Vote: 2}, after: status{Term: 2, Vote: 2}, want: "move to term 2 as a follower, record a vote for S2"},
-		{event: new(raft.TimerFired), before: candidate(1, 1), after: candidate(2, 1), want: "move to term 2 as a candidate, record a vote for S1, count a vote from S1"},
-		{event: new(raft.Start), after: status{ID: 1, Term: 4, Vote: 2, Quorum: 2}, want: "begin as a follower in term 4, have a vote for S2"},
-		{before: leader(), after: status{Role: raft.Leader, Term: 2}, want: "move to term 2 as a leader"},
-		{before: status{Vote: 2, Leader: 2}, want: "forget its vote, forget the leader"},
-		{before: status{Snapshot: raft.SnapshotStatus{Index: 3}}, want: "drop its snapshot"},
-		{before: candidate(1, 1, 2), after: candidate(1, 1, 2, 2), want: "count votes from S1 S2 S2"},
-		{before: candidate(1, 1, 2), after: candidate(1), want: "count no votes"},
-		{before: candidate(1, 1, 2), after: candidate(1, 2, 1)},
-		{before: leader(), after: leader(raft.PeerStatus{ID: 2, Next: 1}, raft.PeerStatus{ID: 3, Next: 1}), want: "begin with nextIndex 1, matchIndex 0 for S2 S3"},
-		{before: leader(raft.PeerStatus{ID: 2, Next: 4, Match: 3}), after: leader(raft.PeerStatus{ID: 2, Next: 2, Match: 3}), want: "set nextIndex to 2 (was 4) for S2"},
-		{before: leader(raft.PeerStatus{ID: 2}), after: leader(raft.PeerStatus{ID: 2, Next: 3, Match: 2}), want: "set matchIndex to 2, nextIndex to 3 for S2"},
-		{before: leader(raft.PeerStatus{ID: 2}), after: leader(), want: "drop nextIndex and matchIndex for S2"},
-		{after: status{Commit: 2, Applied: 2}, want: "set commitIndex to 2, set st.Applied to 2"},
-		{out: raft.Effects{Applies: []raft.Apply{{}}}, after: status{Commit: 2, Applied: 2}, want: "set commitIndex to 2"},
+		{name: "candidate steps down", event: request, before: candidate(1), after: status{ID: 1, Term: 2, Vote: 1}, want: "become a follower in term 2, keep its vote for S1"},
+		{name: "old vote in a new term", event: request, before: status{Term: 1, Vote: 2}, after: status{Term: 2, Vote: 2}, want: "move to term 2 as a follower, keep its vote for S2"},
+		{name: "same vote granted again", event: request, out: grant, before: status{Term: 1, Vote: 2}, after: status{Term: 2, Vote: 2}, want: "move to term 2 as a follower, record a vote for S2"},
+		{name: "second election", event: new(raft.TimerFired), before: candidate(1, 1), after: candidate(2, 1), want: "move to term 2 as a candidate, record a vote for S1, count a vote from S1"},
+		{name: "restart", event: new(raft.Start), after: status{ID: 1, Term: 4, Vote: 2, Quorum: 2}, want: "begin as a follower in term 4, have a vote for S2"},
+		{name: "leader changes its term", before: leader(), after: status{Role: raft.Leader, Term: 2}, want: "move to term 2 as a leader"},
+		{name: "vote and leader cleared", before: status{Vote: 2, Leader: 2}, want: "forget its vote, forget the leader"},
+		{name: "snapshot cleared", before: status{Snapshot: raft.SnapshotStatus{Index: 3}}, want: "drop its snapshot"},
+		{name: "duplicate vote", before: candidate(1, 1, 2), after: candidate(1, 1, 2, 2), want: "count votes from S1 S2 S2"},
+		{name: "votes cleared", before: candidate(1, 1, 2), after: candidate(1), want: "count no votes"},
+		{name: "votes only reordered", before: candidate(1, 1, 2), after: candidate(1, 2, 1)},
+		{name: "new peers", before: leader(), after: leader(raft.PeerStatus{ID: 2, Next: 1}, raft.PeerStatus{ID: 3, Next: 1}), want: "begin with nextIndex 1, matchIndex 0 for S2 S3"},
+		{name: "nextIndex falls", before: leader(raft.PeerStatus{ID: 2, Next: 4, Match: 3}), after: leader(raft.PeerStatus{ID: 2, Next: 2, Match: 3}), want: "set nextIndex to 2 (was 4) for S2"},
+		{name: "peer advances", before: leader(raft.PeerStatus{ID: 2}), after: leader(raft.PeerStatus{ID: 2, Next: 3, Match: 2}), want: "set matchIndex to 2, nextIndex to 3 for S2"},
+		{name: "peer removed", before: leader(raft.PeerStatus{ID: 2}), after: leader(), want: "drop nextIndex and matchIndex for S2"},
+		{name: "Applied rises without an Apply", after: status{Commit: 2, Applied: 2}, want: "set commitIndex to 2, set st.Applied to 2"},
+		{name: "Applied rises with an Apply", out: raft.Effects{Applies: []raft.Apply{{}}}, after: status{Commit: 2, Applied: 2}, want: "set commitIndex to 2"},
 	} {
-		step := nodeStep{event: c.event, out: &c.out, before: &c.before, after: &c.after}
-		if got := strings.Join(step.describeChanges(), "; "); got != c.want {
-			t.Errorf("the change of the status is described as %q, want %q", got, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			step := nodeStep{event: c.event, out: &c.out, before: &c.before, after: &c.after}
+			if got := strings.Join(step.describeChanges(), "; "); got != c.want {
+				t.Errorf("description of the status change:\n got %q\nwant %q", got, c.want)
+			}
+		})
 	}
 }
 
@@ -70,15 +74,17 @@ func alter(v reflect.Value) {
 
 func TestAChangeOfAnyFieldIsShown(t *testing.T) {
 	for field := range reflect.TypeFor[raft.Status]().Fields() {
-		var before, after raft.Status
-		alter(reflect.ValueOf(&after).Elem().FieldByIndex(field.Index))
-		if did := (nodeStep{out: new(raft.Effects), before: &before, after: &after}).describeChanges(); len(did) != 1 {
-			t.Errorf("a change of %s gives %q, want one phrase", field.Name, did)
-		}
+		t.Run(field.Name, func(t *testing.T) {
+			var before, after raft.Status
+			alter(reflect.ValueOf(&after).Elem().FieldByIndex(field.Index))
+			if did := (nodeStep{out: new(raft.Effects), before: &before, after: &after}).describeChanges(); len(did) != 1 {
+				t.Errorf("a change of only Status.%s is described as %q, want one phrase", field.Name, did)
+			}
+		})
 	}
 }
 
-func TestAnEarlyReplyIsExplained(t *testing.T) {
+func TestOnlyAnEarlyReplyIsExplained(t *testing.T) {
 	for reply, want := range map[raft.AppendEntriesReply]string{
 		{Success: true, Index: 71, ConflictIndex: 73}: "ConflictIndex 73 (an early reply: S2 is still storing entry 72)",
 		{Success: true, Index: 71}:                    "Index 71",
@@ -121,14 +127,17 @@ func TestAJournalListsASavedEventOnlyIfItCoversSeveralSaves(t *testing.T) {
 	}
 
 	got := slices.DeleteFunc(journal.Turns(), func(turn Turn) bool { return !strings.HasPrefix(turn.Event, "Saved") })
-	if len(got) != 1 || got[0].Event != "Saved with Seq 3" {
-		t.Errorf("the journal has the Saved events %v, want only Saved with Seq 3", got)
+	if expect.Len(t, "Saved events in the journal after one for Save 1 and one for Saves 2 and 3", got, 1) {
+		expect.Equal(t, "the listed event", got[0].Event, "Saved with Seq 3")
 	}
 }
 
 func TestAPanicOfInspectShowsNoChange(t *testing.T) {
 	journal := new(Journal)
 	journal.wrapNode(new(savingNode)).Step(Commands(Handle), new(raft.Effects))
+	if len(journal.Turns()) == 0 {
+		t.Fatal("after a panic of Inspect, the journal is empty, want the Propose in it")
+	}
 	if did := journal.Turns()[0].Did; len(did) > 0 {
 		t.Errorf("after a panic of Inspect, the journal lists the changes %q, want none", did)
 	}

@@ -42,8 +42,11 @@ func TestACloneMayShareOnlyAMapThatStaysAsItWasAtTheStart(t *testing.T) {
 		p.Step(&raft.TimerFired{})
 
 		err := driver.Catch(func() { p.ExpectOwnMaps("", Fresh(code)) })
-		if passes := err == nil; passes != clonesMaps {
-			t.Errorf("with clonesMaps %t, ExpectOwnMaps reports %v; want an error if and only if Clone shares the changing map", clonesMaps, err)
+		if clonesMaps && err != nil {
+			t.Errorf("Clone shares only a read-only map: ExpectOwnMaps reports %v, want no error", err)
+		}
+		if !clonesMaps && err == nil {
+			t.Error("Clone shares progress.match, which each timeout replaces: ExpectOwnMaps passes, want an error")
 		}
 	}
 }

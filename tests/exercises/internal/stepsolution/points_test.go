@@ -1,6 +1,7 @@
 package stepsolution_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -32,9 +33,11 @@ func expectRisingPoints(t *testing.T, e *lab.Exercise, o lab.Options) {
 		sum, _ := lab.Sum(results)
 		points = append(points, sum)
 	}
-	t.Logf("%s: %v", e.Name, points)
-	if !slices.IsSorted(points) {
-		t.Errorf("%s, seeds %v: the points after 0 to %d steps are %v, want them never to fall", e.Name, o.Seeds, len(e.Steps), points)
+	t.Logf("%s: points after each step, from step 0: %v", e.Name, points)
+	for step := 1; step < len(points); step++ {
+		if points[step] < points[step-1] {
+			t.Errorf("solving step %d of %s lowers the points from %d to %d, want no loss", step, e.Name, points[step-1], points[step])
+		}
 	}
 }
 
@@ -42,7 +45,7 @@ func TestACorrectStepNeverLowersThePoints(t *testing.T) {
 	slow.Test(t, "grades the solution after each step")
 	for _, e := range catalog.All() {
 		if len(e.Steps) > 0 {
-			expectRisingPoints(t, &e, lab.Options{})
+			t.Run(e.Name, func(t *testing.T) { expectRisingPoints(t, &e, lab.Options{}) })
 		}
 	}
 }
@@ -55,14 +58,19 @@ func TestUntouchedCodeFailsEveryStep(t *testing.T) {
 		checks := e
 		checks.Tests = e.Checks
 		for i, step := range e.Steps {
-			o := lab.Options{Only: step.Tests, UntilFailure: true}
-			results := grade(&checks, stepsolution.After(e.Number, 0), o)
-			if len(results) == 0 { // a step without checks counts if its tests pass
-				results = grade(&e, stepsolution.After(e.Number, 0), o)
-			}
-			if results[len(results)-1].Passed {
-				t.Errorf("%s: untouched code passes all %d checks of step %d, want a failure", e.Name, len(results), i+1)
-			}
+			t.Run(fmt.Sprintf("%s step %d", e.Name, i+1), func(t *testing.T) {
+				o := lab.Options{Only: step.Tests, UntilFailure: true}
+				results := grade(&checks, stepsolution.After(e.Number, 0), o)
+				if len(results) == 0 { // a step without checks counts if its tests pass
+					results = grade(&e, stepsolution.After(e.Number, 0), o)
+				}
+				if len(results) == 0 {
+					t.Fatalf("none of the step's tests %q ran, want at least one", step.Tests)
+				}
+				if results[len(results)-1].Passed {
+					t.Errorf("untouched code passes the step %q (%d of %q ran), want a failure", step.Title, len(results), step.Tests)
+				}
+			})
 		}
 	}
 }
@@ -72,7 +80,7 @@ func TestTheFirstSnapshotCostsNoPointsWithOtherSeeds(t *testing.T) {
 	slow.Test(t, "grades the solution after each step of exercise 5")
 	for _, first := range []uint64{11, 31} {
 		o := lab.Options{Seeds: []uint64{first, first + 1, first + 2}, Skip: []string{lab.HuntName}}
-		expectRisingPoints(t, &catalog.All()[5], o)
+		t.Run(fmt.Sprint("seeds ", o.Seeds), func(t *testing.T) { expectRisingPoints(t, &catalog.All()[5], o) })
 	}
 }
 
@@ -133,16 +141,18 @@ func TestAGradedTestFailsCodeThatLacksItsFeature(t *testing.T) {
 		{"changes of membership", 9, stepsolution.After(9, 0), []string{"churn"}},
 	} {
 		for seed := range uint64(slow.Count(1, 5)) {
-			results := grade(&exercises[c.exercise], c.code, lab.Options{Only: c.tests, Seeds: []uint64{seed + 1}})
-			if len(results) != len(c.tests) {
-				t.Fatalf("exercise %d has %d of the tests %v, want all", c.exercise, len(results), c.tests)
-			}
-			for _, res := range results {
-				if res.Passed {
-					t.Errorf("exercise %d, seed %d: code without %s passes %s, want a failure", c.exercise, seed+1, c.lacks, res.Name)
+			t.Run(fmt.Sprintf("exercise %d without %s, seed %d", c.exercise, c.lacks, seed+1), func(t *testing.T) {
+				results := grade(&exercises[c.exercise], c.code, lab.Options{Only: c.tests, Seeds: []uint64{seed + 1}})
+				if len(results) != len(c.tests) {
+					t.Fatalf("got %d results, want one for each of the tests %q", len(results), c.tests)
 				}
-				t.Logf("%d %s, without %s: %s", c.exercise, res.Name, c.lacks, res.Reason)
-			}
+				for _, res := range results {
+					if res.Passed {
+						t.Errorf("the incomplete code passes the graded test %q, want a failure", res.Name)
+					}
+					t.Logf("failure reason of %q: %s", res.Name, res.Reason)
+				}
+			})
 		}
 	}
 }

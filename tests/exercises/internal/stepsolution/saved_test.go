@@ -2,9 +2,9 @@ package stepsolution_test
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/course"
@@ -87,13 +87,20 @@ func TestAStepNoticesANodeThatNeedsEachSaved(t *testing.T) {
 		{"stuck entries", "sends-all-saved", holding(new(raft.AppendEntries).Kind().String()), "st.Commit 3"},
 		{"correct node", "sends-all-saved", holding(""), ""},
 	} {
-		code := stepsolution.After(exercise, step)
-		newNode := code.Raft.New
-		code.Raft.New = func() raft.Machine { return c.wrap(newNode()) }
+		t.Run(c.check+"/"+c.name, func(t *testing.T) {
+			code := stepsolution.After(exercise, step)
+			newNode := code.Raft.New
+			code.Raft.New = func() raft.Machine { return c.wrap(newNode()) }
 
-		err := e.RunOnce(course.Complete(code), lab.Once{Test: c.check, Seed: 1})
-		if (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
-			t.Errorf("%s, %s: got the failure %v, want %q in it (empty for a pass)", c.check, c.name, err, c.want)
-		}
+			err := e.RunOnce(course.Complete(code), lab.Once{Test: c.check, Seed: 1})
+			switch {
+			case c.want == "":
+				expect.Equal(t, "the check's failure for a correct node", err, nil)
+			case err == nil:
+				t.Errorf("the check passes a node that mishandles one Saved event for several Saves, want a failure with %q", c.want)
+			default:
+				expect.Contains(t, "the check's failure", err.Error(), c.want)
+			}
+		})
 	}
 }

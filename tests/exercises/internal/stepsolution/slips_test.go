@@ -98,9 +98,11 @@ func TestAStepChecksEachFieldThatItPrescribes(t *testing.T) {
 		{9, 2, "Answer", "Handle Index Term"},
 	} {
 		for field := range strings.FieldsSeq(c.fields) {
-			if len(failedChecksWithSlip(c.exercise, c.step, raise(c.typeName, field))) == 0 {
-				t.Errorf("the checks of step %d.%d pass although %s.%s is too high, want a failure", c.exercise, c.step, c.typeName, field)
-			}
+			t.Run(fmt.Sprintf("exercise %d step %d %s.%s", c.exercise, c.step, c.typeName, field), func(t *testing.T) {
+				if len(failedChecksWithSlip(c.exercise, c.step, raise(c.typeName, field))) == 0 {
+					t.Errorf("the step's checks pass a node that adds 1 to each %s.%s, want a failure", c.typeName, field)
+				}
+			})
 		}
 	}
 }
@@ -115,16 +117,18 @@ func TestAStepNoticesAnAnswerThatComesTwice(t *testing.T) {
 		{9, 2, raft.NotLeader}, {9, 2, raft.Accepted}, {9, 3, raft.Done}, {9, 3, raft.Lost},
 		{9, 5, raft.Invalid}, {9, 6, raft.Busy}, {9, 7, raft.Invalid}, {9, 7, raft.Busy},
 	} {
-		repeat := func(_ raft.Event, out *raft.Effects) {
-			for _, a := range out.Answers {
-				if a.Outcome == c.outcome {
-					out.Answers = append(out.Answers, a)
+		t.Run(fmt.Sprintf("exercise %d step %d %v", c.exercise, c.step, c.outcome), func(t *testing.T) {
+			repeat := func(_ raft.Event, out *raft.Effects) {
+				for _, a := range out.Answers {
+					if a.Outcome == c.outcome {
+						out.Answers = append(out.Answers, a)
+					}
 				}
 			}
-		}
-		if len(failedChecksWithSlip(c.exercise, c.step, repeat)) == 0 {
-			t.Errorf("the checks of step %d.%d pass although the answer %q comes twice, want a failure", c.exercise, c.step, c.outcome)
-		}
+			if len(failedChecksWithSlip(c.exercise, c.step, repeat)) == 0 {
+				t.Errorf("the step's checks pass a node that gives each %q answer twice, want a failure", c.outcome)
+			}
+		})
 	}
 }
 
@@ -135,7 +139,7 @@ func TestAStepNoticesASaveAfterEachSaved(t *testing.T) {
 		}
 	}
 	if failed := failedChecksWithSlip(3, 1, saveAgain); !slices.Contains(failed, "rests") {
-		t.Errorf("step 3.1 fails %v, want the check rests among them", failed)
+		t.Errorf(`exercise 3, step 1: a node that saves again after each Saved event fails the checks %q, want "rests" among them`, failed)
 	}
 }
 
@@ -168,8 +172,8 @@ func TestEachCheckOfAppendStateFailsWithoutFields(t *testing.T) {
 				code.Client.New = func() kv.Client { return forgetfulClient{right.Client.New()} }
 
 				err := l.Exercise().RunOnce(code, lab.Once{Test: rung.Test.Name, Seed: 1})
-				if err == nil || !strings.Contains(err.Error(), "same bytes for two different states") {
-					t.Errorf("with an AppendState that writes nothing, got %v, want a failure about equal bytes", err)
+				if want := "same bytes for two different states"; err == nil || !strings.Contains(err.Error(), want) {
+					t.Errorf("with an AppendState that writes nothing, the check returns %v, want a failure with %q", err, want)
 				}
 			})
 		}

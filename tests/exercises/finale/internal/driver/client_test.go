@@ -23,7 +23,12 @@ func TestClientsThatStartTogetherGetDifferentIDs(t *testing.T) {
 	starting.Wait()
 
 	slices.Sort(ids)
-	if ids[0] == 0 || len(slices.Compact(slices.Clone(ids))) != len(ids) {
-		t.Errorf("got the IDs %v, want different ones from 1 on", ids)
+	if ids[0] == 0 {
+		t.Errorf("a client got the ID 0, want IDs from 1 on; all IDs: %v", ids)
+	}
+	for i := 1; i < len(ids); i++ {
+		if ids[i] == ids[i-1] {
+			t.Errorf("two clients got the ID %v, want unique IDs; all IDs: %v", ids[i], ids)
+		}
 	}
 }

@@ -54,7 +54,7 @@ func (m *model) String() string {
 }
 
 func contents(saved raft.Save) string {
-	return fmt.Sprintf("%v %v %v", saved.State, saved.Snapshot, saved.Entries)
+	return fmt.Sprintf("state %+v, snapshot %+v, entries %+v", saved.State, saved.Snapshot, saved.Entries)
 }
 
 func mustOpen(t *testing.T, folder string) *Disk {
@@ -75,19 +75,24 @@ func mustWrite(t *testing.T, d *Disk, saves ...raft.Save) {
 
 func TestADiskReturnsTheResultOfAllSaves(t *testing.T) {
 	for seed := range uint64(5) {
-		r := rand.New(rand.NewPCG(seed, 0))
-		folder := t.TempDir()
-		m := &model{terms: map[raft.Index]raft.Term{}}
-		d := mustOpen(t, folder)
-		for round := range 6 {
-			for range 1 + r.IntN(3) {
-				mustWrite(t, d, m.randomSave(r), m.randomSave(r))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 0))
+			folder := t.TempDir()
+			m := &model{terms: map[raft.Index]raft.Term{}}
+			d := mustOpen(t, folder)
+			for round := range 6 {
+				for range 1 + r.IntN(3) {
+					mustWrite(t, d, m.randomSave(r), m.randomSave(r))
+				}
+				d = mustOpen(t, folder)
+				if got := contents(d.Saved); got != m.String() {
+					t.Fatalf("round %d: contents of the reopened disk:\n got %s\nwant %s", round, got, m)
+				}
+				if d.CutOff {
+					t.Fatalf("round %d: the reopened disk has CutOff true, want false, because all writes completed", round)
+				}
 			}
-			d = mustOpen(t, folder)
-			if got := contents(d.Saved); got != m.String() || d.CutOff {
-				t.Fatalf("seed %d, round %d: the reopened disk has %s with CutOff %t, want %s with CutOff false", seed, round, got, d.CutOff, m)
-			}
-		}
+		})
 	}
 }
 
@@ -98,7 +103,7 @@ func fileOfTerms(t *testing.T, folder string) (*Disk, []byte) {
 	mustWrite(t, d, raft.Save{State: raft.HardState{Term: 2}})
 	text, err := os.ReadFile(d.path)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the disk's file: %v", err)
 	}
 	return d, text
 }
@@ -106,7 +111,7 @@ func fileOfTerms(t *testing.T, folder string) (*Disk, []byte) {
 // readText lets a new disk read a text in place of the file of d.
 func readText(t *testing.T, d *Disk, text []byte) (*Disk, error) {
 	if err := os.WriteFile(d.path, text, 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("replacing the disk's file: %v", err)
 	}
 	other := &Disk{path: d.path}
 	return other, other.read()
@@ -122,13 +127,13 @@ func TestADiskDropsOnlyALastWriteThatWasCutOff(t *testing.T) {
 		for _, cut := range [][]byte{text[:length], append(text[:length:length], zeros...)} {
 			got, err := readText(t, d, cut)
 			if err != nil {
-				t.Fatalf("reading %q: %v", cut, err)
+				t.Fatalf("reading the truncated file %q: %v", cut, err)
 			}
 			if !got.CutOff {
-				t.Fatalf("reading %q: CutOff is false, want true", cut)
+				t.Fatalf("reading the truncated file %q: CutOff is false, want true", cut)
 			}
 			if term := got.Saved.State.Term; term != 1 {
-				t.Fatalf("reading %q: got term %d, want 1", cut, term)
+				t.Fatalf("reading the truncated file %q: got term %d, want 1, from the last complete write", cut, term)
 			}
 		}
 	}
@@ -148,12 +153,12 @@ func TestADiskRefusesDamageBeforeItsLastWrite(t *testing.T) {
 		damaged := bytes.Clone(text)
 		damaged[i] ^= 1
 		if _, err := readText(t, d, damaged); err == nil || !strings.Contains(err.Error(), "is damaged") {
-			t.Fatalf("with a wrong byte at %d, got the error %v, want one that says the file is damaged", i, err)
+			t.Fatalf("with %q changed to %q after %q: got the error %v, want \"is damaged\" in it", text[i], damaged[i], text[:i], err)
 		}
 	}
 	for _, short := range [][]byte{nil, lines[0][:20]} {
 		if _, err := readText(t, d, short); err == nil {
-			t.Errorf("the file %q opens, want an error", short)
+			t.Errorf("the file %q opens, want an error, because its first line is incomplete", short)
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 func TestADataFolderOfFormat1Opens(t *testing.T) {
 	folder := t.TempDir()
 	if err := os.CopyFS(folder, os.DirFS("testdata/format-1")); err != nil {
-		t.Fatal(err)
+		t.Fatalf("copying testdata/format-1: %v", err)
 	}
 
 	want := raft.Save{
@@ -23,7 +23,9 @@ func TestADataFolderOfFormat1Opens(t *testing.T) {
 		Entries:  []raft.Entry{{Index: 3, Term: 1, Data: []byte("c")}, {Index: 4, Term: 2, Data: []byte("d")}},
 	}
 	disk := mustOpen(t, filepath.Join(folder, "s1"))
-	expect.DeepEqual(t, "s1's saved state", disk.Saved, want)
+	expect.DeepEqual(t, "s1's snapshot in testdata/format-1", disk.Saved.Snapshot, want.Snapshot)
+	disk.Saved.Snapshot, want.Snapshot = nil, nil // they would print as addresses
+	expect.DeepEqual(t, "s1's state and log in testdata/format-1", disk.Saved, want)
 	expect.Equal(t, "s1's last write was cut off", disk.CutOff, false)
 	if id, err := newClientID(filepath.Join(folder, "clients")); id != 2 || err != nil {
 		t.Errorf("a new client gets the ID %v (error %v), want c2, because the sample has used c1", id, err)

@@ -83,18 +83,18 @@ func TestEffectsWaitForTheirOwnSave(t *testing.T) {
 			s.finishWrite(<-s.written)
 			s.settle()
 			if saved, ok := node.events[len(node.events)-1].(*raft.Saved); !ok || int(saved.Seq) != durable {
-				t.Errorf("the node's last event is %+v, want Saved %d", node.events[len(node.events)-1], durable)
+				t.Errorf("after a write, the node's last event is %#v, want raft.Saved with Seq %d", node.events[len(node.events)-1], durable)
 			}
 		}
 		if !slices.Equal(service.got, want) {
-			t.Errorf("after Save %d, the service got %q, want %q", durable, service.got, want)
+			t.Errorf("with %d of 2 Saves durable, the service got %q, want %q", durable, service.got, want)
 		}
 		service.got = nil
 		if sent := len(s.peers[2]); sent != 1 {
-			t.Fatalf("after Save %d, %d messages were sent, want 1", durable, sent)
+			t.Fatalf("with %d of 2 Saves durable, %d new messages went to s2, want 1", durable, sent)
 		}
 		if got := (<-s.peers[2]).Message.MessageTerm(); int(got) != durable {
-			t.Errorf("after Save %d, the message for Save %d was sent, want the one that waited for this Save", durable, got)
+			t.Errorf("with %d of 2 Saves durable, s2 got the message that waits for Save %d, want the one for Save %d", durable, got, durable)
 		}
 	}
 }
@@ -102,7 +102,7 @@ func TestEffectsWaitForTheirOwnSave(t *testing.T) {
 func TestAFailedWriteStopsTheServerAndReleasesNothing(t *testing.T) {
 	s, node, _ := idleServer(t)
 	if err := os.Remove(s.Disk.path); err != nil {
-		t.Fatal(err)
+		t.Fatalf("removing the disk's file to make writes fail: %v", err)
 	}
 	effects := raft.Effects{Saves: []raft.Save{{Seq: 1}}}
 	effects.Send(2, 1, &raft.RequestVote{})
@@ -110,21 +110,21 @@ func TestAFailedWriteStopsTheServerAndReleasesNothing(t *testing.T) {
 
 	s.finishWrite(<-s.written)
 	s.settle()
-	expect.Equal(t, "the server has failed", s.failure != nil, true)
-	expect.Equal(t, "messages sent to s2", len(s.peers[2]), 0)
+	expect.Equal(t, "the server stopped with an error after writing to a removed file", s.failure != nil, true)
+	expect.Equal(t, "messages sent to s2 although their Save failed", len(s.peers[2]), 0)
 }
 
 func TestARefusedSnapshotStopsTheServer(t *testing.T) {
 	s, node, service := idleServer(t)
 	s.carryOut(node, raft.Effects{Applies: []raft.Apply{{Snapshot: &raft.Snapshot{Index: 1}, Entries: []raft.Entry{{Index: 2}}}}})
-	expect.Equal(t, "the server has failed", s.failure != nil, true)
-	expect.DeepEqual(t, "entries and answers that the service got", service.got, nil)
+	expect.Equal(t, "the server stopped with an error after the service refused a snapshot", s.failure != nil, true)
+	expect.DeepEqual(t, "entries and answers that the service got after the refused snapshot", service.got, nil)
 }
 
 func TestOnlyTheExpectedServerIsAccepted(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening s1's port: %v", err)
 	}
 	defer listener.Close()
 	port := listener.Addr().(*net.TCPAddr).Port
@@ -143,12 +143,12 @@ func TestOnlyTheExpectedServerIsAccepted(t *testing.T) {
 
 	ctx := context.Background()
 	if status, err := own.Ask(ctx, 1); err != nil || status.Term != 7 {
-		t.Errorf("s1 at its own port gives the status %+v (error %v), want term 7", status, err)
+		t.Errorf("asking s1 at its own port: got the status %+v (error %v), want term 7", status, err)
 	}
 	if _, err := own.Ask(ctx, 2); !errors.Is(err, ErrWrongServer) {
-		t.Errorf("s1 at the port of s2 gives %v, want ErrWrongServer", err)
+		t.Errorf("asking for s2 at a port where s1 listens: got the error %v, want ErrWrongServer", err)
 	}
 	if _, err := other.Ask(ctx, 1); !errors.Is(err, ErrWrongServer) {
-		t.Errorf("s1 of another cluster gives %v, want ErrWrongServer", err)
+		t.Errorf("asking for s1 at a port where another cluster's s1 listens: got the error %v, want ErrWrongServer", err)
 	}
 }

@@ -22,7 +22,7 @@ func runCrashTest(ctx context.Context, t *testing.T, flaw string, out io.Writer)
 	err := test.run(ctx)
 
 	if _, err := os.Stat(test.cluster.Folder); err == nil {
-		t.Errorf("%s still exists after the crash test, want it removed", test.cluster.Folder)
+		t.Errorf("the data folder %s still exists after the crash test, want it removed", test.cluster.Folder)
 	}
 	for _, id := range driver.Servers {
 		listener, err := net.Listen("tcp", test.cluster.Address(id))
@@ -35,15 +35,15 @@ func runCrashTest(ctx context.Context, t *testing.T, flaw string, out io.Writer)
 }
 
 func TestTheCrashTestFindsLostAppends(t *testing.T) {
-	wantError(t, "a node that ignores its disk", runCrashTest(t.Context(), t, "ignores its disk", io.Discard), "confirmed Appends are lost")
+	wantError(t, "crash test of a node that ignores its disk", runCrashTest(t.Context(), t, "ignores its disk", io.Discard), "confirmed Appends are lost")
 }
 
 func TestTheCrashTestFindsRepeatedAppends(t *testing.T) {
-	wantError(t, "a client that renumbers its retries", runCrashTest(t.Context(), t, "numbers each try anew", io.Discard), "taken effect more than once")
+	wantError(t, "crash test of a client that renumbers its retries", runCrashTest(t.Context(), t, "numbers each try anew", io.Discard), "taken effect more than once")
 }
 
 func TestTheCrashTestShowsThePanicOfAServer(t *testing.T) {
-	wantError(t, "a node that panics", runCrashTest(t.Context(), t, "panics", io.Discard), `(?s)exited unexpectedly.*at program/program_test.go:\d+`)
+	wantError(t, "crash test of a node that panics", runCrashTest(t.Context(), t, "panics", io.Discard), `(?s)exited unexpectedly.*at program/program_test.go:\d+`)
 }
 
 // interrupter is an output that interrupts the crash test when that kills the leader.
@@ -60,6 +60,6 @@ func TestAnInterruptEndsTheCrashTest(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	if err := runCrashTest(ctx, t, "", interrupter{interrupt}); !errors.Is(err, context.Canceled) {
-		t.Errorf("the interrupted crash test returns %v, want context.Canceled", err)
+		t.Errorf("when interrupted as it kills the leader, the crash test returns %v, want context.Canceled", err)
 	}
 }

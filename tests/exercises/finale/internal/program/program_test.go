@@ -2,6 +2,7 @@ package program
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"net"
 	"os"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -85,7 +87,7 @@ func temporaryCluster(t *testing.T) driver.Cluster {
 func wantError(t *testing.T, what string, err error, pattern string) {
 	t.Helper()
 	if err == nil || !regexp.MustCompile(pattern).MatchString(err.Error()) {
-		t.Errorf("%s: got the error %v, want one that matches %q", what, err, pattern)
+		t.Errorf("%s: got the error %v, want one that matches the regexp %#q", what, err, pattern)
 	}
 }
 
@@ -101,13 +103,15 @@ func TestBadArgumentsAreRefused(t *testing.T) {
 		"get x":                 "there is no cluster in .*finale-data",
 		"status now":            "status takes no arguments",
 	} {
-		root := &cobra.Command{Use: "finale", SilenceErrors: true, SilenceUsage: true}
-		root.AddCommand(commands(codeWith(""))...)
-		root.SetArgs(strings.Split(line, " "))
-		wantError(t, "finale "+line, root.Execute(), want)
+		t.Run(line, func(t *testing.T) {
+			root := &cobra.Command{Use: "finale", SilenceErrors: true, SilenceUsage: true}
+			root.AddCommand(commands(codeWith(""))...)
+			root.SetArgs(strings.Split(line, " "))
+			wantError(t, fmt.Sprintf("running finale with the arguments %q", line), root.Execute(), want)
+		})
 	}
 	if files, err := os.ReadDir("."); err != nil || len(files) > 0 {
-		t.Errorf("the commands have left the files %v (error %v), want none", files, err)
+		t.Errorf("the refused commands have left the files %v (error %v), want none", files, err)
 	}
 }
 
@@ -122,7 +126,7 @@ func TestAServerRefusesAFolderOrAPortInUse(t *testing.T) {
 
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("occupying a port for s2: %v", err)
 	}
 	defer listener.Close()
 	c.Ports[1] = listener.Addr().(*net.TCPAddr).Port
@@ -150,7 +154,8 @@ func TestAServerDescribesItsDisk(t *testing.T) {
 		"the last write on its disk, because it was incomplete": {CutOff: true},
 	} {
 		if got := describeDisk(3, disk); !strings.Contains(got, want) {
-			t.Errorf("got the description %q, want it to contain %q", got, want)
+			t.Errorf("s3's disk (term %d, %d entries, snapshot %+v, CutOff %t) is described as %q, want %q in it",
+				disk.Saved.State.Term, len(disk.Saved.Entries), disk.Saved.Snapshot, disk.CutOff, got, want)
 		}
 	}
 }
@@ -168,7 +173,7 @@ func TestAServerReportsEachRoleButNotEachElection(t *testing.T) {
 	}
 	const want = "s1 is a candidate in term 1\ns1 is the leader of term 2\ns1 is a follower in term 3\ns1 is a follower in term 4\n"
 	if got != want {
-		t.Errorf("the server reports\n%swant\n%s", got, want)
+		t.Errorf("over two elections, a win, a commit and two later terms, the server reports\n%swant\n%s", got, want)
 	}
 }
 
@@ -179,16 +184,18 @@ func TestBlockerExplainsWhyAClusterGivesNoResult(t *testing.T) {
 	leader := func(id raft.ID, term raft.Term) statusReply {
 		return statusReply{id: id, status: driver.Status{ID: id, Role: raft.Leader, Term: term}}
 	}
-	for want, answers := range map[string]survey{
-		"no server answers":                       {down, down, down},
-		"only s2 answers, but a majority needs 2": {down, follower, down},
-		"set --data to their folder":              {foreign, follower, down},
-		"there is no leader":                      {foreign, follower, follower},
-		"s1 leads":                                {leader(1, 5), follower, leader(3, 4)},
+	for _, c := range []struct {
+		name    string
+		answers survey
+		want    string
+	}{
+		{"all down", survey{down, down, down}, "no server answers"},
+		{"two down", survey{down, follower, down}, "only s2 answers, but a majority needs 2"},
+		{"one from another cluster and one down", survey{foreign, follower, down}, "set --data to their folder"},
+		{"a majority of followers", survey{foreign, follower, follower}, "there is no leader"},
+		{"s1 leads a later term than s3", survey{leader(1, 5), follower, leader(3, 4)}, "s1 leads"},
 	} {
-		if got := answers.blocker(); !strings.Contains(got, want) {
-			t.Errorf("for the replies %+v, got the explanation %q, want %q in it", answers, got, want)
-		}
+		t.Run(c.name, func(t *testing.T) { expect.Contains(t, "the explanation", c.answers.blocker(), c.want) })
 	}
 }
 
@@ -210,6 +217,6 @@ func TestLostRepeatedAndReorderedAppendsAreReported(t *testing.T) {
 	var d discrepancies
 	d.add("a0", appended, appended)
 	if err := d.err(); err != nil {
-		t.Errorf("the exact Appends give %v, want no error", err)
+		t.Errorf("appending [1 2 3] and reading [1 2 3]: got the error %v, want none", err)
 	}
 }
