@@ -84,7 +84,7 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 		sp   spoilt
 		want string
 	}{
-		"order of a map": {spoilt{step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
+		"depends on map order": {spoilt{step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
 			for i := range 40 {
 				s.seen[i] = true
 			}
@@ -95,14 +95,14 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 				break
 			}
 		}}, "two copies of a node got the same event"},
-		"clock": {spoilt{state: func(_ *spoilt, b []byte) []byte {
+		"reads a clock": {spoilt{state: func(_ *spoilt, b []byte) []byte {
 			clock++
 			return fmt.Append(b, clock)
 		}}, "a node's AppendState returned different bytes from call to call"},
-		"package variable": {spoilt{state: func(s *spoilt, b []byte) []byte {
+		"changes a package variable": {spoilt{state: func(s *spoilt, b []byte) []byte {
 			return fmt.Append(b, shared)
 		}, step: func(*spoilt, raft.Event, *raft.Effects) { shared++ }}, "Package variables must never change"},
-		"a message written later": {spoilt{step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
+		"modifies a sent message": {spoilt{step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
 			for _, e := range s.list {
 				if len(e.Data) > 0 {
 					e.Data[0]++
@@ -118,11 +118,11 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 				}
 			}
 		}}, "was modified after it was sent"},
-		"a clone that forgets": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, state: func(s *spoilt, b []byte) []byte {
+		"Clone omits a field": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, state: func(s *spoilt, b []byte) []byte {
 			return fmt.Append(b, s.steps)
 		}}, "AppendState returned different bytes for them"},
-		"a clone that shares": {spoilt{clone: func(s, c *spoilt) { c.Machine = s.Machine }}, "clone"},
-		"a forgotten field": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
+		"Clone shares state": {spoilt{clone: func(s, c *spoilt) { c.Machine = s.Machine }}, "clone"},
+		"Clone and AppendState omit a field": {spoilt{clone: func(_, c *spoilt) { c.steps = 0 }, step: func(s *spoilt, ev raft.Event, out *raft.Effects) {
 			if s.steps%5 == 0 {
 				out.Timers = append(out.Timers, raft.Timer{Key: 50, Min: time.Millisecond, Max: time.Millisecond})
 			}
@@ -130,8 +130,10 @@ func TestUnsoundMachinesAreReported(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			res := runSoundnessTest(t, c.sp)
-			expect.Equal(t, "the faulty machine passed the soundness test", res.Passed, false)
-			expect.Contains(t, "the reason of the failure", res.Reason, c.want)
+			if res.Passed {
+				t.Fatalf("the faulty machine passed the soundness test, want a failure with %q", c.want)
+			}
+			expect.Contains(t, "the failure message", res.Reason, c.want)
 		})
 	}
 }
@@ -161,17 +163,12 @@ func (n *node) f() {
 }
 `
 	if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the student's file: %v", err)
 	}
 	got := lab.Suspects([]string{file}, lab.RunsPart)
-	for _, want := range []string{
+	expect.Contains(t, "the suspected sources of nondeterminism", got,
 		"node.go:4 imports math/rand", "node.go:8 declares a package variable", "node.go:13 ranges over a map",
-		"node.go:15 starts a goroutine", "node.go:16 uses time.Now",
-	} {
-		if !strings.Contains(got, want) {
-			t.Errorf("the suspects are %q, want %q among them", got, want)
-		}
-	}
+		"node.go:15 starts a goroutine", "node.go:16 uses time.Now")
 	if strings.Contains(got, "node.go:19") {
 		t.Errorf("the suspects are %q, want no node.go:19, which ranges over a slice", got)
 	}
@@ -212,11 +209,13 @@ func TestAFailingRunIsReduced(t *testing.T) {
 	if res.Passed {
 		t.Fatal("a node that grants every vote passed, want a failure")
 	}
-	expect.Contains(t, "the reason", res.Reason, "election safety is violated")
-	expect.Equal(t, "the failure has a time", res.At != "", true)
+	expect.Contains(t, "the failure of a node that grants every vote", res.Reason, "election safety is violated")
+	if res.At == "" {
+		t.Errorf("Result.At is empty, want the time of the failure %q", res.Reason)
+	}
 	sc, err := script.Parse(strings.NewReader(res.Scenario), "failure")
 	if err != nil {
-		t.Fatalf("parsing the reduced scenario: %v", err)
+		t.Fatalf("parsing the reduced scenario: %v\n%s", err, res.Scenario)
 	}
 	if len(sc.Steps) > 3 {
 		t.Errorf("the reduced scenario has %d steps, want at most 3:\n%s", len(sc.Steps), res.Scenario)

@@ -26,11 +26,9 @@ func TestAViolationPrintsCommandsForTheStudentsProgram(t *testing.T) {
 	}
 	var b strings.Builder
 	Print(&b, &results[0])
-	for _, want := range []string{".raft' --at " + results[0].At + "\n", "`try 'a b' logs web` runs: http", "&at=" + results[0].At + "&event=", "logs run '" + dir} {
-		if !strings.Contains(b.String(), want) {
-			t.Errorf("want %q in the printed failure, got:\n%s", want, &b)
-		}
-	}
+	expect.Contains(t, "the printed command that opens the run", b.String(), ".raft' --at "+results[0].At+"\n")
+	expect.Contains(t, "the printed browser link", b.String(), "`try 'a b' logs web` runs: http", "&at="+results[0].At+"&event=")
+	expect.Contains(t, "the printed command that explains the run", b.String(), "logs run '"+dir)
 }
 
 // The whole run has other servers in its violation than the reduced run, which the logs show.
@@ -46,9 +44,9 @@ func TestReportDescribesTheReducedRun(t *testing.T) {
 	PrintReport(&b, &res)
 	_, sentence, _ := strings.Cut(res.Small, ": ")
 	if sentence == "" {
-		t.Errorf("the reduced run's failure is %q, want a description after a colon", res.Small)
+		t.Fatalf("the reduced run's failure is %q, want a description after a colon", res.Small)
 	}
-	expect.Contains(t, "the report", b.String(), "s: election safety is violated: "+sentence+"\n", "leader, term 1")
+	expect.Contains(t, "the report, which must describe the reduced run's violation", b.String(), "s: election safety is violated: "+sentence+"\n", "leader, term 1")
 }
 
 func TestReportHasTheHintsInTheirOwnRow(t *testing.T) {
@@ -67,9 +65,11 @@ FAIL never, seed 1, at 0.010s: it should happen. But 10ms later, that still isn'
 
   hint     Why? Look.
 `
-	expect.Equal(t, "the report", b.String(), want)
+	if b.String() != want {
+		t.Errorf("got the report:%swant:%s", &b, want)
+	}
 	if want := "follows nobody in term 0. Why? Look."; !strings.HasSuffix(res.Reason, want) {
-		t.Errorf("the reason is %q, want %q at its end", res.Reason, want)
+		t.Errorf("the reason is %q, want it to end with both hints: %q", res.Reason, want)
 	}
 }
 
@@ -81,11 +81,8 @@ func TestAReportMarksTheLogIndexThatItsMessageNames(t *testing.T) {
 	res := e.Run(builtin.Code(), Options{}, nil, nil)[0]
 	var b strings.Builder
 	PrintReport(&b, &res)
-	for _, want := range []string{"  index   3   4   5   6", "\n                 ^^^"} {
-		if !strings.Contains(b.String(), want) {
-			t.Errorf("want %q in the report, got:%s", want, &b)
-		}
-	}
+	expect.Contains(t, "the report's heading around index 5", b.String(), "  index   3   4   5   6")
+	expect.Contains(t, "the report's mark under index 5", b.String(), "\n                 ^^^")
 }
 
 func TestAMismatchIsReportedAsItsEvents(t *testing.T) {
@@ -118,5 +115,5 @@ its commit index at most to the last entry in the message.
 	}
 	Print(&inList, &res)
 	expect.Contains(t, "the failure in a list", inList.String(), "\n        found     the commit index 4\n")
-	expect.Equal(t, "the failure is directed", res.Directed, true)
+	expect.Equal(t, "Result.Directed (the test caught the step that broke the rule)", res.Directed, true)
 }

@@ -45,11 +45,11 @@ func TestBuiltFilesAreThoseThatTheGoCommandBuilds(t *testing.T) {
 	} {
 		dir := t.TempDir()
 		if err := os.WriteFile(filepath.Join(dir, c.name), []byte(c.text), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the student's file: %v", err)
 		}
 		files, err := lab.BuiltFiles(dir)
 		if got := len(files) == 1; got != c.want || err != nil {
-			t.Errorf("%s with %q: is built: got %t (error %v), want %t", c.name, c.text, got, err, c.want)
+			t.Errorf("%s containing %q: BuiltFiles = %q, %v; want the file listed: %t, and no error", c.name, c.text, files, err, c.want)
 		}
 	}
 }
@@ -59,7 +59,7 @@ func TestFolderFindsTheExerciseInACourseOfTheSameName(t *testing.T) {
 	want := filepath.Join(root, "tests", "exercises", "finale")
 	for _, dir := range []string{want, filepath.Join(root, "docs")} {
 		if err := os.MkdirAll(dir, 0o777); err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the course's folders: %v", err)
 		}
 	}
 	for _, dir := range []string{root, want, filepath.Join(root, "docs"), filepath.Dir(want)} {

@@ -41,14 +41,14 @@ func TestAFailedWaitForALeaderExplainsTheCause(t *testing.T) {
 		inspect func(*raft.Status)
 		want    []string
 	}{
-		"timers that run equally long": {step: func(_ raft.Event, out *raft.Effects) {
+		"identical election timeouts": {step: func(_ raft.Event, out *raft.Effects) {
 			for i := range out.Timers {
 				if tm := &out.Timers[i]; tm.Key == raft.TimerElection && !tm.Cancel {
 					tm.Min, tm.Max = 150*time.Millisecond, 150*time.Millisecond
 				}
 			}
 		}, want: []string{"that still isn't the case: s1 is a candidate in term ", "All the election timers have the same duration, 150ms,"}},
-		"no save": {step: func(ev raft.Event, out *raft.Effects) {
+		"a timeout has no effects": {step: func(ev raft.Event, out *raft.Effects) {
 			if _, ok := ev.(*raft.TimerFired); ok {
 				*out = raft.Effects{}
 			}
@@ -59,7 +59,7 @@ func TestAFailedWaitForALeaderExplainsTheCause(t *testing.T) {
 				_ = make([]raft.Entry, 2)[next-2]
 			}
 		}, want: []string{"out of range", "an index below 0"}},
-		"nothing odd": {step: func(raft.Event, *raft.Effects) {}},
+		"a correct node passes": {step: func(raft.Event, *raft.Effects) {}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code := cluster.Code{
@@ -73,13 +73,16 @@ func TestAFailedWaitForALeaderExplainsTheCause(t *testing.T) {
 				return err
 			}}}}
 			res := e.Run(code, lab.Options{Seeds: []uint64{1}, Whole: true}, nil, nil)[0]
-			expect.Contains(t, "the reason of the failure", res.Reason, c.want...)
-			// The file may be used without the report, so it must have the message.
-			if strings.Contains(res.Scenario, "# failed test: elects\n# message: ") == res.Passed {
-				t.Errorf("passed is %t; want the failure's header in the scenario exactly if it failed, got:\n%s", res.Passed, res.Scenario)
-			}
 			if res.Passed != (c.want == nil) {
-				t.Errorf("the wait for a leader passed: got %t, want %t; the reason is %q", res.Passed, c.want == nil, res.Reason)
+				t.Fatalf("the wait for a leader passed: got %t, want %t; the reason is %q", res.Passed, c.want == nil, res.Reason)
+			}
+			expect.Contains(t, "the failure message", res.Reason, c.want...)
+			// The file may be used without the report, so it must have the message.
+			const header = "# failed test: elects\n# message: "
+			if !res.Passed {
+				expect.Contains(t, "the failed test's scenario", res.Scenario, header)
+			} else if strings.Contains(res.Scenario, header) {
+				t.Errorf("the test passed, so want no %q in its scenario, got:\n%s", header, res.Scenario)
 			}
 		})
 	}

@@ -22,7 +22,7 @@ func TestOtherSeedsSelectOneSetOfHuntRuns(t *testing.T) {
 		}
 		o := Options{Seeds: c.seeds}
 		if got := o.seeds(&test); !slices.Equal(got, want) {
-			t.Errorf("the seeds %v select the hunt's seeds %v, want %v", c.seeds, got, want)
+			t.Errorf("with Options.Seeds %v, the hunt runs the seeds %v, want %d consecutive seeds from %d", c.seeds, got, len(want), c.first)
 		}
 	}
 }

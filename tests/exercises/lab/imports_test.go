@@ -34,9 +34,11 @@ func TestOnlyForbiddenImportsAreRefused(t *testing.T) {
 		if err != nil {
 			t.Fatalf("parsing %q: %v", c.text, err)
 		}
-		if got := MayNotImport(f, c.exercise); got != c.want && (c.want == "" || !strings.Contains(got, c.want)) {
-			t.Errorf("%s with %s: got the refusal %q, want %q in it (empty for no refusal)", c.exercise, c.text, got, c.want)
+		got := MayNotImport(f, c.exercise)
+		if c.want == "" && got != "" {
+			t.Errorf("%s refuses `%s` with %q, want it allowed", c.exercise, c.text, got)
 		}
+		expect.Contains(t, c.exercise+"'s refusal of `"+c.text+"`", got, c.want)
 	}
 }
 
@@ -52,11 +54,11 @@ func TestAFileThatIsRefusedIsNamed(t *testing.T) {
 			continue
 		}
 		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the student's file: %v", err)
 		}
 	}
-	if got := Refused(files, "01-election"); !strings.HasPrefix(got, "node.go imports net, but") {
-		t.Errorf("got the refusal %q, want it to start by saying that node.go imports net", got)
+	if got, want := Refused(files, "01-election"), "node.go imports net, but"; !strings.HasPrefix(got, want) {
+		t.Errorf("Refused(%q) = %q, want the prefix %q", files, got, want)
 	}
 	if got := Refused([]string{filepath.Join(dir, "good.go")}, "01-election"); got != "" {
 		t.Errorf("good.go, which imports only fmt, gets the refusal %q, want none", got)
@@ -75,7 +77,11 @@ func TestOnlyTheOutputStreamsOfOSAreAllowed(t *testing.T) {
 					t.Fatalf("parsing %q: %v", text, err)
 				}
 				refusal := MayNotImport(f, "01-election")
-				expect.Equal(t, "`"+text+"` is allowed (refusal: `"+refusal+"`)", refusal == "", member == "Stdout" || member == "Stderr")
+				if member == "Stdout" || member == "Stderr" {
+					expect.Equal(t, "the refusal of `"+text+"`, which only uses an output stream", refusal, "")
+				} else if refusal == "" {
+					t.Errorf("`%s` is allowed, want a refusal because os.%s isn't an output stream", text, member)
+				}
 			}
 		}
 	}

@@ -1,9 +1,11 @@
 package lab_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -46,9 +48,15 @@ func (c omission) expectCause(t *testing.T) {
 	e := catalog.All()[c.exercise]
 	results := e.Run(code, lab.Options{Seeds: []uint64{1}, Whole: true, Skip: []string{lab.HuntName}}, nil, nil)
 	for _, res := range results {
-		namesFields := strings.HasPrefix(res.Reason, "your ") && strings.Contains(res.Reason, "Inspect never sets "+c.fields)
-		if !res.Passed && (!namesFields || strings.Contains(res.Reason, "started an election")) {
-			t.Errorf("%s without %s, test %s: got the reason %q, want one that blames only Inspect and names these fields", e.Name, c.fields, res.Name, res.Reason)
+		if res.Passed {
+			continue
+		}
+		expect.Contains(t, "the failure of "+res.Name, res.Reason, "Inspect never sets "+c.fields)
+		if !strings.HasPrefix(res.Reason, "your ") {
+			t.Errorf(`%s fails with %q, want the cause first, starting with "your "`, res.Name, res.Reason)
+		}
+		if strings.Contains(res.Reason, "started an election") {
+			t.Errorf(`%s fails with %q, want no "started an election", because only Inspect is at fault`, res.Name, res.Reason)
 		}
 	}
 	if points, of := lab.Sum(results); points == of {
@@ -77,6 +85,6 @@ func TestEachFieldThatInspectLeavesOutIsNamed(t *testing.T) {
 		{exercise: 7, fields: "st.Keys", server: func(st *kv.ServerStatus) { st.Keys = nil }},
 		{exercise: 9, fields: "st.Config", node: func(st *raft.Status) { st.Config = raft.Config{} }},
 	} {
-		c.expectCause(t)
+		t.Run(fmt.Sprintf("exercise %d without %s", c.exercise, c.fields), c.expectCause)
 	}
 }

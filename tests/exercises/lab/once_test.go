@@ -27,6 +27,6 @@ func TestRunOnceReportsAPanicInAScenario(t *testing.T) {
 
 	err := e.RunOnce(code, lab.Once{Test: "idle", Scenario: sc, Until: time.Second})
 	if err == nil || !strings.Contains(err.Error(), "boom") {
-		t.Errorf("RunOnce returns %v, want an error with the panic's text, boom", err)
+		t.Errorf(`with a node that calls panic("boom") at its first timeout, RunOnce returns %v, want an error containing "boom"`, err)
 	}
 }

@@ -2,7 +2,6 @@ package lab
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -64,7 +63,7 @@ func TestAwardCreditsTheStepsWhoseChecksPass(t *testing.T) {
 			points = append(points, res.Points)
 		}
 		if got := fmt.Sprintf("%v %v", points, credit); got != want {
-			t.Errorf("if %q fail, got the tests' points and the credit %q, want %q", names, got, want)
+			t.Errorf("with failures in %q, the points for [c a b hunt] and the note on step credit:\n got %q\nwant %q", names, got, want)
 		}
 	}
 }
@@ -72,10 +71,10 @@ func TestAwardCreditsTheStepsWhoseChecksPass(t *testing.T) {
 func TestABlockedHuntNamesTheFirstFailure(t *testing.T) {
 	results, _ := outcomes{"c": true, "b": true}.award(t, threeSteps())
 	hunt := results[3]
-	expect.Equal(t, "the hunt passed", hunt.Passed, false)
-	expect.Equal(t, "the hunt's seed", hunt.Seed, 0)
+	expect.Equal(t, "the hunt counts as passed although tests b and c failed", hunt.Passed, false)
+	expect.Equal(t, "the blocked hunt's failing seed (0 for none)", hunt.Seed, 0)
 	if want := "and b has failed"; !strings.HasSuffix(hunt.Reason, want) {
-		t.Errorf("the hunt's reason is %q, want %q at its end", hunt.Reason, want)
+		t.Errorf("the hunt's reason is %q, want the suffix %q, because b's step comes before c's", hunt.Reason, want)
 	}
 }
 
@@ -86,14 +85,19 @@ func TestAwardChangesNothingWhereStepCreditDoesNotApply(t *testing.T) {
 		"selected tests":  func(_ *Exercise, o *Options, _ []Result) { o.Only = []string{"a", "b", "c", HuntName} },
 		"a missing grade": func(_ *Exercise, _ *Options, results []Result) { results[0].NotGraded = 4 },
 	} {
-		e := threeSteps()
-		var o Options
-		results, _ := failing.run(e, o)
-		change(e, &o, results)
-		want := slices.Clone(results)
-		if _, err := e.Award(results, o, failing.run); err != nil || !reflect.DeepEqual(results, want) {
-			t.Errorf("with %s, Award leaves the results %+v (error %v), want them unchanged: %+v", name, results, err, want)
-		}
+		t.Run(name, func(t *testing.T) {
+			e := threeSteps()
+			var o Options
+			results, _ := failing.run(e, o)
+			change(e, &o, results)
+			want := slices.Clone(results)
+			if _, err := e.Award(results, o, failing.run); err != nil {
+				t.Fatalf("Award: %v", err)
+			}
+			for i := range want {
+				expect.DeepEqual(t, "Award changed the result of test "+want[i].Name, results[i], want[i])
+			}
+		})
 	}
 }
 
@@ -129,8 +133,11 @@ func TestARepairNeverLowersThePoints(t *testing.T) {
 			given := 0
 			for _, res := range results {
 				given += res.Credit
-				if res.Points > res.Of || (failing[res.Name] && res.Passed) {
-					t.Fatalf("after the repair of %s, got %+v, want at most its maximum of points, and no pass for any of %v", name, res, failing)
+				if res.Points > res.Of {
+					t.Fatalf("after the repair of %s, test %s has %d points, want at most its maximum, %d", name, res.Name, res.Points, res.Of)
+				}
+				if failing[res.Name] && res.Passed {
+					t.Fatalf("after the repair of %s, Award marks the failing test %s as passed, want it to stay failed", name, res.Name)
 				}
 			}
 			allPass := len(failedAmong(results)) == 0
@@ -138,7 +145,9 @@ func TestARepairNeverLowersThePoints(t *testing.T) {
 				t.Fatalf("after the repair of %s, got %d points, want at least the earlier %d: %+v", name, points, before, results)
 			}
 			expect.Equal(t, "the sum of the tests' credit after the repair of "+name, given, credit.Points)
-			expect.Equal(t, "has full points after the repair of "+name, points == of, allPass)
+			if (points == of) != allPass {
+				t.Errorf("after the repair of %s, got %d of %d points, want full points if and only if all tests pass (they do: %t)", name, points, of, allPass)
+			}
 			before = points
 		}
 	})

@@ -30,8 +30,8 @@ func TestTheCommandsKeepAQuotedFileWhole(t *testing.T) {
 			res := Result{Name: "stays", Reason: "it did not", Replay: program + " " + file + " --at 1s", At: "1s"}
 			var b strings.Builder
 			Print(&b, &res)
-			expect.Contains(t, "the printed failure", b.String(), program+" run "+file+" --explain")
-			expect.Equal(t, "the program of "+res.Replay, res.Program(), program)
+			expect.Contains(t, "the explain command derived from `"+res.Replay+"`", b.String(), program+" run "+file+" --explain")
+			expect.Equal(t, "Program() of the replay command `"+res.Replay+"`", res.Program(), program)
 		}
 	}
 }

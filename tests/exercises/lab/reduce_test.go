@@ -63,18 +63,18 @@ func TestARunThatTimesOutIsReduced(t *testing.T) {
 	if small.Passed {
 		t.Fatal("a node that applies nothing after index 9 passed, want a failure")
 	}
-	expect.Equal(t, "the reduced run's reason, against the whole run's", small.Reason, whole.Reason)
+	expect.Equal(t, "the reduced run's reason, which must equal the unreduced run's", small.Reason, whole.Reason)
 	expect.Contains(t, "the reduced run's reason", small.Reason, "every client should have its answer")
-	t.Logf("of\n%s\nis left\n%s", whole.Scenario, small.Scenario)
+	t.Logf("the whole scenario:\n%s\nthe reduced scenario:\n%s", whole.Scenario, small.Scenario)
 	if n, of := strings.Count(small.Scenario, "\nat "), strings.Count(whole.Scenario, "\nat "); n > of*2/3 {
-		t.Errorf("%d of %d steps are left, want at most two thirds", n, of)
+		t.Errorf("the reduced scenario keeps %d of %d steps, want at most %d (two thirds)", n, of, of*2/3)
 	}
 	if n := waitingClients(t, code, small); n == 0 {
-		t.Errorf("with the broken node, no client waits at %s, want at least one:\n%s", small.At, small.Scenario)
+		t.Errorf("replaying the reduced scenario with the broken node, no client waits at %s, want at least one:\n%s", small.At, small.Scenario)
 	}
 	code.Raft = node.Node()
 	if n := waitingClients(t, code, small); n != 0 {
-		t.Errorf("with the correct node, %d clients wait at %s, want none:\n%s", n, small.At, small.Scenario)
+		t.Errorf("replaying the reduced scenario with the correct node, %d clients wait at %s, want none:\n%s", n, small.At, small.Scenario)
 	}
 }
 

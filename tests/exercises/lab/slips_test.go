@@ -41,13 +41,16 @@ type helper struct{ count int }
 	} {
 		file := filepath.Join(t.TempDir(), "node.go")
 		if err := os.WriteFile(file, []byte(machine+method), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the student's file: %v", err)
 		}
 		e := Exercise{Tests: []Test{{Name: "a", Points: 1, Play: Steps(func(r *T) { r.Rule("Set the timer").Fatalf("no leader") })}}}
 		reason := e.Run(builtin.Code(), Options{Sources: []string{file}}, nil, nil)[0].Reason
-		named := strings.HasPrefix(reason, "the method stand (node.go:8) has a value receiver") && strings.HasSuffix(reason, "Use a pointer receiver: func (n *node) stand")
-		if named != loses || strings.Contains(reason, "timer") == loses {
-			t.Errorf("%s: got the reason %q; want it to blame the value receiver instead of the timer: %t", method, reason, loses)
+		const prefix, suffix = "the method stand (node.go:8) has a value receiver", "Use a pointer receiver: func (n *node) stand"
+		if named := strings.HasPrefix(reason, prefix) && strings.HasSuffix(reason, suffix); named != loses {
+			t.Errorf("`%s`: the reason %q blames the receiver (%q ... %q): got %t, want %t", method, reason, prefix, suffix, named, loses)
+		}
+		if got := strings.Contains(reason, "timer"); got == loses {
+			t.Errorf("`%s`: the reason %q keeps the test's own advice about the timer: got %t, want %t", method, reason, got, !loses)
 		}
 	}
 }
@@ -79,10 +82,10 @@ func TestAnEntryWithoutItsIndexIsNamed(t *testing.T) {
 	for _, res := range e.Run(slipping, Options{Whole: true}, nil, nil) {
 		var report strings.Builder
 		PrintReport(&report, &res)
-		expect.Contains(t, "the report of "+res.Name, report.String(), "an entry's index is missing")
+		expect.Contains(t, "the report of the test "+res.Name+" for a node that omits Entry.Index", report.String(), "an entry's index is missing")
 		for _, unwanted := range []string{"Raft", "nextIndex"} {
 			if strings.Contains(report.String(), unwanted) {
-				t.Errorf("the report of %s: want no %q in it, got:%s", res.Name, unwanted, &report)
+				t.Errorf("the report of the test %s: want no %q in it, because only the missing index is at fault; got:%s", res.Name, unwanted, &report)
 			}
 		}
 	}
@@ -114,7 +117,7 @@ main.(*node).Step(...)
 		"":                     "",
 	} {
 		if got := crashPlace(output); got != want {
-			t.Errorf("got the place of the crash %q, want %q for\n%s", got, want, output)
+			t.Errorf("crashPlace = %q, want %q (empty outside the student's code) for the output:\n%s", got, want, output)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -73,13 +74,15 @@ func TestTheCheckerWaitsForTheEntriesBeforeARequest(t *testing.T) {
 	}
 
 	for seed := range slow.Count(2, 20) {
-		scenario := fmt.Sprintf("servers 2\nclients 5\nworkload append\nlatency 100ms..125ms\nelection 750ms..1.5s\nfor 60s\nseed %d\n", seed+1)
-		if got := violationsOf(t, code, scenario); len(got) > 0 {
-			t.Errorf("seed %d: got the violation %q, want none for a Raft that commits one entry in each round trip", seed+1, got[0].Text)
-		}
-		if got := violationsOf(t, deaf, scenario); len(got) == 0 || !strings.HasPrefix(got[0].Text, "C1 got no result") {
-			t.Errorf("seed %d: got the violations %v, want the stall of a client that gets no replies", seed+1, got)
-		}
+		t.Run(fmt.Sprintf("seed %d", seed+1), func(t *testing.T) {
+			scenario := fmt.Sprintf("servers 2\nclients 5\nworkload append\nlatency 100ms..125ms\nelection 750ms..1.5s\nfor 60s\nseed %d\n", seed+1)
+			if got := violationsOf(t, code, scenario); len(got) > 0 {
+				t.Errorf("got the violation %q, want none for a Raft that commits one entry in each round trip", got[0].Text)
+			}
+			if got := violationsOf(t, deaf, scenario); len(got) == 0 || !strings.HasPrefix(got[0].Text, "C1 got no result") {
+				t.Errorf(`with servers that never reply to C1, got the violations %+v, want the first to start with "C1 got no result"`, got)
+			}
+		})
 	}
 }
 
@@ -99,10 +102,14 @@ func TestTheCheckerWaitsForAClientThatPausesButTriesOtherServers(t *testing.T) {
 			code.Client.New = func() kv.Client { return &oddClient{service.Client().New(), step} }
 
 			for seed := range slow.Count(2, 10) {
-				got := violationsOf(t, code, fmt.Sprintf(scenario, 6*time.Second+16*pause, seed+1))
-				if accused := len(got) > 0; accused != stays {
-					t.Errorf("pauses of %v, seed %d, client tries only s1: %t; got the violations %v, want some if and only if it tries only s1", pause, seed+1, stays, got)
-				}
+				t.Run(fmt.Sprintf("pause %v, only s1=%t, seed %d", pause, stays, seed+1), func(t *testing.T) {
+					got := violationsOf(t, code, fmt.Sprintf(scenario, 6*time.Second+16*pause, seed+1))
+					if !stays {
+						expect.Len(t, "violations for a client that tries other servers", got, 0)
+					} else if len(got) == 0 {
+						t.Error("got no violation, want one for a client that tries only the crashed s1")
+					}
+				})
 			}
 		}
 	}
@@ -128,15 +135,13 @@ func TestTheReportOfAWrongValueShowsItsRequestAndItsReply(t *testing.T) {
 	})}
 
 	for finder, judged := range map[string][]check.Property{"the test": nil, "the checkers": {check.Linearizability}} {
-		e := lab.Listed("06-service", lab.Exercise{Judged: judged, Tests: []lab.Test{test}})
-		res := e.Run(code, lab.Options{}, nil, nil)[0]
-		var report strings.Builder
-		lab.PrintReport(&report, &res)
-		unwrapped := strings.Join(strings.Fields(report.String()), " ")
-		for _, want := range []string{"gets from C1: get x (request 2, try 1)", `ok (request 2), with the value "stale"`} {
-			if !strings.Contains(unwrapped, want) {
-				t.Errorf("found by %s: want %q in the report, got:%s", finder, want, &report)
-			}
-		}
+		t.Run("found by "+finder, func(t *testing.T) {
+			e := lab.Listed("06-service", lab.Exercise{Judged: judged, Tests: []lab.Test{test}})
+			res := e.Run(code, lab.Options{}, nil, nil)[0]
+			var report strings.Builder
+			lab.PrintReport(&report, &res)
+			unwrapped := strings.Join(strings.Fields(report.String()), " ")
+			expect.Contains(t, "the report, without line breaks", unwrapped, "gets from C1: get x (request 2, try 1)", `ok (request 2), with the value "stale"`)
+		})
 	}
 }

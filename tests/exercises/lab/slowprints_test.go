@@ -2,6 +2,7 @@ package lab
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -23,9 +24,11 @@ func TestOnlyPrintsInAStepAreBlamedForATimeLimit(t *testing.T) {
 		{"formatting in AppendState", []string{frame("fmt.Appendf") + frame("main.(*node).AppendState")}, false},
 		{"printing in another goroutine", []string{frame("fmt.Println") + "\n" + step}, false},
 	} {
-		got := tooSlow(time.Second, c.samples)
-		expect.Equal(t, c.name+": the result's field Printing", got.Printing, c.want)
-		expect.Equal(t, c.name+": the message blames printing", strings.Contains(got.Dies, "printing"), c.want)
+		t.Run(c.name, func(t *testing.T) {
+			got := tooSlow(time.Second, c.samples)
+			expect.Equal(t, fmt.Sprintf("tooSlow sets Printing for the stack samples %q", c.samples), got.Printing, c.want)
+			expect.Equal(t, fmt.Sprintf("the message %q mentions printing", got.Dies), strings.Contains(got.Dies, "printing"), c.want)
+		})
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // sampleOf returns the trace of a test in which a student's functions run. Each is "NAME:LINE", the outermost first.
@@ -23,32 +25,33 @@ func sampleOf(calls string) string {
 
 func TestATimeLimitNamesTheFunctionThatStaysOnTheStack(t *testing.T) {
 	for _, c := range []struct {
+		name   string
 		stacks []string
 		want   string
 	}{
-		{[]string{"Step:1 loop:20 others:30", "Step:1 loop:20"}, "node.go:20, in loop"},
-		{[]string{"Step:1 loop:20 others:30", "Step:1 loop:20 termAt:40"}, "node.go:20, in loop"},
-		{[]string{"Step:1 loop:20 others:30", "Step:1 loop:21 others:30"}, "node.go:20, in loop"},
-		{[]string{"Step:1 loop:20 slices.Sort:5", "Step:1 loop:20 slices.Sort:5"}, "node.go:20, in loop"},
-		{[]string{"Step:1 slices.SortFunc:5 loop:20", "Step:1 slices.SortFunc:5 loop:22"}, "node.go:20, in loop"},
-		{[]string{"Step:1 blocks:20", "Step:1 blocks:20"}, "node.go:20, in blocks"},
-		{[]string{"Step:1 slow:20", "Clone:50"}, "node.go:20, in slow"},
+		{"callee returns", []string{"Step:1 loop:20 others:30", "Step:1 loop:20"}, "node.go:20, in loop"},
+		{"different callees", []string{"Step:1 loop:20 others:30", "Step:1 loop:20 termAt:40"}, "node.go:20, in loop"},
+		{"same callee from different lines", []string{"Step:1 loop:20 others:30", "Step:1 loop:21 others:30"}, "node.go:20, in loop"},
+		{"inside a library call", []string{"Step:1 loop:20 slices.Sort:5", "Step:1 loop:20 slices.Sort:5"}, "node.go:20, in loop"},
+		{"callback from a library", []string{"Step:1 slices.SortFunc:5 loop:20", "Step:1 slices.SortFunc:5 loop:22"}, "node.go:20, in loop"},
+		{"blocked on one line", []string{"Step:1 blocks:20", "Step:1 blocks:20"}, "node.go:20, in blocks"},
+		{"no common function", []string{"Step:1 slow:20", "Clone:50"}, "node.go:20, in slow"},
 	} {
-		var samples []string
-		for _, stack := range c.stacks {
-			samples = append(samples, sampleOf(stack))
-		}
-		if got := tooSlow(1, samples).Dies; !strings.HasSuffix(got, " Your code was last seen at "+c.want) {
-			t.Errorf("for %q, got %q, want the place %s", c.stacks, got, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			var samples []string
+			for _, stack := range c.stacks {
+				samples = append(samples, sampleOf(stack))
+			}
+			if got, want := tooSlow(1, samples).Dies, " Your code was last seen at "+c.want; !strings.HasSuffix(got, want) {
+				t.Errorf("for the stacks %q (function:line, outermost first), got the message %q, want the suffix %q", c.stacks, got, want)
+			}
+		})
 	}
 }
 
 func TestATimeLimitNamesNoFunctionOfTheHarness(t *testing.T) {
 	for _, folder := range []string{"netsim/cluster/hunt", "netsim/cluster/check", "tests/internal/driver", "tests/exercises/03-persistence/exam"} {
 		sample := sampleOf(module + "/" + folder + ".run:154")
-		if got := tooSlow(1, []string{sample}).Dies; !strings.Contains(got, "None of your functions") {
-			t.Errorf("for a stack in %s, got the message %q, want it to say that none of the student's functions was running", folder, got)
-		}
+		expect.Contains(t, "the time limit's message for a stack in the harness package "+folder, tooSlow(1, []string{sample}).Dies, "None of your functions")
 	}
 }

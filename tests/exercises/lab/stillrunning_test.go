@@ -35,6 +35,6 @@ func TestStillRunningIsReportedOnceAndOnlyForASlowSeed(t *testing.T) {
 	var got []string
 	followRuns(ctx, polls, lastLine, func(test string) { got = append(got, test) })
 	if want := []string{"slow", "endless"}; !slices.Equal(got, want) {
-		t.Errorf("the tests %v are reported as still running, want %v", got, want)
+		t.Errorf("the tests %q are reported as still running, want %q: one notice for each test that stays on a seed for %d polls", got, want, pollsUntilNotice)
 	}
 }

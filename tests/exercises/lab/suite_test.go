@@ -25,6 +25,6 @@ func TestUnreducedCourseFailureMarksTheUnappliedEntry(t *testing.T) {
 
 	res := e.Run(code, lab.Options{Whole: true}, nil, nil)[0]
 	if !strings.Contains(res.Scenario, " index=3\n") {
-		t.Errorf("want index=3 for the failure %q, got the scenario\n%.600s", res.Reason, res.Scenario)
+		t.Errorf("followers never learn of commits after index 2, so want the mark index=3 in the scenario of the failure %q; it starts with:\n%.600s", res.Reason, res.Scenario)
 	}
 }

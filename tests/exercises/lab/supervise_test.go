@@ -75,7 +75,7 @@ func supervised(t *testing.T, behaviour string, p Process) []Result {
 	t.Setenv("GORACE", "atexit_sleep_ms=0")
 	var err error
 	if p.Program, err = os.Executable(); err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the test binary: %v", err)
 	}
 	p.Args = []string{behaviour}
 	results, err := Supervise(t.Context(), misbehaving(behaviour), p, Options{})
@@ -88,14 +88,16 @@ func supervised(t *testing.T, behaviour string, p Process) []Result {
 func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
 	slow.Test(t, "waits for a time limit")
 	for _, behaviour := range []string{"loop", "block"} {
-		results := supervised(t, behaviour, Process{Limits: Limits{Patience: shortLimit}})
-		got := results[1]
-		expect.Equal(t, behaviour+": the exceeded limit", got.Limit, timeLimit)
-		expect.Equal(t, behaviour+": ungraded points", got.NotGraded, 0)
-		expect.Contains(t, behaviour+": reason", got.Reason, "did not finish within 300ms")
-		if points, _ := Sum(results); points != 5 {
-			t.Errorf("%s: got %d points, want the 5 of the two other tests", behaviour, points)
-		}
+		t.Run(behaviour, func(t *testing.T) {
+			results := supervised(t, behaviour, Process{Limits: Limits{Patience: shortLimit}})
+			got := results[1]
+			expect.Equal(t, "the limit that the stuck test exceeded", got.Limit, timeLimit)
+			expect.Equal(t, "the stuck test's ungraded points", got.NotGraded, 0)
+			expect.Contains(t, "the stuck test's failure", got.Reason, "did not finish within 300ms")
+			if points, _ := Sum(results); points != 5 {
+				t.Errorf("got %d points, want the 5 of the two other tests", points)
+			}
+		})
 	}
 }
 
@@ -103,16 +105,16 @@ func TestTheLimitOfAnExerciseEndsAllItsTests(t *testing.T) {
 	slow.Test(t, "waits for a time limit")
 	results := supervised(t, "block", Process{Limits: Limits{Time: shortLimit}})
 	for _, got := range results[1:] {
-		expect.Equal(t, "test "+got.Name+": the exceeded limit", got.Limit, timeLimit)
-		expect.Equal(t, "test "+got.Name+": ungraded points", got.NotGraded, 0)
-		expect.Contains(t, "test "+got.Name+": reason", got.Reason, "longer than 300ms in total")
+		expect.Equal(t, "the test "+got.Name+" the hang: the exceeded limit", got.Limit, timeLimit)
+		expect.Equal(t, "the test "+got.Name+" the hang: ungraded points", got.NotGraded, 0)
+		expect.Contains(t, "the test "+got.Name+" the hang: reason", got.Reason, "longer than 300ms in total")
 	}
 }
 
 func TestTheWallClockLimitLeavesTestsUngraded(t *testing.T) {
 	for _, limit := range []time.Duration{1, 50 * time.Millisecond} { // before and after the start of the process
 		for _, got := range supervised(t, "block", Process{clockLimit: limit})[1:] {
-			what := fmt.Sprintf("clock limit %v, test %s", limit, got.Name)
+			what := fmt.Sprintf("clock limit %v, the test %s the hang", limit, got.Name)
 			expect.Equal(t, what+": ungraded points", got.NotGraded, got.Of)
 			expect.Equal(t, what+": the limit blamed on the student", got.Limit, "")
 			expect.Contains(t, what+": reason", got.Reason, "run them again")
@@ -124,7 +126,7 @@ func TestTheWallClockLimitLeavesTestsUngraded(t *testing.T) {
 func TestTheStartOfAWorkerHasItsOwnTimeLimit(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the test binary: %v", err)
 	}
 	e := Exercise{Name: "00-none", Tests: []Test{{Name: "one", Points: 1}}}
 	for _, c := range []struct {
@@ -140,7 +142,7 @@ func TestTheStartOfAWorkerHasItsOwnTimeLimit(t *testing.T) {
 			t.Fatalf("supervising a worker with the behaviour %q: %v", c.what, err)
 		}
 		if !strings.Contains(results[0].Reason, c.want) {
-			t.Errorf("with the limits %+v, got the reason %q, want %q in it", c.limits, results[0].Reason, c.want)
+			t.Errorf("with the worker behaviour %q and the limits %+v, got the reason %q, want %q in it", c.what, c.limits, results[0].Reason, c.want)
 		}
 	}
 }
@@ -148,7 +150,7 @@ func TestTheStartOfAWorkerHasItsOwnTimeLimit(t *testing.T) {
 func TestAnExitCostsOnlyItsOwnTest(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the test binary: %v", err)
 	}
 	t.Setenv("GORACE", "atexit_sleep_ms=0")
 	var e Exercise
@@ -162,7 +164,7 @@ func TestAnExitCostsOnlyItsOwnTest(t *testing.T) {
 		t.Fatalf("supervising workers that exit at once: %v", err)
 	}
 	if processes != len(e.Tests) {
-		t.Errorf("got %d processes, want one for each of the %d tests", processes, len(e.Tests))
+		t.Errorf("with workers that exit at once, got %d worker processes, want one for each of the %d tests", processes, len(e.Tests))
 	}
 }
 
@@ -183,13 +185,15 @@ func TestImplausibleResultsOfAWorkerAreRejected(t *testing.T) {
 		{"failure with all points", Result{Name: "one", Points: 3}, false},
 		{"unknown test", Result{Name: "two", Points: 0}, false},
 	} {
-		r, ok := s.validate(&c.r)
-		expect.Equal(t, c.name+": the supervisor accepts the result", ok, c.ok)
-		if ok {
-			expect.Equal(t, c.name+": maximum", r.Of, 3)
-			expect.Equal(t, c.name+": description", r.What, "it leads")
-			expect.Equal(t, c.name+": section", r.Section, "§5.2")
-			expect.Equal(t, c.name+": points", r.Points, c.r.Points)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			r, ok := s.validate(&c.r)
+			expect.Equal(t, "the supervisor accepts this result for a 3-point test", ok, c.ok)
+			if ok {
+				expect.Equal(t, "Of, which must come from the exercise", r.Of, 3)
+				expect.Equal(t, "What, which must come from the exercise", r.What, "it leads")
+				expect.Equal(t, "Section, which must come from the exercise", r.Section, "§5.2")
+				expect.Equal(t, "Points, which must come from the worker", r.Points, c.r.Points)
+			}
+		})
 	}
 }

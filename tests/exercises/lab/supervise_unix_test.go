@@ -22,6 +22,6 @@ func TestAPauseCostsNoPoints(t *testing.T) {
 	slow.Test(t, "waits for a time limit")
 	results := supervised(t, "pause", Process{Limits: Limits{Time: shortLimit, Patience: shortLimit}})
 	if points, of := Sum(results); points != of {
-		t.Errorf("after a pause longer than the time limit, got %d points, want %d: %+v", points, of, results)
+		t.Errorf("after SIGSTOP paused the worker for twice its time limit, got %d points, want all %d; the results: %+v", points, of, results)
 	}
 }

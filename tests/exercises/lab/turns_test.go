@@ -1,9 +1,11 @@
 package lab
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
@@ -77,14 +79,16 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 			}
 		}, []string{"event 2 TimerFired for TimerHeartbeat (no visible effect) then events 1 to 2 repeated up to event 200"}},
 	} {
-		var report strings.Builder
-		PrintReport(&report, failedProbe(c.events))
-		words := strings.Join(strings.Fields(report.String()), " ")
-		for _, want := range c.want {
-			if !strings.Contains(words, want) {
-				t.Errorf("%s: want %q in the report, ignoring line breaks, got:%s", c.name, want, &report)
+		t.Run(c.name, func(t *testing.T) {
+			var report strings.Builder
+			PrintReport(&report, failedProbe(c.events))
+			words := strings.Join(strings.Fields(report.String()), " ")
+			for _, want := range c.want {
+				if !strings.Contains(words, want) {
+					t.Errorf("want %q in the report, ignoring line breaks, got:%s", want, &report)
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -96,13 +100,17 @@ func TestShorterReportsDropTheOldestEvents(t *testing.T) {
 		}
 	})
 	forms := ReportForms(nil, res)
-	if rows := strings.Count(forms[0], "\n"); rows > 2*maxTurnRows || len(forms) < 3 {
-		t.Fatalf("got %d forms of the report, the first with %d rows; want at least 3, and at most %d rows", len(forms), rows, 2*maxTurnRows)
+	if len(forms) < 3 {
+		t.Fatalf("got %d forms of a report of 50 events, want at least 3: %q", len(forms), forms)
+	}
+	if rows := strings.Count(forms[0], "\n"); rows > 2*maxTurnRows {
+		t.Fatalf("the longest form has %d rows, want at most %d:%s", rows, 2*maxTurnRows, forms[0])
 	}
 	for i, form := range forms {
 		hasLastEvent := strings.Contains(form, "event 50")
-		if isShortest := i == len(forms)-1; hasLastEvent == isShortest || !strings.Contains(form, "A rule.") {
-			t.Errorf("form %d of %d: want the rule in each form, and event 50 in all but the last, got:%s", i+1, len(forms), form)
+		if isShortest := i == len(forms)-1; hasLastEvent == isShortest {
+			t.Errorf(`form %d of %d: want the newest event, "event 50", in every form except the last, got:%s`, i+1, len(forms), form)
 		}
+		expect.Contains(t, fmt.Sprintf("form %d of %d, which must keep the broken rule", i+1, len(forms)), form, "A rule.")
 	}
 }

@@ -28,9 +28,9 @@ func TestTimeoutErrorsAreSentences(t *testing.T) {
 		{"violation ignores a hint", Hint(broken, "Does it hear of s2?"), "election safety is violated at 234ms: S2 leads"},
 		{"other error ignores a hint", Hint(errors.New("no"), "Why?"), "no"},
 	} {
-		expect.Equal(t, c.name+": the error's text", c.err.Error(), c.want)
+		t.Run(c.name, func(t *testing.T) { expect.DeepEqual(t, "the error's text", c.err.Error(), c.want) })
 	}
-	expect.Equal(t, "a nil error with a hint", Hint(nil, "Why?"), nil)
+	expect.Equal(t, `Hint(nil, "Why?")`, Hint(nil, "Why?"), nil)
 }
 
 func TestFatalfAndAPanicEndALabTestWithDifferentReasons(t *testing.T) {
@@ -43,7 +43,7 @@ func TestFatalfAndAPanicEndALabTestWithDifferentReasons(t *testing.T) {
 	} {
 		e := Exercise{Tests: []Test{{Play: Steps(scenario)}}}
 		if got := e.Run(builtin.Code(), Options{Whole: true}, nil, nil)[0].Reason; got != want {
-			t.Errorf("the reason of the failure:\n got %s\nwant %s", got, want)
+			t.Errorf("the lab test's failure message:\n got %q\nwant %q", got, want)
 		}
 	}
 }

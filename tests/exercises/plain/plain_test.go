@@ -27,10 +27,12 @@ func TestTheReferenceRaftPassesWithThePlainService(t *testing.T) {
 		if kind := syllabus.Named(e.Name).Kind; kind == syllabus.Service || kind == syllabus.Bugs {
 			continue // the Raft is given, or there is none
 		}
-		e.Run(code, o, nil, func(res lab.Result) {
-			if !res.Passed {
-				t.Errorf("%s: the reference fails %s on seed %d: %s", e.Name, res.Name, res.Seed, res.Reason)
-			}
+		t.Run(e.Name, func(t *testing.T) {
+			e.Run(code, o, nil, func(res lab.Result) {
+				if !res.Passed {
+					t.Errorf("the reference fails %s on seed %d, want a pass: %s", res.Name, res.Seed, res.Reason)
+				}
+			})
 		})
 	}
 }
@@ -64,10 +66,10 @@ func playPlain(t *testing.T, text string) *cluster.Session {
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}
 	v := s.Final()
-	if len(v.Violations) > 0 {
-		t.Errorf("got the violations %+v, want none", v.Violations)
+	for _, got := range v.Violations {
+		t.Errorf("got a violation of %s at %v, want none: %s\nscenario:\n%s", got.Property, got.At, got.Text, text)
 	}
-	expect.Equal(t, "linearizable", v.Linearizable, check.Yes)
+	expect.Equal(t, "the clients' history is linearizable", v.Linearizable, check.Yes)
 	return s
 }
 
@@ -94,7 +96,7 @@ at 10ms timeout s2
 at 100ms put c1 x a via s2
 `)
 	if st := s.Stats(); st.Puts != 1 {
-		t.Errorf("%d Puts have completed, want 1", st.Puts)
+		t.Errorf("40ms after a Put via s2, %d Puts have completed, want 1", st.Puts)
 	}
 }
 
@@ -111,7 +113,7 @@ at 4s restart all
 	var v cluster.View
 	s.View(&v)
 	if last := v.Servers[0].Raft.Last(); last > 10 {
-		t.Errorf("s1 has %d entries after one Put, want at most 10", last)
+		t.Errorf("s1 has %d entries after one Put was retried for 4s without a majority, want at most 10", last)
 	}
-	expect.Equal(t, "completed Puts", s.Stats().Puts, 1)
+	expect.Equal(t, "completed Puts 1s after the majority restarted", s.Stats().Puts, 1)
 }

@@ -16,11 +16,11 @@ func TestSolutionsMayHaveCRLF(t *testing.T) {
 	for _, name := range names {
 		text, err := sources.ReadFile(name)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading an embedded solution: %v", err)
 		}
 		want, wantTag := cutBuildTag(text)
 		got, tag := cutBuildTag(bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n")))
-		expect.Equal(t, "the build tag of "+name+" with CRLF", tag, wantTag)
-		expect.Equal(t, "the text of "+name+" with CRLF", string(got), string(want))
+		expect.Equal(t, name+": cutBuildTag's tag with CRLF, which must be the same as with LF", tag, wantTag)
+		expect.DeepEqual(t, name+": cutBuildTag's text with CRLF, which must be the same as with LF", string(got), string(want))
 	}
 }

@@ -1,10 +1,10 @@
 package reference_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
-	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
@@ -26,22 +26,26 @@ func TestTheReferencePassesTheHunt(t *testing.T) {
 	o := hunt.Default(code())
 	o.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership}
 	for seed := range uint64(20) {
-		res, err := hunt.Run(code(), hunt.Scenario(o, seed+1))
-		if err != nil {
-			t.Fatalf("running seed %d: %v", seed+1, err)
-		}
-		if v, bad := res.First(); bad {
-			t.Errorf("seed %d: got a violation of %s at %v, want none: %s", seed+1, v.Property, v.At, v.Text)
-		}
+		t.Run(fmt.Sprintf("seed %d", seed+1), func(t *testing.T) {
+			res, err := hunt.Run(code(), hunt.Scenario(o, seed+1))
+			if err != nil {
+				t.Fatalf("running the hunt's scenario: %v", err)
+			}
+			if v, bad := res.First(); bad {
+				t.Errorf("got a violation of %s at %v, want none: %s", v.Property, v.At, v.Text)
+			}
+		})
 	}
 }
 
 func TestTheReferencePassesTheCourse(t *testing.T) {
 	slow.Test(t, "runs the whole course on the reference")
 	for _, test := range append(suite.Tests(), suite.SnapshotTests()...) {
-		if _, err := test.Run(code(), 1); err != nil {
-			t.Errorf("the reference fails %s: %v", test.Name, err)
-		}
+		t.Run(test.Name, func(t *testing.T) {
+			if _, err := test.Run(code(), 1); err != nil {
+				t.Errorf("the reference fails on seed 1, want a pass: %v", err)
+			}
+		})
 	}
 }
 
@@ -66,13 +70,20 @@ func TestEachReferenceHasItsOwnFilesAndNoLaterCode(t *testing.T) {
 		t.Fatalf("getting the reference of exercise 1: %v", err)
 	}
 	for name, text := range one {
-		expect.Equal(t, "exercise 1: "+name+" starts with package main", strings.HasPrefix(string(text), "package main\n"), true)
-		expect.Equal(t, "exercise 1: "+name+" implements advanceCommit", strings.Contains(string(text), "advanceCommit() {\n"), false)
+		if want := "package main\n"; !strings.HasPrefix(string(text), want) {
+			t.Errorf("exercise 1: %s starts with %.40q, want %q", name, text, want)
+		}
+		if strings.Contains(string(text), "advanceCommit() {\n") {
+			t.Errorf("exercise 1: %s implements advanceCommit, which gives away a later exercise's solution", name)
+		}
 	}
 	if _, ok := one["log.go"]; ok {
 		t.Error("exercise 1 has log.go, want it only in later exercises")
 	}
+}
+
+func TestExercise0HasNoReferenceFiles(t *testing.T) {
 	if _, err := reference.Files(0, "main"); err == nil {
-		t.Error("Files succeeds for exercise 0, want an error")
+		t.Error(`Files(0, "main") succeeds, want an error`)
 	}
 }

@@ -41,7 +41,7 @@ func TestWrongSolutionsLosePointsWhereTheyShould(t *testing.T) {
 		e.Tests = slices.Concat(e.Tests, e.Checks) // as in the program
 		list, err := Of(e.Name)
 		if err != nil {
-			t.Error(err)
+			t.Errorf("reading the wrong solutions of %s: %v", e.Name, err)
 			continue
 		}
 		if len(list) < least {
@@ -119,11 +119,11 @@ func (k *task) grade(t *testing.T, program string) {
 		i := slices.IndexFunc(s.Loses, func(l Loss) bool { return l.Test == res.Name })
 		switch {
 		case i >= 0 && res.Passed:
-			t.Errorf("%s passes %s, want a failure. %s", where, res.Name, s.Why)
+			t.Errorf("the wrong solution %s passes the test %s, want a failure; its mistake: %s", where, res.Name, s.Why)
 		case i >= 0 && !strings.Contains(res.Reason, s.Loses[i].Says):
 			t.Errorf("%s: want the reason of %s to contain %q, got: %s", where, res.Name, s.Loses[i].Says, res.Reason)
 		case !res.Passed && slices.Contains(s.Keeps, res.Name):
-			t.Errorf("%s loses the points of %s, want it to keep them: %s", where, res.Name, res.Reason)
+			t.Errorf("%s loses the points of %s, want a pass because it lists that test under keeps: %s", where, res.Name, res.Reason)
 		case !res.Passed && *whole:
 			t.Logf("%s loses %s, seed %d: %s", where, res.Name, res.Seed, res.Reason)
 		}
@@ -161,11 +161,11 @@ func newBuilder(t *testing.T) *builder {
 	t.Helper()
 	here, err := os.Getwd()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the package's folder: %v", err)
 	}
 	hello, err := os.ReadFile(filepath.Join("..", "00-hello", "node.go"))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the code of exercise 0: %v", err)
 	}
 	return &builder{t: t, temp: t.TempDir(), here: here, hello: hello, replace: map[string]string{}}
 }
@@ -176,22 +176,22 @@ func (b *builder) add(e *lab.Exercise, s *Solution) {
 	pkg := fmt.Sprintf("wrong%d", len(b.tasks))
 	files, err := s.Files(e.Number, pkg, b.hello)
 	if err != nil {
-		b.t.Error(err)
+		b.t.Errorf("applying the edits of %s/%s: %v", e.Name, s.Name, err)
 		return
 	}
 	where := e.Name + ".txt, " + s.Name
-	expect.Equal(b.t, where+": names a test", len(s.Loses)+len(s.Keeps) > 0, true)
+	expect.Equal(b.t, where+": names a test under loses or keeps", len(s.Loses)+len(s.Keeps) > 0, true)
 	expect.Equal(b.t, where+": says what the student thinks", s.Why != "", true)
 	expect.Equal(b.t, where+": has an edit", len(s.Edits) > 0, true)
 	k := task{exercise: *e, solution: s}
 	folder := filepath.Join(b.temp, e.Name, s.Name)
 	if err := os.MkdirAll(folder, 0o777); err != nil {
-		b.t.Fatal(err)
+		b.t.Fatalf("creating a wrong solution's folder: %v", err)
 	}
 	for name, text := range files {
 		file := filepath.Join(folder, name)
 		if err := os.WriteFile(file, text, 0o666); err != nil {
-			b.t.Fatal(err)
+			b.t.Fatalf("writing a wrong solution: %v", err)
 		}
 		b.replace[filepath.Join(b.here, "program", e.Name, s.Name, name)] = file
 		k.sources = append(k.sources, file)
@@ -212,16 +212,16 @@ func (b *builder) build() string {
 	table := filepath.Join(b.temp, "table.go")
 	text := "package main\n\nimport \"raftarium/netsim/cluster\"\n" + b.imports.String() + "\nfunc init() {\n" + b.table.String() + "}\n"
 	if err := os.WriteFile(table, []byte(text), 0o666); err != nil {
-		b.t.Fatal(err)
+		b.t.Fatalf("writing the table of solutions: %v", err)
 	}
 	b.replace[filepath.Join(b.here, "program", "table.go")] = table
 	overlay := filepath.Join(b.temp, "overlay.json")
 	list, err := json.Marshal(map[string]any{"Replace": b.replace})
 	if err != nil {
-		b.t.Fatal(err)
+		b.t.Fatalf("encoding the build overlay: %v", err)
 	}
 	if err := os.WriteFile(overlay, list, 0o666); err != nil {
-		b.t.Fatal(err)
+		b.t.Fatalf("writing the build overlay: %v", err)
 	}
 	program := filepath.Join(b.temp, "program.exe")
 	cmd := exec.CommandContext(b.t.Context(), "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, "-o", program, "./program")
@@ -233,7 +233,7 @@ func (b *builder) build() string {
 }
 
 // An edit whose text no longer occurs in the reference solution would have no effect.
-func TestAnEditThatDoesNotFitIsAnError(t *testing.T) {
+func TestMalformedSolutionsAndEditsThatDoNotFitAreErrors(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
 		"old text is missing":   {"== a\nwhy\nin node.go\n-\tthere is no such line\n+x\nloses t: x\n", "0 times"},
 		"old text is ambiguous": {"== a\nwhy\nin node.go\n-}\n+x\nloses t: x\n", "times, not once"},
@@ -251,7 +251,7 @@ func TestAnEditThatDoesNotFitIsAnError(t *testing.T) {
 				_, err = all[0].Files(1, "main", nil)
 			}
 			if err == nil || !strings.Contains(err.Error(), c.want) {
-				t.Errorf("got the error %v, want one with %q", err, c.want)
+				t.Errorf("parsing and applying %q gives the error %v, want one with %q", c.text, err, c.want)
 			}
 		})
 	}

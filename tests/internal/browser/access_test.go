@@ -40,7 +40,7 @@ func axeLoader(t *testing.T) func(*rig) {
 	}
 	script, err := os.ReadFile(file)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading axe-core from RAFTARIUM_AXE: %v", err)
 	}
 	return func(r *rig) {
 		_, err := Eval[bool](r.Page, string(script)+"; true")
@@ -163,12 +163,12 @@ func accessibilityTree(t *testing.T, r *rig) {
 		}
 	}
 	if t.Failed() {
-		t.Log(all.String())
+		t.Logf("the accessibility tree, as paths of roles and names:\n%s", &all)
 	}
 	r.drawer("button/more", "fold/network")
 	expanded, err := Eval[string](r.Page, `document.querySelector('[data-id="fold/network"]').getAttribute('aria-expanded')`)
 	if err != nil || expanded != "true" {
-		t.Errorf("an open section has aria-expanded=%q (error %v), want true", expanded, err)
+		t.Errorf("the open section fold/network has aria-expanded=%q (error %v), want true", expanded, err)
 	}
 }
 
@@ -208,8 +208,11 @@ func tabVisitsThePanels(t *testing.T, r *rig) {
 			break
 		}
 	}
-	if !slices.Contains(stops, "inspector") || !strings.HasPrefix(stops[len(stops)-1], "note/") {
-		t.Fatalf("Tab leads to %q, want the inspector and the feed too", stops)
+	if !slices.Contains(stops, "inspector") {
+		t.Fatalf(`Tab visits %q, want "inspector" among them`, stops)
+	}
+	if !strings.HasPrefix(stops[len(stops)-1], "note/") {
+		t.Fatalf("Tab visits %q, want it to reach a line of the event log (note/…) within 12 presses", stops)
 	}
 	shift := func(typ input.DispatchKeyEventType) {
 		ctx, stop := r.stepContext()

@@ -15,6 +15,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // This file has the part of TestTheManual that is about the book. It depends on no sentence and on no shape of a figure.
@@ -103,16 +105,22 @@ func (r *rig) resize(v View) {
 	r.ok(err)
 }
 
-// untilIs waits until a JavaScript expression has a value.
+// untilIs is untilEqual for an expression that explains itself.
 func (r *rig) untilIs(expression, want string) {
+	r.t.Helper()
+	r.untilEqual(expression, expression, want)
+}
+
+// untilEqual waits until a JavaScript expression has a value. A failure calls the value what.
+func (r *rig) untilEqual(what, expression, want string) {
 	r.t.Helper()
 	var got string
 	defer func() {
 		if got != want {
-			r.t.Logf("the expression's last value: got %q, want %q", got, want)
+			r.t.Logf("%s: got %q, want %q\nJavaScript: %s", what, got, want, expression)
 		}
 	}()
-	r.until(fmt.Sprintf("%s is %q", expression, want), func() bool {
+	r.until(fmt.Sprintf("%q to be %q", what, want), func() bool {
 		got = r.js(expression)
 		return got == want
 	})
@@ -136,7 +144,7 @@ func (r *rig) beatsOf(figure string) int {
 func (r *rig) untilBeat(figure string, beat int) {
 	r.t.Helper()
 	last := r.beatsOf(figure)
-	r.untilIs(`((figure) => [
+	r.untilEqual("[sentence number, counter, slider's beat, shows the final picture] of "+figure, `((figure) => [
 		[...figure.querySelectorAll('.now:not([aria-busy=true]) .beat')].findIndex((p) =>
 			p.ariaHidden === 'false' && p.textContent === figure.querySelector('input').ariaValueText) + 1,
 		figure.querySelector('.count').textContent,
@@ -149,13 +157,13 @@ func (r *rig) untilBeat(figure string, beat int) {
 // untilResults waits until an experiment shows a number of results, and its answer is folded or not.
 func (r *rig) untilResults(n int, answer string) {
 	r.t.Helper()
-	r.untilIs(`[`+visible(".options span.result")+`.length, `+element(experiment+" + .answer")+`.open ? 'open' : 'folded']`, fmt.Sprintf("%d,%s", n, answer))
+	r.untilEqual("the experiment's [number of visible results, state of its answer]", `[`+visible(".options span.result")+`.length, `+element(experiment+" + .answer")+`.open ? 'open' : 'folded']`, fmt.Sprintf("%d,%s", n, answer))
 }
 
 // untilFigure waits until the only visible figure in a part of the page is that of a selector.
 func (r *rig) untilFigure(part, selector string) {
 	r.t.Helper()
-	r.untilIs(visible(part+" figure")+`.map((e) => e.matches('`+selector+`'))`, "true")
+	r.untilEqual("exactly one figure is visible in "+part+", and it matches "+selector, visible(part+" figure")+`.map((e) => e.matches('`+selector+`'))`, "true")
 }
 
 // choose picks a run of the page's experiment, counted from 1.
@@ -166,14 +174,14 @@ func (r *rig) choose(n int) {
 }
 
 func startByItself(_ *testing.T, r *rig) {
-	r.untilIs(visible(".playing .moving")+`.length`, "1")
+	r.untilEqual("playing films after the page loads", visible(".playing .moving")+`.length`, "1")
 	r.tapElement(".play")
-	r.untilIs(`[`+visible(".playing")+`.length, `+visible(".moving")+`.length]`, "0,1")
+	r.untilEqual("[playing films, visible film frames] after Pause", `[`+visible(".playing")+`.length, `+visible(".moving")+`.length]`, "0,1")
 }
 
 func stayAtRest(_ *testing.T, r *rig) {
 	r.ok(r.Frames(5))
-	r.untilIs(visible(".playing, .moving")+`.length`, "0")
+	r.untilEqual("films that started without a click", visible(".playing, .moving")+`.length`, "0")
 }
 
 func playFigures(t *testing.T, r *rig) {
@@ -203,15 +211,15 @@ func playFigures(t *testing.T, r *rig) {
 	atRest := r.js(size)
 	r.tapElement(firstFilm + " .play")
 	r.untilBeat(firstFilm+".playing", 1)
-	r.untilIs(element(".moving > svg")+`.textContent.includes('="#00ff00"')`, "true")
-	r.untilIs(size, atRest)
+	r.untilEqual("a label that looks like a colour is shown unchanged", element(".moving > svg")+`.textContent.includes('="#00ff00"')`, "true")
+	r.untilEqual("the playing figure's [width, height] in pixels, which must not change", size, atRest)
 
 	r.js(element(harmfulRun+" .figure") + `.click()`) // without scrolling, which would stop the first film too
-	r.untilIs(element(firstFilm)+`.matches('.playing')`, "false")
+	r.untilEqual("the first film still plays after a click on another film", element(firstFilm)+`.matches('.playing')`, "false")
 	r.tapElement(firstFilm + " .play")
-	r.untilIs(element(firstFilm)+`.matches('.playing')`, "true")
+	r.untilEqual("the first film plays after another click on Play", element(firstFilm)+`.matches('.playing')`, "true")
 	r.js(`scrollTo(0, document.body.scrollHeight)`)
-	r.untilIs(`[`+visible(".playing")+`.length, `+visible(".moving")+`.length]`, "0,1")
+	r.untilEqual("[playing films, visible film frames] after scrolling the film out of view", `[`+visible(".playing")+`.length, `+visible(".moving")+`.length]`, "0,1")
 
 	want := []string{r.js(element(firstFilm) + `.dataset.film`), r.js(element(harmfulRun) + `.dataset.film`)}
 	r.until(fmt.Sprint("the chapter has loaded only ", want), func() bool { return slices.Equal(requestedFilms(), want) })
@@ -225,7 +233,7 @@ func stepWithButtons(t *testing.T, r *rig) {
 	}
 	pressQuickly(back)
 	r.untilBeat(firstFilm, 1)
-	r.untilIs(element(back)+`.ariaDisabled`, "true")
+	r.untilEqual("Back is disabled at the first beat", element(back)+`.ariaDisabled`, "true")
 
 	// onTheWay collects the sentence and the count of each frame between two beats.
 	r.js(`((figure) => {
@@ -246,14 +254,14 @@ func stepWithButtons(t *testing.T, r *rig) {
 		}
 	}
 	wantOnTheWay(next, 2)
-	r.untilIs(`getComputedStyle(`+element(firstFilm+" .beat:nth-child(2)")+`).opacity`, "1")
+	r.untilEqual("the opacity of beat 2's sentence after the animation", `getComputedStyle(`+element(firstFilm+" .beat:nth-child(2)")+`).opacity`, "1")
 	spoken := fmt.Sprintf("2 of %d. %s", last, r.js(element(firstFilm+" .beat:nth-child(2)")+`.textContent`))
-	r.untilIs(element(".announcer")+`.textContent`, spoken)
+	r.untilEqual("the announcement for screen readers after Next", element(".announcer")+`.textContent`, spoken)
 
 	wantOnTheWay(back, 1)
 	pressQuickly(next)
 	r.untilBeat(firstFilm, last)
-	r.untilIs(element(next)+`.ariaDisabled`, "true")
+	r.untilEqual("Next is disabled at the last beat", element(next)+`.ariaDisabled`, "true")
 	r.ok(r.Key(kb.ArrowLeft)) // Back has the focus
 	r.untilBeat(firstFilm, last-1)
 }
@@ -262,9 +270,10 @@ func stepWithKeys(_ *testing.T, r *rig) {
 	r.js(element(firstFilm+" input") + `.focus()`)
 	last := r.beatsOf(firstFilm)
 	for _, step := range []struct {
-		key  string
-		beat int
-	}{{kb.End, last}, {kb.ArrowLeft, last - 1}, {kb.Home, 1}, {kb.ArrowRight, 2}, {kb.ArrowLeft, 1}} {
+		name, key string
+		beat      int
+	}{{"End", kb.End, last}, {"Left", kb.ArrowLeft, last - 1}, {"Home", kb.Home, 1}, {"Right", kb.ArrowRight, 2}, {"Left", kb.ArrowLeft, 1}} {
+		r.t.Logf("pressing %s to reach beat %d", step.name, step.beat)
 		r.ok(r.Key(step.key))
 		r.untilBeat(firstFilm, step.beat)
 	}
@@ -298,23 +307,23 @@ func chooseARun(t *testing.T, r *rig) {
 
 func answerAndLookUp(_ *testing.T, r *rig) {
 	replies := visible(".choice p") + `.map((e) => e.firstChild.textContent)`
-	r.untilIs(replies, "")
+	r.untilEqual("the visible feedback before an answer", replies, "")
 	r.tapElement(".choice.wrong summary")
-	r.untilIs(replies, "Wrong.")
+	r.untilEqual("the visible feedback after a wrong answer", replies, "Wrong.")
 
 	definition := visible("#definition") + `.map((e) => e.textContent).join()`
 	r.tapElement(`a[href="glossary.html#majority"]`)
-	r.untilIs(definition+`.includes('more than half') && location.pathname.endsWith('/lesson-6.html')`, "true")
+	r.untilEqual("a click on “majority” shows its definition without leaving lesson 6", definition+`.includes('more than half') && location.pathname.endsWith('/lesson-6.html')`, "true")
 	r.ok(r.Key(kb.Tab))
-	r.untilIs(definition+`.includes('entry')`, "true")
+	r.untilEqual("Tab to the next term shows a definition with “entry”", definition+`.includes('entry')`, "true")
 	r.ok(r.Key(kb.Escape))
-	r.untilIs(definition, "")
+	r.untilEqual("the visible definition after Escape", definition, "")
 }
 
 func readZoomed(_ *testing.T, r *rig) {
 	r.js(element(".screen") + `.scrollIntoView()`)
-	r.untilIs(element(".screen")+`.offsetHeight <= innerHeight`, "true")
-	r.untilIs(element("header")+`.getBoundingClientRect().bottom <= 0`, "true")
+	r.untilEqual("the picture and its buttons fit the window's height", element(".screen")+`.offsetHeight <= innerHeight`, "true")
+	r.untilEqual("the header has scrolled out of view", element("header")+`.getBoundingClientRect().bottom <= 0`, "true")
 }
 
 // faultsOfFigures returns an expression that shows each figure with each of its choices, and lists its faults. The
@@ -366,14 +375,14 @@ func pickMajorities(_ *testing.T, r *rig) {
 	}
 	says := func(text string) {
 		r.t.Helper()
-		r.untilIs(visible(experiment+" [role=status]")+`[0].textContent`, text)
+		r.untilEqual("the experiment's status line", visible(experiment+" [role=status]")+`[0].textContent`, text)
 	}
 	picked := visible(".groups label:has(:checked)") + `.length`
 
 	says("Pick 3 servers for the first group.")
-	r.untilIs(picked, "0")
+	r.untilEqual("picked servers at the start", picked, "0")
 	r.js(`dispatchEvent(new Event('beforeprint'))`)
-	r.untilIs(picked, "6")
+	r.untilEqual("picked servers on paper, in two groups of three", picked, "6")
 	r.js(`dispatchEvent(new Event('afterprint'))`)
 
 	pick(five, "first", 1, 2, 3)
@@ -399,9 +408,9 @@ func compareTimeouts(_ *testing.T, r *rig) {
 	for tried := range int(r.number(visible(experiment+" label") + `.length`)) {
 		r.untilResults(tried, "folded")
 		r.choose(tried + 1)
-		r.untilIs(visible(".bar")+`.length`, strconv.Itoa(tried+1))
+		r.untilEqual("visible bars, one for each timeout tried", visible(".bar")+`.length`, strconv.Itoa(tried+1))
 	}
-	r.untilIs(element(experiment+" + .answer")+`.open`, "true")
+	r.untilEqual("the answer is open after all timeouts were tried", element(experiment+" + .answer")+`.open`, "true")
 }
 
 func predictVotes(_ *testing.T, r *rig) {
@@ -434,10 +443,10 @@ func switchARuleOff(_ *testing.T, r *rig) {
 func tapNearDots(_ *testing.T, r *rig) {
 	r.js(element(firstFilm) + `.scrollIntoView()`)
 	controls := visible(firstFilm+" .steps > *") + `.slice(0, 2).map((e) => e.textContent)`
-	r.untilIs(controls, "Back,From the start")
+	r.untilEqual("the film's first two buttons before a tap", controls, "Back,From the start")
 	r.tapElement(firstFilm + " .next")
 	r.untilBeat(firstFilm, 1)
-	r.untilIs(element(firstFilm+" .next")+`.textContent`, "Next")
+	r.untilEqual("the forward button's label at beat 1", element(firstFilm+" .next")+`.textContent`, "Next")
 	dot := func(beat int, side string) float64 {
 		return r.number(element(fmt.Sprintf("%s .dots i:nth-child(%d)", firstFilm, beat)) + `.getBoundingClientRect().` + side)
 	}
@@ -459,7 +468,7 @@ func swipeOverAFilm(_ *testing.T, r *rig) {
 		r.ok(r.Touch(input.DispatchTouchEventTypeTouchMove, x, float64(y)))
 	}
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchEnd))
-	r.untilIs(`scrollY > `+before+` + 100`, "true")
+	r.untilEqual("a 180-pixel swipe scrolls the page by more than 100 pixels", `scrollY > `+before+` + 100`, "true")
 }
 
 func turnThePhone(_ *testing.T, r *rig) {
@@ -469,29 +478,27 @@ func turnThePhone(_ *testing.T, r *rig) {
 	r.untilBeat(firstFilm, beat)
 
 	r.resize(View{Width: 844, Height: 390, Scale: small, Touch: true})
-	r.untilIs(element(firstFilm+" .moving > svg")+`?.viewBox.baseVal.width > 700`, "true")
+	r.untilEqual("in landscape, the film uses its wide picture (over 700 units)", element(firstFilm+" .moving > svg")+`?.viewBox.baseVal.width > 700`, "true")
 	r.untilBeat(firstFilm, beat)
 
 	// An open definition must not widen the page when the phone is turned back.
 	r.js(visible("a[data-definition]") + `.sort((a, b) => b.offsetLeft - a.offsetLeft)[0].focus()`)
 	r.resize(phoneReader)
-	r.untilIs(`document.documentElement.scrollWidth`, "390")
+	r.untilEqual("the page's width in pixels, back in portrait with a definition open", `document.documentElement.scrollWidth`, "390")
 
 	r.resize(View{Width: 320, Height: 568, Scale: small, Touch: true})
-	r.untilIs(visible(".screen, .options label")+`.some((e) => e.scrollWidth > e.clientWidth)`, "false")
+	r.untilEqual("a figure or a choice overflows on a 320-pixel phone", visible(".screen, .options label")+`.some((e) => e.scrollWidth > e.clientWidth)`, "false")
 }
 
 func showTheTellingCase(t *testing.T, r *rig) {
 	check := func(where string) {
-		got := r.js(`[` + visible(experiment+" figure") + `.map((e) => e.matches('.default *')), ` + visible(".player button") + `.length]`)
-		if want := "true,0"; got != want {
-			t.Errorf("%s, [the visible figure is the default run, number of visible buttons] is %s, want %s", where, got, want)
-		}
+		expect.Equal(t, where+", the default run is the only visible figure", r.js(visible(experiment+" figure")+`.map((e) => e.matches('.default *'))`), "true")
+		expect.Equal(t, where+", the number of visible player buttons", r.js(visible(".player button")+`.length`), "0")
 	}
 	emulate(r, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
 	r.js(`dispatchEvent(new Event('beforeprint'))`)
 	check("on paper")
-	r.untilIs(visible(".answer p")+`.length > 0`, "true")
+	r.untilEqual("the answers are visible on paper", visible(".answer p")+`.length > 0`, "true")
 	r.js(`dispatchEvent(new Event('afterprint'))`)
 
 	emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})

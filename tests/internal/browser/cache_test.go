@@ -19,7 +19,7 @@ func cacheInFrontOf(t *testing.T, address string) string {
 	t.Helper()
 	server, err := url.Parse(address)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the address that raftarium web printed: %v", err)
 	}
 	proxy := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(server) }}
 

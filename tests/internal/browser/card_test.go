@@ -8,6 +8,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // control presses a letter with the Control key.
@@ -24,7 +26,7 @@ func (r *rig) completes(client, results int) {
 	r.state(fmt.Sprintf("C%d has completed operation %d", client, results), func(s State) bool { return s.Clients[client-1].Completed == results })
 }
 
-func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
+func TestAClientCardPutsAndGetsATypedKeyAndCtrlZUndoes(t *testing.T) {
 	r := open(t, wide, start(quiet))
 	r.leader()
 	r.click("client/2")
@@ -40,12 +42,12 @@ func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
 	r.click("client/2")
 	r.labelled("status", `Last result: Get city → "a | b"`)
 	if r.has("inspector") {
-		t.Error("the card has opened Details, want it closed")
+		t.Error("the Details panel is open after using C2's card, want it to stay closed")
 	}
 
 	r.ok(r.Key(kb.Escape))
 	r.control("z")
-	r.state("Ctrl+Z has undone the Get", func(s State) bool { return s.Clients[1].Completed == 1 })
+	r.state("Ctrl+Z has undone the Get, so C2 has 1 completed operation", func(s State) bool { return s.Clients[1].Completed == 1 })
 }
 
 func TestKeysAndAClickOfOneFrameActInTheirOrder(t *testing.T) {
@@ -80,16 +82,14 @@ func TestAPhonesKeyboardTypesIntoBothFieldsOfACard(t *testing.T) {
 	r.ok(err)
 	r.tap("client/3")
 	r.node("card/key")
-	if v := r.typed(); v.Active {
-		t.Errorf("before a tap on a field, the input is %+v, want it inactive", v)
-	}
+	expect.Equal(t, "the text input has the focus before a tap on a field", r.typed().Active, false)
 	r.tap("card/key")
-	r.until("the input is active and holds the key x", func() bool { v := r.typed(); return v.Active && v.Label == "key" && v.Value == "x" })
+	r.until("a tap on the key field focuses the text input, with the label key and the value x", func() bool { v := r.typed(); return v.Active && v.Label == "key" && v.Value == "x" })
 	r.ok(r.Key("k"))
 	r.tap("card/value")
-	r.until("the input is active and labelled value", func() bool { v := r.typed(); return v.Active && v.Label == "value" })
+	r.until("a tap on the value field focuses the text input, with the label value", func() bool { v := r.typed(); return v.Active && v.Label == "value" })
 	r.ok(r.Key("h", "i"))
 	r.tap("card/put")
 	r.state("C3 sends put k hi", func(s State) bool { return s.Clients[2].Op == "put k hi" })
-	r.until("the keyboard is gone", func() bool { return r.typed().Hidden })
+	r.until("the text input is hidden after Put, which closes the keyboard", func() bool { return r.typed().Hidden })
 }

@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"unicode/utf16"
@@ -40,7 +41,7 @@ func (r *rig) compose(drafts ...string) {
 // holds waits until a field of the canvas has a text.
 func (r *rig) holds(id, text string) {
 	r.t.Helper()
-	r.until(id+" holds "+text, func() bool {
+	r.until(fmt.Sprintf("the field %s holds %q", id, text), func() bool {
 		return strings.HasSuffix(r.node(id).Label, ", "+text)
 	})
 }
@@ -89,13 +90,13 @@ func TestFieldsTakeComposedText(t *testing.T) {
 		r.ok(r.Key("v2"))
 		r.holds("field", "put c4 k v2")
 		r.ok(r.Key(kb.Tab, kb.Tab, kb.Enter)) // Close
-		r.until("the dialog is closed", func() bool { return !r.has("field") })
+		r.until("Tab, Tab and Enter close the action box", func() bool { return !r.has("field") })
 	})
 	r.part("the log editor", func(t *testing.T, r *rig) {
 		r.ok(r.Key("@", "-", "-", "-"))
 		r.compose("１", "１、１、２", "１、１、２")
 		r.ok(r.Key(kb.Enter, "1"))
 		r.click("dialog/ok")
-		r.state("two logs with 3 and 1 entries", func(s State) bool { return len(s.Servers) == 2 && s.Servers[0].Last == 3 && s.Servers[1].Last == 1 })
+		r.state("the logs １、１、２ (full-width) and 1 give two servers, with 3 entries and 1", func(s State) bool { return len(s.Servers) == 2 && s.Servers[0].Last == 3 && s.Servers[1].Last == 1 })
 	})
 }

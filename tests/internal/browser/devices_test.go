@@ -67,12 +67,12 @@ func wheelOnLogs(t *testing.T, r *rig) {
 	for n := 1; n <= 3; n++ {
 		r.wheel(x, y, -100)
 		if got := r.firstEntry(); got < end-3*n || got > end-2*n {
-			t.Errorf("after %d notches, the logs begin at entry %d, want %d to %d", n, got, end-3*n, end-2*n)
+			t.Errorf("after %d notches up from entry %d, the first visible entry is %d, want %d to %d", n, end, got, end-3*n, end-2*n)
 		}
 	}
 	r.wheel(x, y, 100)
 	if got := r.firstEntry(); got < end-7 || got > end-3 {
-		t.Errorf("after one notch back, the logs begin at entry %d, want %d to %d", got, end-7, end-3)
+		t.Errorf("after 3 notches up from entry %d and 1 down, the first visible entry is %d, want %d to %d", end, got, end-7, end-3)
 	}
 }
 
@@ -88,14 +88,14 @@ func wheelOnFeed(t *testing.T, r *rig) {
 		return n
 	}
 	r.drawer("button/details", "narration")
-	r.until("the feed has notes", func() bool { return notes() > 0 })
+	r.until("the event log has a line", func() bool { return notes() > 0 })
 	full := notes()
 	x, y := r.node("narration").center()
 	for range 5 {
 		r.wheel(x, y, 100)
 	}
 	if got := notes(); got < full-1 {
-		t.Errorf("scrolled to its end, the feed shows %d notes, want at least %d", got, full-1)
+		t.Errorf("scrolled to its end, the event log shows %d lines, want at least %d (it showed %d before)", got, full-1, full)
 	}
 }
 
@@ -155,7 +155,7 @@ func cancelledTouch(t *testing.T, r *rig) {
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchCancel))
 	r.ok(r.Frames(60)) // a long press of half a second opens the card
 	if r.has("card") {
-		t.Error("a cancelled touch has opened the card, want it closed")
+		t.Error("a cancelled touch has opened S1's card, want it closed")
 	}
 	r.ok(r.Tap(x, y))
 	r.labelled("dialog", "S1, ") // the next touch counts

@@ -26,13 +26,13 @@ func drop(t *testing.T, r *rig) {
 	}
 	let("three.raft", "servers 3\nclients 1\nseed 99\n\nat 100ms crash s2\n")
 	s := r.state("the dropped run, with seed 99", func(s State) bool { return s.Seed == 99 })
-	expect.Equal(t, "servers of the dropped run", len(s.Servers), 3)
-	expect.Equal(t, "clients of the dropped run", len(s.Clients), 1)
+	expect.Len(t, "servers after dropping three.raft", s.Servers, 3)
+	expect.Len(t, "clients after dropping three.raft", s.Clients, 1)
 	r.ok(r.Call("advance", "150ms"))
 	r.state("the dropped run crashes S2", func(s State) bool { return !s.Servers[1].Up })
 
 	let("letter.txt", "servers 3\nat noon explode\n")
-	r.until("an error names line 2 of letter.txt", func() bool {
+	r.until("an error with letter.txt:2: for the dropped file's invalid line `at noon explode`", func() bool {
 		list, err := r.Nodes()
 		r.ok(err)
 		return slices.ContainsFunc(list, func(n Node) bool { return strings.Contains(n.Label, "letter.txt:2:") })

@@ -69,7 +69,7 @@ func TestASwipeInAnEmbedDragsAServerOrScrollsThePage(t *testing.T) {
 
 	top, left, right := r.inEmbed("server/1"), r.inEmbed("server/4"), r.inEmbed("server/3")
 	r.swipeUp((left[0]+right[0])/2, left[1], 100)
-	r.until("the swipe scrolls the page", func() bool { return r.isTrue(`scrollY > 0`) })
+	r.until("a 100-pixel swipe between two servers scrolls the page", func() bool { return r.isTrue(`scrollY > 0`) })
 	if r.isTrue(hasIslands) {
 		t.Error("a swipe on empty ground has partitioned the cluster, want it only to scroll")
 	}
@@ -80,9 +80,9 @@ func TestASwipeInAnEmbedDragsAServerOrScrollsThePage(t *testing.T) {
 		return r.isTrue(`scrollY === 0`)
 	})
 	r.swipeUp(top[0], top[1], 90)
-	r.until("the drag isolates S1", func() bool { return r.isTrue(hasIslands) })
-	if r.isTrue(`scrollY > 0`) {
-		t.Error("the drag of a server has scrolled the page, want the page to stay at its top")
+	r.until("dragging S1 up by 90 pixels isolates it", func() bool { return r.isTrue(hasIslands) })
+	if y := r.number(`scrollY`); y > 0 {
+		t.Errorf("dragging S1 scrolled the page by %v pixels, want 0", y)
 	}
 }
 
@@ -116,7 +116,7 @@ func TestATooltipEndsWhenTheMouseLeavesTheEmbed(t *testing.T) {
 
 	play := r.inEmbed("button/play")
 	r.send(chromedp.MouseEvent("mouseMoved", play[0], play[1]))
-	r.until("the tooltip appears", func() bool { return changedPixels(before, picture()) > tooltipPixels })
+	r.until(fmt.Sprintf("hovering over Play shows a tooltip (over %d pixels change)", tooltipPixels), func() bool { return changedPixels(before, picture()) > tooltipPixels })
 	r.send(chromedp.MouseEvent("mouseMoved", play[0], 600)) // below the embed
-	r.until("the tooltip ends", func() bool { return changedPixels(before, picture()) < tooltipPixels/2 })
+	r.until(fmt.Sprintf("leaving the embed hides the tooltip (under %d pixels stay changed)", tooltipPixels/2), func() bool { return changedPixels(before, picture()) < tooltipPixels/2 })
 }

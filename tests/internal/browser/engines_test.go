@@ -16,7 +16,7 @@ import (
 	"raftarium/web/link"
 )
 
-func TestFirefox(t *testing.T) {
+func TestFirefoxSharesARunAndGoesBackFromALesson(t *testing.T) {
 	w := newWindow(t)
 	launchFirefox(w, w.url+"/#"+pausedRun(t))
 	fireShareAndReopen(w)
@@ -68,14 +68,14 @@ func launchWebKit(w *window, address string) {
 	w.launch(program, address)
 }
 
-func TestWebKit(t *testing.T) {
+func TestWebKitSharesARunAndOpensTheFileDialog(t *testing.T) {
 	w := newWindow(t)
 	launchWebKit(w, w.url+"/#"+pausedRun(t))
 	fireShareAndReopen(w)
 
 	// WebKit also restricts the file dialog. It allows it for some seconds after a key, which a busy
 	// machine may miss, so the test repeats the key.
-	w.until("the file dialog", func(report) bool {
+	w.until("the key < opens the file dialog", func(report) bool {
 		w.xdotool("key", "less")
 		return w.search("Select File") != ""
 	})
@@ -110,9 +110,10 @@ func fireShareAndReopen(w *window) {
 	address := share(w)
 	w.navigate(strings.Replace(address, "#", "?shared#", 1))
 	reopened := w.until("the shared link opens", func(r report) bool { return r.Page == "?shared" && r.Ready }).State
-	expect.Equal(w.t, "the time at "+address, reopened.Time, fired.Time)
-	expect.Equal(w.t, "the digest at "+address, reopened.Digest, fired.Digest)
-	expect.Equal(w.t, "C1 is busy at "+address, reopened.Clients[0].Busy, fired.Clients[0].Busy)
+	w.t.Logf("reopened the shared link %s", address)
+	expect.Equal(w.t, "the reopened run's time in seconds", reopened.Time, fired.Time)
+	expect.Equal(w.t, "the reopened run's digest, which must equal the shared run's", reopened.Digest, fired.Digest)
+	expect.Equal(w.t, "C1 is busy in the reopened run", reopened.Clients[0].Busy, fired.Clients[0].Busy)
 }
 
 // shareTries is the number of clicks on Share after which a refused copy fails the test. WebKit

@@ -19,17 +19,17 @@ import (
 
 func openTheHeader(_ *testing.T, r *rig) {
 	openLists := visible("#contents .list") + `.length`
-	r.untilIs(openLists, "0")
+	r.untilEqual("open lists of contents at the start", openLists, "0")
 	r.tapElement("#contents summary")
-	r.untilIs(openLists, "2")
+	r.untilEqual("open lists after a click on the contents", openLists, "2")
 	r.tapElement(`#outline a[href="#the-rule"]`)
-	r.untilIs(`[location.hash, `+openLists+`]`, "#the-rule,0")
+	r.untilEqual("[address, open lists] after a click on a section", `[location.hash, `+openLists+`]`, "#the-rule,0")
 
 	r.tapElement("#search input")
 	r.compose("exit status")
-	r.untilIs(visible("#results a")+`.length > 0`, "true")
+	r.untilEqual("a search for “exit status” shows results", visible("#results a")+`.length > 0`, "true")
 	r.ok(r.Key(kb.Escape))
-	r.untilIs(element("header .onward")+`.getAttribute('href')`, "lesson-7.html")
+	r.untilEqual("the header's link to the next chapter", element("header .onward")+`.getAttribute('href')`, "lesson-7.html")
 }
 
 // savedFile presses a button of the menu Save, and returns the file that the page offers.
@@ -47,7 +47,7 @@ func (r *rig) savedFile(figure, format string) (name string, data []byte) {
 	})()`)
 	r.tapElement(figure + " .save summary")
 	r.tapElement(figure + " .save [value=" + format + "]")
-	r.untilIs(`saved !== ''`, "true")
+	r.untilEqual("Save offers a file in the format "+format, `saved !== ''`, "true")
 
 	name, address, _ := strings.Cut(r.js(`saved`), " ")
 	_, encoded, _ := strings.Cut(address, ",")
@@ -61,7 +61,7 @@ func saveAPicture(t *testing.T, r *rig) {
 	r.untilBeat(firstFilm, 1)
 	// The slider is now between the first two beats, below the sentence of the second.
 	r.js(`((slider) => { slider.value = 250; slider.dispatchEvent(new Event('input')); })(` + element(firstFilm+" input") + `)`)
-	r.untilIs(element(firstFilm+" .now")+`.ariaBusy`, "true")
+	r.untilEqual("the film is between two beats after the slider moved", element(firstFilm+" .now")+`.ariaBusy`, "true")
 
 	name, data := r.savedFile(firstFilm, "svg")
 	r.untilBeat(firstFilm, 2)
@@ -79,19 +79,23 @@ func saveAPicture(t *testing.T, r *rig) {
 		t.Errorf("the saved SVG is called %s, want %s", name, want)
 	}
 	if want := r.js(element(firstFilm+" .beat:nth-child(2)") + `.textContent`); svg.Title != want {
-		t.Errorf("the saved SVG's title is %q, want %q", svg.Title, want)
+		t.Errorf("the saved SVG's title is %q, want beat 2's sentence, %q", svg.Title, want)
 	}
-	if got, want := strings.Join(svg.Texts, ""), r.js(element(firstFilm+" .moving > svg")+`.textContent`); got != want || got == "" {
-		t.Errorf("the saved SVG has the texts %q, want %q", got, want)
+	if got, want := strings.Join(svg.Texts, ""), r.js(element(firstFilm+" .moving > svg")+`.textContent`); got != want {
+		t.Errorf("the saved SVG has the texts %q, want those on the screen, %q", got, want)
+	} else if got == "" {
+		t.Error("neither the saved SVG nor the figure has any text, want labels")
 	}
 	if len(svg.Rects) == 0 || svg.Rects[0].Fill != "#ffffff" {
-		t.Errorf("the saved SVG begins with the rectangles %v, want a white background", svg.Rects)
+		t.Errorf("the saved SVG's rectangles have the fills %v, want #ffffff first, as a background", svg.Rects)
 	}
 
 	_, data = r.savedFile(firstFilm, "png")
 	picture, err := png.Decode(bytes.NewReader(data))
-	r.ok(err)
+	if err != nil {
+		t.Fatalf("decoding the saved PNG: %v", err)
+	}
 	_, _, _, alpha := picture.At(1, 1).RGBA()
-	expect.Equal(t, "the PNG's width", float64(picture.Bounds().Dx()), 3*svg.Width)
-	expect.Equal(t, "the opacity of the PNG's corner", alpha, 0xffff)
+	expect.Equal(t, "the PNG's width in pixels (3 times the SVG's)", float64(picture.Bounds().Dx()), 3*svg.Width)
+	expect.Equal(t, "the alpha of the PNG's corner (65535 is opaque)", alpha, 0xffff)
 }

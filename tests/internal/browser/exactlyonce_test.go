@@ -4,8 +4,6 @@ package browser
 
 import (
 	"testing"
-
-	"raftarium/internal/testutil/expect"
 )
 
 // A first visit leads to both futures of a lost reply with a finger alone. The shell's tests also do
@@ -20,8 +18,9 @@ func TestAFirstVisitShowsALostReplyWithAndWithoutSessions(t *testing.T) {
 
 	r.tap(r.saying("tip/next", "without the table"))
 	r.saying("tip", "was applied again")
-	verdict := r.paused().Verdict
-	expect.Equal(t, "the future without the session table has a violation", len(verdict.Violations) > 0, true)
+	if len(r.paused().Verdict.Violations) == 0 {
+		t.Error("the run without the session table has no violation, want one for the Append that was applied twice")
+	}
 	if got := r.futures(); len(got) != 2 {
 		t.Errorf("got the futures %+v, want two: with and without the session table", got)
 	}

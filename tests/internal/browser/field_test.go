@@ -65,15 +65,15 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	}
 
 	r.more("faults")
-	if v := r.typed(); v.Active || !v.Hidden {
-		t.Errorf("without an open field, the input is %+v, want it hidden and inactive", v)
-	}
+	idle := r.typed()
+	expect.Equal(t, "the input has the focus without an open field", idle.Active, false)
+	expect.Equal(t, "the input is hidden without an open field", idle.Hidden, true)
 	r.tap("button/command")
 	tapped := r.typed()
 	if !tapped.Active {
-		t.Fatalf("after a tap, the input is %+v, want it active", tapped)
+		t.Fatalf("the input lacks the focus after a tap on button/command, want it focused: %+v", tapped)
 	}
-	expect.Equal(t, "the event that focused the input", tapped.During, "touchend")
+	expect.Equal(t, "the event that focused the input (a phone opens its keyboard only during a gesture)", tapped.During, "touchend")
 	expect.Equal(t, "the input's mode", tapped.Mode, "text")
 	field := r.node("field")
 	placed := r.typed()
@@ -82,7 +82,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 		t.Errorf("the input's top is at %v, want the field's %v, within 2 pixels", placed.Y, field.Y)
 	}
 	if placed.H < field.H-2 {
-		t.Errorf("the input's height is %v, want at least %v", placed.H, field.H-2)
+		t.Errorf("the input's height is %v pixels, want at least %v to cover the field", placed.H, field.H-2)
 	}
 	r.ok(r.Key("x", kb.Backspace, "c", "r", "a", "s", "h", " ", "s", "6"))
 	r.until("the field shows the typed text, crash s6", func() bool {
@@ -93,8 +93,10 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	// After an error, the keyboard stays open. A tap moves the caret.
 	r.ok(r.Key("\r"))
 	r.labelled("status", "")
-	if v := r.typed(); !v.Active || v.Value != "crash s6" {
-		t.Fatalf("after a mistake the input is %+v, want it active with the value crash s6", v)
+	if v := r.typed(); !v.Active {
+		t.Fatal(`the input lost the focus after the invalid action "crash s6", want the keyboard to stay open`)
+	} else if v.Value != "crash s6" {
+		t.Fatalf(`the input holds %q after an invalid action, want "crash s6" kept for correction`, v.Value)
 	}
 	r.ok(r.Key(kb.ArrowLeft, string(rune('0'+follower)), kb.Delete, "\r"))
 	r.state("the typed action crashes the follower", func(s State) bool { return !s.Servers[follower-1].Up })
@@ -111,9 +113,9 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(err)
 	gone("closing the keyboard")
 	r.tap("field")
-	if v := r.typed(); !v.Active || v.Value != "7" {
-		t.Errorf("after a tap on the field the input is %+v, want it active with the value 7", v)
-	}
+	reopened := r.typed()
+	expect.Equal(t, "the input has the focus again after a tap on the seed field", reopened.Active, true)
+	expect.Equal(t, "the input's value after a tap on the seed field", reopened.Value, "7")
 	r.ok(r.Key("3"))
 	r.tap("dialog/ok")
 	r.state("a run with the typed seed 3", func(s State) bool { return s.Seed == 3 })
@@ -124,7 +126,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Key("9", kb.Escape))
 	gone("Escape")
 	if s, err := r.State(); err != nil || s.Seed != 3 {
-		t.Errorf("after Escape the seed is %d (error %v), want 3 as before", s.Seed, err)
+		t.Errorf("after typing 9 and Escape, the seed is %d (error %v), want 3 as before", s.Seed, err)
 	}
 	// A moving finger and a long press do not open the keyboard.
 	x, y := r.node("button/seed").center()
@@ -135,9 +137,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.ok(r.Touch("touchStart", x, y))
 	r.ok(r.Touch("touchMove", x, y-40))
 	r.ok(r.Touch("touchEnd"))
-	if v := r.typed(); v.Active {
-		t.Errorf("after a drag the input is %+v, want it inactive", v)
-	}
+	expect.Equal(t, "the input has the focus after a drag from the seed button", r.typed().Active, false)
 }
 
 // deskKeyboard checks that the page's input has the focus only while a field is open.
@@ -147,24 +147,20 @@ func deskKeyboard(t *testing.T, r *rig) {
 	r.ok(err)
 	r.ok(r.Key("/"))
 	r.node("field")
-	if v := r.typed(); !v.Active {
-		t.Errorf("after the key /, the input is %+v, want it active", v)
-	}
+	expect.Equal(t, "the input has the focus after the key /", r.typed().Active, true)
 	r.ok(r.Key("h", "e", "a", "l", "\x1b"))
 	r.until("Escape closes the field", func() bool {
 		v, err := Eval[bool](r.Page, `!document.querySelector('[data-id="field"]')`)
 		r.ok(err)
 		return v
 	})
-	if v := r.typed(); !v.Hidden || !v.Canvas {
-		t.Errorf("after Escape the input is %+v, want it hidden and the focus on the canvas", v)
-	}
+	closed := r.typed()
+	expect.Equal(t, "the input is hidden after Escape", closed.Hidden, true)
+	expect.Equal(t, "the canvas has the focus after Escape", closed.Canvas, true)
 	r.ok(r.Key("e"))
 	x, y := r.node("field").center()
 	r.ok(r.Click(x, y))
-	if v := r.typed(); !v.Active {
-		t.Errorf("after a click on the field, the input is %+v, want it active", v)
-	}
+	expect.Equal(t, "the input has the focus after a click on the seed field", r.typed().Active, true)
 	r.ok(r.Key("3", "\r"))
 	r.state("a run with the typed seed 3", func(s State) bool { return s.Seed == 3 })
 }

@@ -35,15 +35,19 @@ func TestEmbeddedFramesLoadNothingBeforeAClick(t *testing.T) {
 	r.ok(err)
 	r.ok(r.Frames(3))
 	requests := r.Requests()
-	for _, url := range requests[slices.Index(requests, notes.URL+"/"):] {
+	first := slices.Index(requests, notes.URL+"/")
+	if first < 0 {
+		t.Fatalf("the browser requested %q, want the embedding page %s/ among them", requests, notes.URL)
+	}
+	for _, url := range requests[first:] {
 		if strings.HasPrefix(url, r.base) {
-			t.Errorf("before a click, the notes request %s, want nothing of the visualizer", url)
+			t.Errorf("before a click, the embedding page requests %s, want nothing of the visualizer", url)
 		}
 	}
 	r.ok(r.Click(368, 425)) // Play
-	r.until("the first frame runs the scenario", func() bool { return r.framesWith(`[data-id="server/7"]`) == 1 })
+	r.until("exactly one iframe shows S7 after a click on the first one's Play", func() bool { return r.framesWith(`[data-id="server/7"]`) == 1 })
 	if n := r.framesWith("a > svg"); n != 9 {
-		t.Errorf("%d frames still have their poster, want 9", n)
+		t.Errorf("after a click on one of 10 iframes, %d still have their poster, want 9", n)
 	}
 }
 

@@ -16,7 +16,7 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 		r.ok(r.Key(key))
 		r.ok(r.Frames(2))
 	}
-	r.state("the five typed logs of Figure 8", func(s State) bool { return len(s.Servers) == 5 && s.Servers[0].Last == 3 && s.Servers[4].Last == 2 })
+	r.state("the five typed logs of Figure 8, with 3 entries on S1 and 2 on S5", func(s State) bool { return len(s.Servers) == 5 && s.Servers[0].Last == 3 && s.Servers[4].Last == 2 })
 	_, err := Eval[bool](r.Page, `(() => {
 		const clipboardData = new DataTransfer();
 		clipboardData.setData('text/plain', 'S1: 1 1 2\nS2: 1 1\nS3: 1');
@@ -39,18 +39,18 @@ func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
 		return true;
 	})`)
 	r.ok(err)
-	r.state("three typed logs with 2, 1 and 2 entries", func(s State) bool {
+	r.state("the logs 12, 1 and 139, typed in one frame with Ctrl+Z undoing the 9, have 2, 1 and 2 entries", func(s State) bool {
 		return len(s.Servers) == 3 && s.Servers[0].Last == 2 && s.Servers[1].Last == 1 && s.Servers[2].Last == 2
 	})
 }
 
-func TestAnAnswerIsShownOnAPhone(t *testing.T) {
+func TestAPhoneShowsHowFigure8sEntryCanBeLost(t *testing.T) {
 	r := open(t, phone, start("workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"))
 	r.tap("cell/2/2")
 	r.tap("card/explanation")
 	r.tap("steps/outlook")
 	if got, want := r.node("outlook/answer").Label, "Yes, although 3 of 5 servers store it."; got != want {
-		t.Fatalf("the answer is %q, want %q", got, want)
+		t.Fatalf("asked whether S2's entry 2 can be lost, the answer is %q, want %q", got, want)
 	}
 	if got, want := r.node("outlook/vote/1").Label, "S1 votes no"; !strings.HasPrefix(got, want) {
 		t.Errorf("the vote of S1 is %q, want %q at its start", got, want)
@@ -62,6 +62,6 @@ func TestAnAnswerIsShownOnAPhone(t *testing.T) {
 			r.state("the demonstration pauses at its first stop", func(s State) bool { return !s.Playing })
 			r.tap("stops/next")
 		}
-		r.until("the caption "+caption, func() bool { return strings.Contains(r.node("caption/text").Label, caption) })
+		r.until("a caption with `"+caption+"`", func() bool { return strings.Contains(r.node("caption/text").Label, caption) })
 	}
 }

@@ -2,7 +2,9 @@
 
 package browser
 
-import "testing"
+import (
+	"testing"
+)
 
 // fastClock lets the clock of the page run four times as fast. The program then plays the same ticks in fewer frames.
 const fastClock = `{ const now = performance.now.bind(performance); performance.now = () => 4 * now(); }`
@@ -15,7 +17,7 @@ func TestFourClicksShowAPartitionOnAFirstVisit(t *testing.T) {
 		t.Helper()
 		// A busy machine plays slowly, so the limit is in virtual time.
 		for limit, done := 0.0, 0; done < want; {
-			s := r.state(what, func(s State) bool {
+			s := r.state("the completion of "+what, func(s State) bool {
 				done = 0
 				for _, c := range s.Clients {
 					done += int(c.Completed)
@@ -23,11 +25,11 @@ func TestFourClicksShowAPartitionOnAFirstVisit(t *testing.T) {
 				return done >= want || s.Time > limit
 			})
 			if limit = s.Time + 0.02; limit > 10 {
-				t.Fatalf("after 10 virtual seconds, %d operations are complete, want %d with %s", done, want, what)
+				t.Fatalf("waiting for %s: %d operations are complete in all after 10 virtual seconds, want %d", what, done, want)
 			}
 		}
 	}
-	r.state("a first commit", func(s State) bool { return s.Servers[0].Commit > 0 })
+	r.state("S1 commits its first entry", func(s State) bool { return s.Servers[0].Commit > 0 })
 	r.click("button/fire")
 	completed("the first Appends", 5)
 	r.click("button/partition")
@@ -38,5 +40,5 @@ func TestFourClicksShowAPartitionOnAFirstVisit(t *testing.T) {
 	r.click("button/heal")
 	r.saying("cell/", "replaced")
 	completed("the retry", 10)
-	r.state("no violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
+	r.state("no violation after the partition has healed", func(s State) bool { return len(s.Verdict.Violations) == 0 })
 }

@@ -17,5 +17,7 @@ func TestEvalTimesOutOnAPageThatHangs(t *testing.T) {
 		t.Errorf("a promise that never resolves gives the error %v, want %v", err, context.DeadlineExceeded)
 	}
 	r.timeout = stepTimeout
-	r.ok(r.Frames(1))
+	if err := r.Frames(1); err != nil {
+		t.Errorf("waiting for a frame after the timeout: %v, want the page still usable", err)
+	}
 }

@@ -129,15 +129,19 @@ func updateOffline(t *testing.T, r *rig) {
 	after := buildOf(t, second)
 	r.ok(r.Go(srv.URL + "/"))
 	_, err := Eval[string](r.Page, fmt.Sprintf(keptBuild, before))
-	r.ok(err)
+	if err != nil {
+		t.Fatalf("waiting for the offline copy of the first build: %v", err)
+	}
 	host.now.Store(&second)
 	// Visit the page again without a reload, because only then may the browser's own cache answer.
 	r.ok(r.Go(srv.URL + "/?again"))
 	r.ok(r.Go(srv.URL + "/"))
 	got, err := Eval[string](r.Page, fmt.Sprintf(keptBuild, after))
-	r.ok(err)
+	if err != nil {
+		t.Fatalf("waiting for the new build to replace the offline copy: %v", err)
+	}
 	if got != after {
-		t.Errorf("after the update the page is of build %s, want %s", got, after)
+		t.Errorf("after the update from build %s, the page has build %s, want %s", before, got, after)
 	}
 	host.failing.Store(true)
 	if err := r.Go(srv.URL + "/index.html"); err != nil {
@@ -154,27 +158,29 @@ func updateOffline(t *testing.T, r *rig) {
 		t.Fatalf("the page doesn't start without a network: %v", err)
 	}
 	if got, err := Eval[string](r.Page, `document.querySelector('script[data-build]').dataset.build`); err != nil || got != after {
-		t.Errorf("without a network the page is of build %s (error %v), want %s", got, err, after)
+		t.Errorf("without a network the page is of build %s (error %v), want the updated build %s", got, err, after)
 	}
 }
 
 func offlineAtEitherAddress(t *testing.T, r *rig) {
 	files, _ := twoVersions(t)
 	for name, host := range map[string]*plainHost{"refuses the folder": {refusesFolder: true}, "redirects index.html": {redirects: true}} {
-		host.wasm = "application/wasm"
-		host.now.Store(&files)
-		srv := httptest.NewServer(host)
-		t.Cleanup(srv.Close)
-		r.ok(r.Go(srv.URL + "/index.html"))
-		_, err := Eval[string](r.Page, fmt.Sprintf(keptBuild, buildOf(t, files)))
-		if err != nil {
-			t.Fatalf("waiting for the offline copy from a host that %s: %v", name, err)
-		}
+		r.part("the host "+name, func(t *testing.T, r *rig) {
+			host.wasm = "application/wasm"
+			host.now.Store(&files)
+			srv := httptest.NewServer(host)
+			t.Cleanup(srv.Close)
+			r.ok(r.Go(srv.URL + "/index.html"))
+			_, err := Eval[string](r.Page, fmt.Sprintf(keptBuild, buildOf(t, files)))
+			if err != nil {
+				t.Fatalf("waiting for the offline copy: %v", err)
+			}
 
-		host.failing.Store(true)
-		if err := r.Go(srv.URL + "/index.html?offline"); err != nil {
-			t.Errorf("the page doesn't start offline after a visit to a host that %s: %v", name, err)
-		}
+			host.failing.Store(true)
+			if err := r.Go(srv.URL + "/index.html?offline"); err != nil {
+				t.Errorf("the page doesn't start from its offline copy while the host answers 503: %v", err)
+			}
+		})
 	}
 }
 
@@ -184,7 +190,7 @@ func buildOf(t *testing.T, v version) string {
 	_, rest, _ := strings.Cut(string(v["index.html"]), `data-build="`)
 	name, _, ok := strings.Cut(rest, `"`)
 	if !ok || name == "" {
-		t.Fatal("the page does not name its build")
+		t.Fatal(`index.html names no build, want a data-build="…" attribute with a value`)
 	}
 	return name
 }
@@ -213,7 +219,7 @@ func oldBrowser(t *testing.T, r *rig) {
 	})
 	r.ok(err)
 	err = r.Reload()
-	expect.Contains(t, "the page's error", fmt.Sprint(err), "too old", "Chrome or Edge 97, Firefox 79, Safari 16")
+	expect.Contains(t, "the page's error in a browser that refuses to compile WebAssembly", fmt.Sprint(err), "too old", "Chrome or Edge 97, Firefox 79, Safari 16")
 	_, err = run(r.Page, func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
 		_, err = cdp.Call(ctx, tab, pagedomain.RemoveScriptToEvaluateOnNewDocument, pagedomain.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: added})
 		return v, err

@@ -15,7 +15,7 @@ import (
 // step waits until the address names a step. The run then rests at its stop.
 func (r *rig) step(address string) {
 	r.t.Helper()
-	r.until("the address "+address, func() bool { return r.js("location.hash") == address })
+	r.untilIs("location.hash", address)
 }
 
 // search opens the first scenario of the library that matches a text.
@@ -26,7 +26,7 @@ func (r *rig) search(text string) {
 	r.ok(r.Key(text))
 	r.ok(r.Frames(3))
 	if got := r.js("document.getElementById('typed').value"); got != text {
-		r.t.Fatalf("the library's search field has %q, want %q", got, text)
+		r.t.Fatalf("the library's search field has %q, want the typed %q", got, text)
 	}
 	r.ok(r.Key(kb.Enter))
 }
@@ -56,14 +56,14 @@ func TestBackClosesTheLibrary(t *testing.T) {
 	r.js(`location.hash = 'lesson-4&step=2'`)
 	r.step("#open=lesson-4&step=2")
 	r.tap("button/library")
-	r.until("the library's entry in the browser's history", func() bool { return r.js("String(history.state)") == "library" })
+	r.untilEqual("history.state after opening the library", "history.state", "library")
 
 	r.js("history.back()")
 	r.node("caption/text")
 	r.step("#open=lesson-4&step=2")
 	r.js("history.forward()")
 	r.tap("library/continue")
-	r.until("the run's entry in the browser's history", func() bool { return r.js("String(history.state)") == "null" })
+	r.untilEqual("history.state after leaving the library with Continue", "history.state", "null")
 }
 
 // The shell's tests follow all stops of the introduction.
@@ -74,13 +74,13 @@ func TestTheIntroductionWorksByKeyboardAndScreenReader(t *testing.T) {
 	atStop := func(stop int, announcement string, wantRoles bool) {
 		t.Helper()
 		r.step(fmt.Sprintf("#open=intro&step=%d", stop))
-		r.until("the announcement "+announcement, func() bool {
+		r.until(fmt.Sprintf("stop %d announces %q", stop, announcement), func() bool {
 			return strings.Contains(r.js(`(raftarium.mirror(), document.getElementById('status').textContent)`), announcement)
 		})
 		mirror := r.js(`[...document.querySelectorAll('[data-id]')].map((e) => e.getAttribute('aria-label') + e.textContent).join(' ')`)
 		namesRoles := strings.Contains(mirror, "follower") || strings.Contains(mirror, "leader")
 		if namesRoles != wantRoles {
-			t.Errorf("at stop %d, the screen reader gets %q; want roles in it: %t", stop, mirror, wantRoles)
+			t.Errorf(`at stop %d, the screen reader's text mentions "follower" or "leader": got %t, want %t; the text is %q`, stop, namesRoles, wantRoles, mirror)
 		}
 	}
 

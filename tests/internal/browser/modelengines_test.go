@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-func TestModelsInFirefoxAndWebKit(t *testing.T) {
+func TestModelsTakeMouseAndKeysInFirefoxAndWebKit(t *testing.T) {
 	require(t, "xvfb", "Xvfb")
 	manual := serveManual(t, buildCommand(t))
 	for name, launch := range map[string]func(*window, string){"Firefox": launchFirefox, "WebKit": launchWebKit} {
@@ -50,26 +50,26 @@ func probedChapters(manual string) http.HandlerFunc {
 }
 
 func useModelsInAWindow(w *window) {
-	untilPosition := func(want string) {
+	untilPositionAfter := func(action, want string) {
 		w.t.Helper()
-		w.until("the model's data-position "+want, func(r report) bool { return r.node("model").Label == want })
+		w.until("the model's data-position is `"+want+"` after "+action, func(r report) bool { return r.node("model").Label == want })
 	}
 	w.pointAt("grip[1]")
 	w.xdotool("mousedown", "1")
 	w.pointAt("index[6]") // half a column from each end of that entry
 	w.xdotool("mousemove_relative", "--", "-20", "0", "mouseup", "1")
-	untilPosition("0 5 5")
-	w.until("the sentence of a win", func(r report) bool { return r.announced("You did it.") })
+	untilPositionAfter("dragging grip 1 to the end of entry 5", "0 5 5")
+	w.until("the announcement “You did it.” after the drag", func(r report) bool { return r.announced("You did it.") })
 
 	w.click("cell[3 3]")
-	untilPosition("0 5 3")
+	untilPositionAfter("a click on cell[3 3]", "0 5 3")
 	w.click("rule1")
-	untilPosition("1 5 3")
+	untilPositionAfter("switching to Raft's rule", "1 5 3")
 	w.xdotool("key", "Tab", "Left", "Tab", "End")
-	untilPosition("1 4 6")
+	untilPositionAfter("Left on grip 1 and End on grip 2", "1 4 6")
 
 	w.navigate(w.url + "/chapters/intro.html")
-	untilPosition("1 1 1 1 1 1 1 0")
+	untilPositionAfter("opening the introduction", "1 1 1 1 1 1 1 0")
 	w.click("power[1]")
-	untilPosition("0 1 1 1 1 1 2 0")
+	untilPositionAfter("crashing S1", "0 1 1 1 1 1 2 0")
 }

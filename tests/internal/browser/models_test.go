@@ -25,13 +25,19 @@ const modelFigure = "figure[data-model]"
 func (r *rig) readModel(page string) {
 	r.t.Helper()
 	r.read(page)
-	r.untilIs(visible("[data-position]")+`.length`, "1")
+	r.untilEqual("running models in "+page, visible("[data-position]")+`.length`, "1")
 	r.js(element(modelFigure) + `.scrollIntoView()`)
 }
 
 func (r *rig) untilPosition(want string) {
 	r.t.Helper()
-	r.untilIs(element(modelFigure)+`.dataset.position`, want)
+	r.untilEqual("the model's data-position", element(modelFigure)+`.dataset.position`, want)
+}
+
+// untilPositionAfter waits for the position that an action should give the model.
+func (r *rig) untilPositionAfter(action, want string) {
+	r.t.Helper()
+	r.untilEqual("the model's data-position after "+action, element(modelFigure)+`.dataset.position`, want)
 }
 
 // placeOfPiece returns the middle of a piece of the model's picture.
@@ -55,14 +61,16 @@ func fitEachPosition(t *testing.T, r *rig) {
 	script, err := os.ReadFile("testdata/modelfaults.js")
 	r.ok(err)
 	for _, chapter := range []string{"intro", "lesson-2", "lesson-4", "lesson-5", "lesson-6", "lesson-9", "lesson-10"} {
-		r.readModel(chapter + ".html")
-		r.js("(() => {" + string(script) + "})()")
-		for smallestText, view := range map[int]View{16: laptopReader, 12: phoneReader} {
-			r.resize(view)
-			if faults := r.js(fmt.Sprintf(`modelFaults(%s, %d)`, element(modelFigure), smallestText)); faults != "" {
-				t.Errorf("the model of %s has layout faults at a width of %d pixels:\n%s", chapter, view.Width, faults)
+		r.part(chapter, func(t *testing.T, r *rig) {
+			r.readModel(chapter + ".html")
+			r.js("(() => {" + string(script) + "})()")
+			for smallestText, view := range map[int]View{16: laptopReader, 12: phoneReader} {
+				r.resize(view)
+				if faults := r.js(fmt.Sprintf(`modelFaults(%s, %d)`, element(modelFigure), smallestText)); faults != "" {
+					t.Errorf("the model has layout faults at a width of %d pixels:\n%s", view.Width, faults)
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -80,23 +88,23 @@ func findRaftOnEachSwitch(t *testing.T, r *rig) {
 func crashTheLeader(t *testing.T, r *rig) {
 	r.readModel("intro.html")
 	r.js(`scrollTo(0, 0)`)
-	r.untilIs(element(".outcome .live")+`.getBoundingClientRect().bottom <= innerHeight`, "true")
+	r.untilEqual("the model's sentence is in view without scrolling", element(".outcome .live")+`.getBoundingClientRect().bottom <= innerHeight`, "true")
 
 	r.ok(r.Click(r.placeOfPiece("power[3]")))
 	r.js(element(".action [role=button]") + `.focus()`)
 	r.ok(r.Key(kb.Enter))
-	r.untilPosition("1 1 0 2 2 1 1 0")
+	r.untilPositionAfter("crashing S3 and saving a word", "1 1 0 2 2 1 1 0")
 
 	// Each click restarts the wait for the election, so it must also restart a timer that has run down.
-	r.untilIs(`((click, timers) => {
+	r.untilEqual("the elapsed ms of the two election timers after Crash S1 and Restart S3", `((click, timers) => {
 		click('Crash S1');
 		timers().forEach((timer) => timer.finish());
 		click('Restart S3');
 		return timers().map((timer) => timer.currentTime);
 	})((name) => document.querySelector('[aria-label="' + name + '"]').dispatchEvent(new Event('click', {bubbles: true})),
 		() => `+visible(".live .arc")+`.flatMap((arc) => arc.getAnimations()))`, "0,0")
-	r.untilPosition("0 1 1 2 2 2 2 0")
-	r.untilIs(element(".outcome [role=status] code")+`.textContent`, "cat")
+	r.untilPositionAfter("crashing S1 and restarting S3", "0 1 1 2 2 2 2 0")
+	r.untilEqual("the saved word after the new election", element(".outcome [role=status] code")+`.textContent`, "cat")
 
 	for _, address := range r.Requests() {
 		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
@@ -108,38 +116,38 @@ func crashTheLeader(t *testing.T, r *rig) {
 func useAModel(t *testing.T, r *rig) {
 	hasWon := element(".outcome [role=status]") + `.textContent.startsWith('You did it.')`
 	r.readModel("lesson-4.html")
-	r.untilIs(element(".answer")+`.open`, "false")
+	r.untilEqual("the answer is open before the model is used", element(".answer")+`.open`, "false")
 	fromX, y := r.placeOfPiece("grip[1]")
 	toX, _ := r.placeOfPiece("index[6]")
 	r.ok(r.Drag(fromX, y, toX, y))
-	r.untilPosition("0 6 4")
-	r.untilIs(hasWon, "true")
+	r.untilPositionAfter("dragging grip 1 to index 6", "0 6 4")
+	r.untilEqual("the model says “You did it.” without Raft's rule", hasWon, "true")
 
 	r.tapElement(".rules button:last-child")
-	r.untilPosition("1 6 4")
-	r.untilIs(hasWon, "false")
-	r.untilIs(element(".answer")+`.open`, "true")
+	r.untilPositionAfter("switching to Raft's rule", "1 6 4")
+	r.untilEqual("the model says “You did it.” with Raft's rule", hasWon, "false")
+	r.untilEqual("the answer is open after both rules were tried", element(".answer")+`.open`, "true")
 	r.ok(r.Key(kb.Tab, kb.End, kb.ArrowRight, kb.Tab, kb.ArrowLeft, kb.ArrowLeft))
-	r.untilPosition("1 7 2")
-	r.untilIs(`[document.activeElement.role, document.activeElement.ariaValueText]`, "slider,entry 2")
+	r.untilPositionAfter("End and Right on grip 1, and Left twice on grip 2", "1 7 2")
+	r.untilEqual("the focused grip's [role, value for screen readers]", `[document.activeElement.role, document.activeElement.ariaValueText]`, "slider,entry 2")
 
 	_, svg := r.savedFile(modelFigure, "svg")
-	expect.Contains(t, "the saved picture", string(svg), "<title>S1 names entry 7", `fill="rgb(86, 180, 233)"`) // the colour of term 1
+	expect.Contains(t, "the saved SVG's title and its colour for term 1", string(svg), "<title>S1 names entry 7", `fill="rgb(86, 180, 233)"`) // the colour of term 1
 	_, data := r.savedFile(modelFigure, "png")
 	if size, err := png.DecodeConfig(bytes.NewReader(data)); err != nil || size.Width != 2700 {
-		t.Errorf("the PNG is %d pixels wide and has the error %v, want 2700 pixels", size.Width, err)
+		t.Errorf("the saved PNG is %d pixels wide (decoding error %v), want 2700 pixels", size.Width, err)
 	}
 
 	r.present(modelFigure)
 	r.untilPosition("0 3 4")
 	r.ok(r.Click(r.placeOfPiece("index[2]")))
-	r.untilPosition("0 2 4")
+	r.untilPositionAfter("a click on index 2 in the presentation", "0 2 4")
 	r.ok(r.Key(kb.PageDown))
-	r.untilPosition("0 6 4")
+	r.untilPositionAfter("PageDown to the tour's next step", "0 6 4")
 	r.ok(r.Key(kb.Escape))
-	r.untilPosition("1 7 2")
+	r.untilPositionAfter("Escape, which restores the reader's own position", "1 7 2")
 	r.tapElement(".again")
-	r.untilPosition("1 3 4")
+	r.untilPositionAfter("a reset, which keeps the rule", "1 3 4")
 }
 
 func deliverVoteRequests(_ *testing.T, r *rig) {
@@ -153,21 +161,21 @@ func deliverVoteRequests(_ *testing.T, r *rig) {
 	r.tapElement(".rules button:last-child")
 
 	dragTo("grip[2]", "server[3]")
-	r.untilIs(voteOfS3, "for S5")
+	r.untilEqual("S3's vote after S5's request", voteOfS3, "for S5")
 	dragTo("grip[1]", "server[3]")
-	r.untilPosition("1 3 3 1")
-	r.untilIs(voteOfS3, "for S5")
+	r.untilPositionAfter("delivering S5's and then S1's request to S3", "1 3 3 1")
+	r.untilEqual("S3's vote after S5's and then S1's request", voteOfS3, "for S5")
 
 	dragTo("grip[2]", "server[3]") // backwards
 	r.ok(r.Key(kb.ArrowRight, kb.End))
-	r.untilPosition("1 3 3 1")
+	r.untilPositionAfter("trying to take back S5's delivered request", "1 3 3 1")
 
 	r.tapElement(".again")
-	r.untilIs(voteOfS3, "not")
+	r.untilEqual("S3's vote label after a reset", voteOfS3, "not")
 	dragTo("grip[1]", "server[3]")
 	dragTo("grip[2]", "server[3]")
-	r.untilPosition("1 3 3 0")
-	r.untilIs(voteOfS3, "for S1")
+	r.untilPositionAfter("delivering S1's and then S5's request to S3", "1 3 3 0")
+	r.untilEqual("S3's vote after S1's and then S5's request", voteOfS3, "for S1")
 }
 
 func readWithoutTheScriptingFeature(t *testing.T, r *rig) {
@@ -178,7 +186,7 @@ func readWithoutTheScriptingFeature(t *testing.T, r *rig) {
 		media.mediaText = media.mediaText.replaceAll('scripting', 'unknown-feature');
 	})`)
 	if got, want := r.js(visible(modelFigure+" :is(svg, .outcome p, .telling)")+`.map((e) => e.classList)`), "model live,live"; got != want {
-		t.Errorf("the model shows the parts %q, want %q", got, want)
+		t.Errorf("the model's visible parts have the CSS classes %q, want only the live picture and sentence, %q", got, want)
 	}
 }
 
@@ -192,7 +200,7 @@ func fadeOnlyNewPieces(t *testing.T, r *rig) {
 		return fades().map((fade) => fade.effect.target.dataset.key);
 	})(` + element("svg.live") + `)`)
 	if want := "word[1 1],word[2 1],word[3 1]"; fading != want {
-		t.Errorf("the first click fades in %q, want only %q", fading, want)
+		t.Errorf("a click on Save fades in the pieces %q, want only the new ones, %q", fading, want)
 	}
 }
 
@@ -203,23 +211,23 @@ func presentAModel(_ *testing.T, r *rig) {
 	fromX, y := r.placeOfPiece("grip[1]")
 	toX, _ := r.placeOfPiece("index[1]")
 	r.ok(r.Drag(fromX, y, toX, y))
-	r.untilPosition("0 1 4")
+	r.untilPositionAfter("dragging grip 1 to index 1", "0 1 4")
 	r.ok(r.Key(kb.ArrowRight))
-	r.untilPosition("0 6 4") // the next step of the tour
+	r.untilPositionAfter("Right, which must advance the tour and not the dragged grip", "0 6 4") // the next step of the tour
 
 	r.tapElement(".rules button:last-child")
 	r.ok(r.Key(" ", " "))
-	r.untilPosition("1 5 4")
+	r.untilPositionAfter("switching to Raft's rule and pressing Space twice", "1 5 4")
 
 	r.js(element("[role=slider]") + `.focus()`)
 	r.ok(r.Key(kb.ArrowRight, kb.ArrowRight))
-	r.untilPosition("1 7 4")
+	r.untilPositionAfter("Right twice on the focused grip 1", "1 7 4")
 
 	r.readModel("intro.html")
 	r.present(modelFigure)
 	r.js(element(`[aria-label="Crash S2"]`) + `.focus()`)
 	r.ok(r.Key(" "))
-	r.untilPosition("1 0 1 1 1 1 1 0")
+	r.untilPositionAfter("Space on the focused Crash S2", "1 0 1 1 1 1 1 0")
 }
 
 // On a Mac, Ctrl+click opens a context menu. The page sees the press of the button, but never its release.
@@ -232,26 +240,26 @@ func openAContextMenuOnAGrip(t *testing.T, r *rig) {
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, fromX+20, y)))
 	r.ok(r.do(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, toX, y)))
 	if got, want := r.js(element(modelFigure)+`.dataset.position`), "0 3 4"; got != want {
-		t.Errorf("a mouse without a pressed button has moved the model to %q, want %q", got, want)
+		t.Errorf("after Ctrl+click on a grip, a mouse move changes the model's data-position to %q, want it to stay %q", got, want)
 	}
 
 	nextX, _ := r.placeOfPiece("index[5]")
 	r.ok(r.Drag(fromX, y, nextX, y))
-	r.untilPosition("0 5 4")
+	r.untilPositionAfter("a normal drag of grip 1 to index 5", "0 5 4")
 }
 
 func touchAModel(_ *testing.T, r *rig) {
 	r.readModel("lesson-6.html")
 	top := r.js(`scrollY`)
 	r.swipeFrom("grip[2]", 65, -80) // a finger on a grip need not move straight
-	r.untilPosition("0 2 2 1")
+	r.untilPositionAfter("a diagonal swipe on grip 2", "0 2 2 1")
 	r.ok(r.Tap(r.placeOfPiece("room[4 3]")))
-	r.untilPosition("0 2 2 3")
-	r.untilIs(`scrollY`, top)
+	r.untilPositionAfter("a tap on room[4 3]", "0 2 2 3")
+	r.untilEqual("scrollY, which a swipe on a grip must not change", `scrollY`, top)
 
 	r.swipeFrom("cell[4 1]", 0, -160)
-	r.untilIs(`scrollY > `+top+` + 80`, "true")
-	r.untilPosition("0 2 2 3")
+	r.untilEqual("a 160-pixel swipe on a log entry scrolls the page by more than 80 pixels", `scrollY > `+top+` + 80`, "true")
+	r.untilPositionAfter("a swipe that should only scroll", "0 2 2 3")
 }
 
 func readAModelAtRest(_ *testing.T, r *rig) {
@@ -259,13 +267,13 @@ func readAModelAtRest(_ *testing.T, r *rig) {
 	r.readModel("lesson-6.html")
 	emulate(r, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
 	r.js(`dispatchEvent(new Event('beforeprint'))`)
-	r.untilIs(shown, "svg,p")
-	r.untilIs(visible(".answer p")+`.length`, "1")
+	r.untilEqual("the model's visible elements on paper (blank unless static)", shown, "svg,p")
+	r.untilEqual("visible answer paragraphs on paper", visible(".answer p")+`.length`, "1")
 
 	emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 	defer emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{}) // later pages would inherit it
 	r.emulateMedia()
 	r.read("lesson-4.html")
-	r.untilIs(shown, "svg,p")
-	r.untilIs(visible(".answer p")+`.length`, "1")
+	r.untilEqual("the model's visible elements without scripts (blank unless static)", shown, "svg,p")
+	r.untilEqual("visible answer paragraphs without scripts", visible(".answer p")+`.length`, "1")
 }

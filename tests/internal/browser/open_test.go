@@ -14,7 +14,7 @@ import (
 )
 
 // The button Open and its key open the browser's file dialog. The chosen run is shown.
-func TestOpenAsksForAFile(t *testing.T) {
+func TestOpenAsksForAFileAndLoadsIt(t *testing.T) {
 	r := open(t, wide, "")
 	path := filepath.Join(t.TempDir(), "three.raft")
 	utf16 := "\xfe\xff\x00" + strings.Join(strings.Split("servers 3\nseed 99\n", ""), "\x00") // the page must not decode it as UTF-8
@@ -30,19 +30,21 @@ func TestOpenAsksForAFile(t *testing.T) {
 	_, err := chromedp.Call(ctx, pagedomain.SetInterceptFileChooserDialog, pagedomain.SetInterceptFileChooserDialogParams{Enabled: true})
 	r.ok(err)
 	r.more("run")
-	for way, ask := range map[string]func(){"click": func() { r.click("button/open") }, "key": func() { r.ok(r.Key("<")) }} {
-		ask()
-		select {
-		case e := <-asked:
-			_, err = chromedp.Call(ctx, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, BackendNodeID: e.BackendNodeID})
-			r.ok(err)
-		case <-ctx.Done():
-			t.Fatalf("after the %s for Open, no file dialog appears, want one", way)
-		}
-		r.state(way+": the chosen run, with seed 99 and 3 servers", func(s State) bool { return s.Seed == 99 && len(s.Servers) == 3 })
-		if !r.isTrue(`raftarium.press("button/dice")`) {
-			t.Fatalf("%s: a script can't press button/dice, want it reachable although it's in a menu", way)
-		}
-		r.state(way+": the dice start a run with another seed", func(s State) bool { return s.Seed != 99 })
+	for way, ask := range map[string]func(*rig){"click": func(r *rig) { r.click("button/open") }, "key": func(r *rig) { r.ok(r.Key("<")) }} {
+		r.part("by "+way, func(t *testing.T, r *rig) {
+			ask(r)
+			select {
+			case e := <-asked:
+				_, err = chromedp.Call(ctx, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, BackendNodeID: e.BackendNodeID})
+				r.ok(err)
+			case <-ctx.Done():
+				t.Fatalf("Open shows no file dialog, want one: %v", ctx.Err())
+			}
+			r.state("the run of the chosen UTF-16 file, with seed 99 and 3 servers", func(s State) bool { return s.Seed == 99 && len(s.Servers) == 3 })
+			if !r.isTrue(`raftarium.press("button/dice")`) {
+				t.Fatal("a script can't press button/dice, want it reachable although it's in a menu")
+			}
+			r.state("button/dice starts a run with a seed other than 99", func(s State) bool { return s.Seed != 99 })
+		})
 	}
 }

@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
@@ -74,7 +75,7 @@ func (r *rig) outsideRing() (x, y float64) {
 func (r *rig) awaitIsolation() {
 	r.t.Helper()
 	r.state("the drag cuts the links of S1", func(s State) bool { return len(s.Cuts) > 0 })
-	expect.Contains(r.t, "the island of S1", r.node("stage/side/1").Label, "1 of 5")
+	expect.Contains(r.t, "the label of S1's side of the partition", r.node("stage/side/1").Label, "1 of 5")
 	r.ok(r.Call("do", "heal"))
 }
 
@@ -85,7 +86,7 @@ func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 		key := r.clickOn("card/key")
 		r.ok(r.Key(kb.Escape))
 		client := r.clickOn("client/1")
-		r.until("the card is closed", func() bool { return !r.has("card") })
+		r.until("Escape closes C1's card", func() bool { return !r.has("card") })
 		r.inOneFrame(func() { r.send(client, key, chromedp.KeyEvent("city"+kb.Tab+"Romx"+kb.Backspace+"e"+kb.Enter)) })
 		r.state("C1 sends append city Rome", func(s State) bool { return s.Clients[0].Op == "append city Rome" })
 	})
@@ -100,7 +101,7 @@ func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 		play := r.clickOn("button/play")
 		r.inOneFrame(func() { r.send(play, play) })
 		if s, err := r.State(); err != nil || s.Playing {
-			t.Errorf("after Play and Pause, Playing is %t (error %v), want false", s.Playing, err)
+			t.Errorf("after clicks on Play and Pause in one frame, Playing is %t (error %v), want false", s.Playing, err)
 		}
 	})
 	r.part("a drag takes the server under its press", func(t *testing.T, r *rig) {
@@ -118,7 +119,7 @@ func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 		partition, crash := r.clickOn("button/partition"), r.clickOn("button/crash")
 		leader := r.leader()
 		r.inOneFrame(func() { r.send(partition, crash) })
-		r.state("a partition and a crash", func(s State) bool { return len(s.Cuts) > 0 && !s.Servers[leader-1].Up })
+		r.state(fmt.Sprintf("clicks on Partition and Crash cut links and crash the leader, S%d", leader), func(s State) bool { return len(s.Cuts) > 0 && !s.Servers[leader-1].Up })
 	})
 }
 
@@ -141,5 +142,5 @@ func TestTapsOfOneFrameActInTheirOrder(t *testing.T) {
 			r.ok(r.touch(input.DispatchTouchEventTypeTouchEnd))
 		}
 	})
-	r.state("a partition and a crash", func(s State) bool { return len(s.Cuts) > 0 && !s.Servers[leader-1].Up })
+	r.state(fmt.Sprintf("taps on Partition and Crash cut links and crash the leader, S%d", leader), func(s State) bool { return len(s.Cuts) > 0 && !s.Servers[leader-1].Up })
 }

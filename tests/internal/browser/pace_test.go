@@ -52,10 +52,12 @@ func TestSlowFramesKeepThePaceAndAHiddenPagePauses(t *testing.T) {
 		{"2 frames a second again", `play(4, 500)`, 2},
 	} {
 		virtual, err := Eval[float64](r.Page, c.script)
-		r.ok(err)
+		if err != nil {
+			t.Fatalf("simulating %s: %v", c.name, err)
+		}
 		const tolerance = 0.15 // Ebitengine runs five ticks after any long frame
 		if got := virtual / speed; math.Abs(got-c.seconds) > tolerance {
-			t.Errorf("%s: the run shows %.2f s of real time, want %v s", c.name, got, c.seconds)
+			t.Errorf("%s: the run advanced by %.2f s of playback, want %v ± %v s; the script, with play(frames, ms each): %s", c.name, got, c.seconds, tolerance, c.script)
 		}
 	}
 }

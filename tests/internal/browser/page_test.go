@@ -95,7 +95,7 @@ func mouse(t *testing.T, r *rig) {
 		r.ok(r.Drag(n.X+n.W*0.5, n.Y+n.H/2, n.X+n.W*0.99, n.Y+n.H/2))
 		s := r.state("more than 3 clients", func(s State) bool { return len(s.Clients) > 3 })
 		if len(s.Clients) != 9 {
-			t.Errorf("the slider's end makes %d clients, want 9", len(s.Clients))
+			t.Errorf("dragging the clients slider to its right end gives %d clients, want 9", len(s.Clients))
 		}
 	})
 	t.Run("a button fires Appends", func(t *testing.T) {
@@ -106,7 +106,9 @@ func mouse(t *testing.T, r *rig) {
 		s, err := r.State()
 		r.ok(err)
 		expect.Equal(t, "C1's completed operations after 3 s", s.Clients[0].Completed, 1)
-		expect.Equal(t, "S1 has committed an entry after 3 s", s.Servers[0].Commit > 0, true)
+		if s.Servers[0].Commit == 0 {
+			t.Error("S1's commit index is 0 three seconds after Fire, want at least 1")
+		}
 	})
 	t.Run("the button of a card pauses its server", func(t *testing.T) {
 		r := r.of(t)
@@ -127,8 +129,8 @@ func keys(t *testing.T, r *rig) {
 	r.ok(r.Frames(5))
 	after, err := r.State()
 	r.ok(err)
-	expect.Equal(t, "the digest after five paused frames", after.Digest, before.Digest)
-	expect.Equal(t, "the time after five paused frames", after.Time, before.Time)
+	expect.Equal(t, "the run's digest, which five paused frames must not change", after.Digest, before.Digest)
+	expect.Equal(t, "the run's time in seconds after five paused frames", after.Time, before.Time)
 
 	for digit := 1; digit <= 5; digit++ {
 		if digit == leader {
@@ -233,17 +235,19 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 		function, argument, _ := strings.Cut(line, " ")
 		err := r.Call(function, argument)
 		if want == "" {
-			expect.Equal(t, "the error of "+line, err, nil)
+			expect.Equal(t, fmt.Sprintf("the error of raftarium.%s(%q)", function, argument), err, nil)
 		} else {
-			expect.Contains(t, "the error of "+line, fmt.Sprint(err), want)
+			expect.Contains(t, fmt.Sprintf("the error of raftarium.%s(%q)", function, argument), fmt.Sprint(err), want)
 		}
 	}
 	before, err := r.State()
 	r.ok(err)
-	expect.Equal(t, "cuts after the partition", len(before.Cuts), 12)
+	expect.Len(t, "one-way cuts after partition s1 s2 | s3 s4 s5", before.Cuts, 12)
 	expect.Equal(t, "the seed in raftarium.state()", before.Seed, 7)
 	expect.Equal(t, "servers in raftarium.state()", len(before.Servers), 5)
-	expect.Equal(t, "the run is safe", before.Verdict.Safety, true)
+	if !before.Verdict.Safety {
+		t.Errorf("raftarium.state() reports an unsafe run, want a safe one; the violations: %+v", before.Verdict.Violations)
+	}
 	if both, err := Eval[bool](r.Page, `raftarium.ready.then((api) => api === raftarium)`); err != nil || !both {
 		t.Errorf("raftarium.ready doesn't resolve to raftarium (error %v)", err)
 	}
@@ -258,13 +262,16 @@ func scriptsAndScreenReaders(t *testing.T, r *rig) {
 		`advance({toString() { throw 1 }})`: "is not a duration", `advance()`: "is not a duration",
 	} {
 		got, err := Eval[string](r.Page, `String(raftarium.`+call+`)`)
-		expect.Equal(t, "the error of "+call, err, nil)
-		if !strings.Contains(got, want) || len(got) > 200 {
-			t.Errorf("%s returns %.300q, want at most 200 bytes with %q", call, got, want)
+		expect.Equal(t, "the exception from raftarium."+call, err, nil)
+		if !strings.Contains(got, want) {
+			t.Errorf("raftarium.%s returns %.300q, want %q in it", call, got, want)
+		}
+		if len(got) > 200 {
+			t.Errorf("raftarium.%s returns %d bytes, want at most 200: %.300q", call, len(got), got)
 		}
 	}
 	if after, err := r.State(); err != nil || after.Time != before.Time {
-		t.Errorf("after the invalid calls, the time is %v, want %v as before (error %v)", after.Time, before.Time, err)
+		t.Errorf("after the invalid calls, the time is %v s, want %v s as before (error %v)", after.Time, before.Time, err)
 	}
 
 	// Use the mirror as assistive technology does.
@@ -314,7 +321,7 @@ func TestTheRunIsTheSameAsNativeAndOutlivesAReload(t *testing.T) {
 
 	// The address contains the run after the page has received it.
 	var at link.Start
-	r.until("the address holds the run", func() bool {
+	r.until(fmt.Sprintf("the address holds the heal and the time %v s", before.Time), func() bool {
 		hash, err := Eval[string](r.Page, `location.hash`)
 		r.ok(err)
 		at, err = link.Parse(hash)
@@ -328,16 +335,16 @@ func TestTheRunIsTheSameAsNativeAndOutlivesAReload(t *testing.T) {
 	r.ok(r.Reload())
 	after, err := r.State()
 	r.ok(err)
-	expect.Equal(t, "playing after the reload", after.Playing, false)
-	expect.Equal(t, "the digest after the reload", after.Digest, before.Digest)
-	expect.Equal(t, "the time after the reload", after.Time, before.Time)
+	expect.Equal(t, "the paused run is playing after the reload", after.Playing, false)
+	expect.Equal(t, "the run's digest, which a reload must not change", after.Digest, before.Digest)
+	expect.Equal(t, "the run's time in seconds after the reload", after.Time, before.Time)
 }
 
 func TestAnInvalidOrIncompleteAddressOpensItsValidPart(t *testing.T) {
 	const wrong = "#s=servers%203%0Aseed%2012&at=abc"
 	r := open(t, desk, wrong)
 	r.labelled("dialog", "")
-	s := r.state("time passes", func(s State) bool { return s.Time > 0.1 }) // the address is updated twice a second
+	s := r.state("the run plays past 0.1 s despite at=abc", func(s State) bool { return s.Time > 0.1 }) // the address is updated twice a second
 	expect.Equal(t, "servers at "+wrong, len(s.Servers), 3)
 	expect.Equal(t, "the seed at "+wrong, s.Seed, 12)
 	// The page writes the address with a short delay.
@@ -345,7 +352,7 @@ func TestAnInvalidOrIncompleteAddressOpensItsValidPart(t *testing.T) {
 		t.Errorf("the address became %s (error %v), want it to stay %s", got, err, wrong)
 	}
 	r.ok(r.Call("do", "crash s1"))
-	r.until("the address holds the run", func() bool {
+	r.until("a valid address with crash s1 replaces the invalid one", func() bool {
 		text, err := Eval[string](r.Page, `location.hash`)
 		r.ok(err)
 		at, err := link.Parse(text)
@@ -370,7 +377,7 @@ const (
 	programLimit = 6_000_000
 )
 
-func TestPageLoadsWithoutExternalRequests(t *testing.T) {
+func TestThePageIsSmallAndLoadsQuicklyWithoutExternalRequests(t *testing.T) {
 	r := openIn(t, plain, View{Width: 640, Height: 480, Settings: Visited}, "")
 	base, err := url.Parse(r.base)
 	r.ok(err)
@@ -396,9 +403,9 @@ func TestPageLoadsWithoutExternalRequests(t *testing.T) {
 	res, err := http.DefaultClient.Do(req)
 	r.ok(err)
 	r.ok(res.Body.Close())
-	expect.Equal(t, "the program's encoding", res.Header.Get("Content-Encoding"), "br")
+	expect.Equal(t, "the .wasm file's Content-Encoding", res.Header.Get("Content-Encoding"), "br")
 	if n := res.ContentLength; n < 1 || n > programLimit {
-		t.Errorf("the program has %d bytes, want 1 to %d", n, programLimit)
+		t.Errorf("the compressed .wasm file has %d bytes, want 1 to %d", n, programLimit)
 	}
 
 	best, err := r.FirstFrame()

@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 )
 
 // This file has the parts of TestTheManual that present a chapter, or a teacher's lesson, as slides.
@@ -27,7 +28,7 @@ func (r *rig) present(part string) {
 // slideText waits for the film of the present slide. It returns the number of the slide, its address and its text.
 func (r *rig) slideText() string {
 	r.t.Helper()
-	r.untilIs(`Boolean(`+element(".slide .loading")+`)`, "false")
+	r.untilEqual("the slide's film is still loading", `Boolean(`+element(".slide .loading")+`)`, "false")
 	isCutOff := `(e) => e.scrollHeight > e.clientHeight + 1 || e.getBoundingClientRect().right > innerWidth`
 	text := r.js(`[` + element("progress") + `.value, location.hash, ` + element(".slide") + `.innerText.replace(/\s+/g, ' ')]`)
 	if r.isTrue(visible(".slide .words, .slide .player") + `.some(` + isCutOff + `)`) {
@@ -57,7 +58,9 @@ func (r *rig) presentAll(selector string) []string {
 	forwards := r.pressToTheEnd(kb.PageDown)
 	for _, want := range wanted {
 		// A marked passage that begins within a sentence gets a capital letter.
-		if want == "" || !strings.Contains(strings.ToLower(strings.Join(forwards, "\n")), strings.ToLower(want)) {
+		if want == "" {
+			r.t.Errorf("the selector %q finds nothing or an empty element, want texts to look for on the slides", selector)
+		} else if !strings.Contains(strings.ToLower(strings.Join(forwards, "\n")), strings.ToLower(want)) {
 			r.t.Errorf("no slide shows %q, want each marked text of the page on a slide", want)
 		}
 	}
@@ -72,7 +75,7 @@ func (r *rig) presentAll(selector string) []string {
 	backwards := r.pressToTheEnd(kb.PageUp)
 	slices.Reverse(backwards)
 	if got, want := numbersOf(backwards), numbersOf(forwards); !slices.Equal(got, want) {
-		r.t.Errorf("PageUp visits the slides %v, want %v", got, want)
+		r.t.Errorf("PageUp visits the slides %v (reversed), want the same as PageDown, %v", got, want)
 	}
 	return forwards
 }
@@ -90,7 +93,7 @@ func (r *rig) pressUntil(selector string) {
 // untilReturnedTo waits until the page shows all of an element, which has the focus.
 func (r *rig) untilReturnedTo(selector string) {
 	r.t.Helper()
-	r.untilIs(`((e) => {
+	r.untilEqual("after the presentation, "+selector+" is fully in view and has the focus", `((e) => {
 		const {top, bottom} = e?.getBoundingClientRect() ?? {};
 		return top >= 0 && bottom <= innerHeight && e.checkVisibility() && e.contains(document.activeElement);
 	})(`+element(selector)+`)`, "true")
@@ -100,31 +103,33 @@ func presentAChapter(t *testing.T, r *rig) {
 	r.read("lesson-6.html")
 	steps := r.presentAll("h1, .beat, .question > p:first-child, .choice.right p, blockquote, [data-slide]")
 	question := slices.IndexFunc(steps, func(step string) bool { return strings.Contains(step, "How many disks") })
-	if question < 0 || strings.Contains(steps[question], "is right.") {
-		t.Errorf("the question is at step %d (-1 if missing), want a step that shows it without its answer: %q", question, steps)
+	if question < 0 {
+		t.Errorf(`no slide asks "How many disks", want one; the slides: %q`, steps)
+	} else if strings.Contains(steps[question], "is right.") {
+		t.Errorf("the question first appears as %q, want it without its answer", steps[question])
 	}
 
 	r.pressUntil(".figure")
 	sentence := element(".slide .now") + `.getBoundingClientRect()`
-	r.untilIs(sentence+`.left > innerWidth / 2`, "true")
-	r.untilIs(element(".slide .moving > svg")+`.getScreenCTM().a > 1.3`, "true")
+	r.untilEqual("the figure's sentence is in the right half of the slide", sentence+`.left > innerWidth / 2`, "true")
+	r.untilEqual("the slide enlarges the picture more than 1.3 times", element(".slide .moving > svg")+`.getScreenCTM().a > 1.3`, "true")
 
 	r.pressUntil(".choices")
 	r.tapElement(".choices .wrong")
-	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "B is wrong.")
+	r.untilEqual("the feedback after a click on a wrong choice", visible(".replies b")+`.map((e) => e.textContent)`, "B is wrong.")
 	r.ok(r.Key(kb.PageDown))
-	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "A is right.")
+	r.untilEqual("the feedback after PageDown reveals the answer", visible(".replies b")+`.map((e) => e.textContent)`, "A is right.")
 
 	r.read("lesson-5.html")
 	r.present("main")
 	r.pressUntil(".results")
 	r.ok(r.Key(kb.Home))
 	r.pressUntil(".opening")
-	r.untilIs(visible(".options span.result")+`.length`, "0") // although the first pass has shown them
+	r.untilEqual("visible results on a second visit to the experiment's opening slide", visible(".options span.result")+`.length`, "0") // although the first pass has shown them
 	r.ok(r.Key(kb.Escape))
 	r.untilReturnedTo(experiment)
 	r.untilResults(0, "folded")
-	r.untilIs(element(firstFilm+" .moving")+` === null`, "true")
+	r.untilEqual("the first film shows its static picture after the presentation", element(firstFilm+" .moving")+` === null`, "true")
 }
 
 // slideFaults lists the reasons why the last row of a hall could not read the present slide.
@@ -155,23 +160,24 @@ const slideFaults = `(() => {
 	return faults.slice(0, 3).join(', and ');
 })()`
 
-func presentEachChapter(t *testing.T, r *rig) {
+func presentEachChapter(_ *testing.T, r *rig) {
 	for _, lesson := range scenarios.Library() {
 		if !lesson.Lesson() {
 			continue
 		}
-		r.read(lesson.Name + ".html")
-		r.present("main")
-		for text, before := r.slideText(), ""; text != before; text, before = r.slideText(), text {
-			if faults := r.js(slideFaults); faults != "" {
-				t.Errorf("%s, slide %.100s is hard to read in a hall: %s", lesson.Name, text, faults)
+		r.part(lesson.Name, func(t *testing.T, r *rig) {
+			r.read(lesson.Name + ".html")
+			r.present("main")
+			for text, before := r.slideText(), ""; text != before; text, before = r.slideText(), text {
+				if faults := r.js(slideFaults); faults != "" {
+					t.Errorf("the slide %.100q is hard to read in a hall: %s", text, faults)
+				}
+				r.ok(r.Key(kb.PageDown))
 			}
-			r.ok(r.Key(kb.PageDown))
-		}
 
-		if !r.isTrue(element("progress") + `.position === 1 && ` + element(".slide blockquote") + `?.textContent === ` + element("main > blockquote") + `.textContent`) {
-			t.Errorf("%s ends with the slide %s, want its whole rule", lesson.Name, r.slideText())
-		}
+			expect.Equal(t, "the progress (0 to 1) where PageDown stops", r.js(element("progress")+`.position`), "1")
+			expect.Equal(t, "the chapter's rule on the last slide", r.js(element(".slide blockquote")+`?.textContent`), r.js(element("main > blockquote")+`.textContent`))
+		})
 	}
 }
 
@@ -216,7 +222,7 @@ func writeCourse(t *testing.T) string {
 	t.Helper()
 	folder := t.TempDir()
 	if err := os.WriteFile(filepath.Join(folder, "crashes.txt"), []byte(teachersLesson), 0o644); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the teacher's lesson: %v", err)
 	}
 	return folder
 }
@@ -241,21 +247,23 @@ func presentAFigure(t *testing.T, r *rig) {
 
 	r.present(ruleSwitch)
 	r.untilBeat(withRule, 1)
-	r.untilIs(`window.fillsTheScreen`, "presentation")
-	r.untilIs(`((box) => box.width === innerWidth && box.height === innerHeight)(`+element(".presentation")+`.getBoundingClientRect())`, "true")
-	r.untilIs(element(withRule+" .moving > svg")+`.getScreenCTM().a > 1.2`, "true")
+	r.untilEqual("the class of the element that requested full screen", `window.fillsTheScreen`, "presentation")
+	r.untilEqual("the presentation fills the window", `((box) => box.width === innerWidth && box.height === innerHeight)(`+element(".presentation")+`.getBoundingClientRect())`, "true")
+	r.untilEqual("the presentation enlarges the picture more than 1.2 times", element(withRule+" .moving > svg")+`.getScreenCTM().a > 1.2`, "true")
 
 	last := r.beatsOf(withRule)
 	for _, step := range []struct {
+		name string
 		keys []string
 		beat int
 	}{
-		{[]string{kb.PageDown}, 2},
-		{[]string{kb.ArrowRight}, 3},
-		{[]string{kb.PageUp}, 2},
-		{[]string{kb.F5, "b", kb.PageDown}, 2}, // a key first ends the black screen
-		{[]string{" "}, 3},
+		{"PageDown", []string{kb.PageDown}, 2},
+		{"Right", []string{kb.ArrowRight}, 3},
+		{"PageUp", []string{kb.PageUp}, 2},
+		{"F5, B and PageDown", []string{kb.F5, "b", kb.PageDown}, 2}, // a key first ends the black screen
+		{"Space", []string{" "}, 3},
 	} {
+		t.Logf("pressing %s to reach beat %d", step.name, step.beat)
 		r.ok(r.Key(step.keys...))
 		r.untilBeat(withRule, step.beat)
 	}
@@ -273,7 +281,7 @@ func presentAFigure(t *testing.T, r *rig) {
 	r.untilBeat(withRule, 2)
 
 	r.tapElement(".presentation .close")
-	r.untilIs(`[Boolean(`+element(".presentation figure")+`), document.activeElement.className]`, "false,present")
+	r.untilEqual("[a figure is still presented, the focused element's class] after Close", `[Boolean(`+element(".presentation figure")+`), document.activeElement.className]`, "false,present")
 	if got := r.js(place); got != before {
 		t.Errorf("after the presentation, the figure is %s pixels below the top of the window, want %s", got, before)
 	}
@@ -281,5 +289,5 @@ func presentAFigure(t *testing.T, r *rig) {
 	r.present(ruleSwitch)
 	r.untilBeat(withRule, 2) // a remote sends Escape by accident
 	r.ok(r.Key(kb.Escape))
-	r.untilIs(`document.activeElement.className`, "present")
+	r.untilEqual("the focused element's class after Escape", `document.activeElement.className`, "present")
 }

@@ -79,7 +79,7 @@ func startProbe(t *testing.T) *probe {
 	t.Cleanup(func() {
 		server.Close()
 		if len(p.refused) > 0 {
-			t.Logf("refused the browser's requests for %q", p.refused)
+			t.Logf("the test's proxy refused requests for the external hosts %q (this isn't a failure)", p.refused)
 		}
 	})
 	return p

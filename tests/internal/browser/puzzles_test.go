@@ -15,7 +15,7 @@ func TestAPuzzleIsSolvedByClicksAcrossAReload(t *testing.T) {
 	file, _ := scenarios.Find("puzzle-1")
 	_, solution, found := strings.Cut(file.Text, " solution ")
 	if !found {
-		t.Fatalf("puzzle-1 has the text %q, want a scenario with a solution", file.Text)
+		t.Fatalf("puzzle-1 has no `solution` line, want one to take the moves from:\n%s", file.Text)
 	}
 	solution, _, _ = strings.Cut(solution, "\n")
 	moves := strings.Split(solution, ", ")
@@ -26,7 +26,7 @@ func TestAPuzzleIsSolvedByClicksAcrossAReload(t *testing.T) {
 		id := "move/" + strings.ToLower(strings.ReplaceAll(name, " ", "-"))
 		r.node(id)
 		if i == len(moves)-1 {
-			r.until("the address of a paused attempt", func() bool {
+			r.until("before the last move, the address holds the attempt (s=) and is paused (no play=)", func() bool {
 				address := r.js("location.hash")
 				return strings.Contains(address, "s=") && !strings.Contains(address, "play=")
 			})

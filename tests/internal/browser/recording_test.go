@@ -88,51 +88,51 @@ const untilFrame = `window.untilFrame = async (holds) => {
 // of the first frame, and the time of "Go to the failure", each also as processor time of the page's
 // thread. RAFTARIUM_RECORDING is the absolute path of a file to use in place of the generated one.
 func BenchmarkRecording(b *testing.B) {
-	ok := func(err error) {
+	ok := func(step string, err error) {
 		if b.Helper(); err != nil {
-			b.Fatal(err)
+			b.Fatalf("%s: %v", step, err)
 		}
 	}
 	file := os.Getenv("RAFTARIUM_RECORDING")
 	if file == "" {
 		file = filepath.Join(b.TempDir(), "ten.rec.txt")
-		ok(os.WriteFile(file, tenMinutes(), 0o666))
+		ok("writing the recording", os.WriteFile(file, tenMinutes(), 0o666))
 	}
 	base, err := Serve(b.Context())
-	ok(err)
+	ok("serving the site", err)
 	sums := map[string]float64{"ns/op": 0}
 	for b.Loop() {
 		browser, err := Start(b.Context(), Options{}) // a used one has already optimised the reader
-		ok(err)
+		ok("starting Chromium", err)
 		closeBrowser := sync.OnceFunc(browser.Close)
 		b.Cleanup(closeBrowser)
 		p, err := browser.Open(base, View{Width: 1280, Height: 800, Scale: small, Settings: Visited})
-		ok(err)
+		ok("opening the page", err)
 		run := func(script string) float64 {
 			ms, err := Eval[float64](p, script)
-			ok(err)
+			ok("running a script", err)
 			return ms
 		}
 		busy := func() float64 {
 			all, err := chromedp.Call(p.ctx, performance.GetMetrics, cdp.Empty{})
-			ok(err)
+			ok("reading the performance metrics", err)
 			return 1000 * all.Metrics[slices.IndexFunc(all.Metrics, func(m *performance.Metric) bool { return m.Name == "ThreadTime" })].Value
 		}
 		drag := func(typ input.DispatchDragEventType) {
 			data := &input.DragData{Items: []*input.DragDataItem{}, Files: []string{file}, DragOperationsMask: 1}
 			_, err := chromedp.Call(p.ctx, input.DispatchDragEvent, input.DispatchDragEventParams{Type: typ, X: 400, Y: 300, Data: data})
-			ok(err)
+			ok("dragging the recording onto the page", err)
 		}
 		_, err = chromedp.Call(p.ctx, performance.Enable, performance.EnableParams{})
-		ok(err)
-		ok(p.Frames(30))
+		ok("enabling the performance metrics", err)
+		ok("waiting for frames before the drag", p.Frames(30))
 		run(untilFrame + `;
 			raftarium.seek(1);
 			window.shown = new Promise((done) => addEventListener('drop', () => done(untilFrame((s) => !s.clients?.length)), true));
 			0`)
 		drag(input.DispatchDragEventTypeDragEnter)
 		drag(input.DispatchDragEventTypeDragOver)
-		ok(p.Frames(30))
+		ok("waiting for frames before the drop", p.Frames(30))
 		start := busy()
 		drag(input.DispatchDragEventTypeDrop) // Page.Drop would wait for further frames
 		sums["picture-ms"] += run(`shown`)

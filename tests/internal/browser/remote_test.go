@@ -19,7 +19,9 @@ func TestARemoteControlPresentsACustomCourse(t *testing.T) {
 	built, err := site()
 	r.ok(err)
 	custom, err := built.WithCourse([]web.Scenario{{Name: "wahl", Text: "# Wahl: ein Satz\nseed 77\nclients 0\nat 1ms note Erstens\nat 2ms note Zweitens\n"}})
-	r.ok(err)
+	if err != nil {
+		t.Fatalf("adding the custom course to the site: %v", err)
+	}
 	ln, err := web.Listen(t.Context(), "127.0.0.1:0")
 	r.ok(err)
 	served := make(chan error)
@@ -31,9 +33,9 @@ func TestARemoteControlPresentsACustomCourse(t *testing.T) {
 		r.ok(err)
 		return kept
 	}
-	shows := func(text string) {
+	shows := func(action, text string) {
 		t.Helper()
-		r.until("the page shows "+text, func() bool {
+		r.until(action+" shows the note `"+text+"`", func() bool {
 			nodes, err := r.Nodes()
 			r.ok(err)
 			return slices.ContainsFunc(nodes, func(n Node) bool { return strings.Contains(n.Label, text) })
@@ -41,11 +43,11 @@ func TestARemoteControlPresentsACustomCourse(t *testing.T) {
 	}
 	expect.Equal(t, "the page intercepts F5 outside a presentation", keepsF5(), false)
 	r.ok(r.Go("http://" + ln.Addr().String() + "/#open=wahl&step=1&present=1"))
-	shows("Erstens")
+	shows("opening step 1", "Erstens")
 	r.js(`document.activeElement.blur()`)
 	r.ok(r.Key(kb.PageDown))
-	shows("Zweitens")
+	shows("PageDown with nothing focused", "Zweitens")
 	expect.Equal(t, "the page intercepts F5 in a presentation", keepsF5(), true)
 	r.ok(r.Key(kb.PageUp))
-	shows("Erstens")
+	shows("PageUp", "Erstens")
 }

@@ -4,6 +4,7 @@ package browser
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -123,7 +124,7 @@ func (r *rig) part(name string, f func(*testing.T, *rig)) {
 func (r *rig) ok(err error) {
 	r.t.Helper()
 	if err != nil {
-		r.t.Fatal(err)
+		r.t.Fatalf("driving the browser: %v", err)
 	}
 }
 
@@ -140,11 +141,33 @@ func (r *rig) until(what string, holds func() bool) {
 	end := time.Now().Add(patience)
 	for n := 0; !holds(); n++ {
 		if n >= looks && time.Now().After(end) {
-			s, _ := r.State()
-			r.t.Fatalf("after %s, still waiting for: %s; the state is %+v", patience, what, s)
+			r.t.Fatalf("after %s, still waiting for: %s\n%s", patience, what, r.describe())
 		}
 		r.ok(r.Frames(1))
 	}
+}
+
+// describe returns the page's address, and the visualizer's run and nodes if the page has them.
+func (r *rig) describe() string {
+	address, _ := Eval[string](r.Page, `location.href`)
+	s, err := r.State()
+	if err != nil { // a page of the manual has no run
+		return "address: " + address
+	}
+	nodes, _ := r.Nodes()
+	return fmt.Sprintf("address: %s\nrun: %+v\n%s", address, s, describeNodes(nodes))
+}
+
+func describeNodes(nodes []Node) string {
+	var b strings.Builder
+	b.WriteString("nodes on the screen (ID, role, label):")
+	for _, n := range nodes {
+		fmt.Fprintf(&b, "\n  %s %s %q", n.ID, n.Role, n.Label)
+		if n.Disabled {
+			b.WriteString(" (disabled)")
+		}
+	}
+	return b.String()
 }
 
 // state waits until the state meets a condition.
@@ -240,7 +263,7 @@ func (r *rig) leader() (id int) {
 		}
 		r.ok(r.Call("advance", "100ms"))
 	}
-	r.t.Fatal("no server leads after 5 s, want a leader")
+	r.t.Fatalf("no server leads after 5 virtual seconds, want a leader\n%s", r.describe())
 	return 0
 }
 

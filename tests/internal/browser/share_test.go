@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -20,7 +21,9 @@ func TestTheAddressKeepsTheRunAndCopyingALinkIsConfirmed(t *testing.T) {
 func (r *rig) address() link.Start {
 	r.t.Helper()
 	l, err := link.Parse(r.js("location.hash"))
-	r.ok(err)
+	if err != nil {
+		r.t.Fatalf("parsing the page's address: %v", err)
+	}
 	return l
 }
 
@@ -59,19 +62,22 @@ func addressOfAPlayingRun(t *testing.T, r *rig) {
 	r.ok(r.Reload())
 	s, err := r.State()
 	r.ok(err)
-	if s.Time < reached || s.Servers[2].Up || !s.Playing || len(r.futures()) != 2 {
-		t.Errorf("after the reload, want a playing run at %v s or later, with S3 down and two futures; got the futures %+v and %+v", reached, r.futures(), s)
+	if s.Time < reached {
+		t.Errorf("after the reload, the run is at %v s, want at least the %v s that it had reached", s.Time, reached)
 	}
+	expect.Equal(t, "the crashed S3 is up after the reload", s.Servers[2].Up, false)
+	expect.Equal(t, "the run is playing after the reload", s.Playing, true)
+	expect.Len(t, "futures after the reload", r.futures(), 2)
 
 	reached = r.playOn()
 	r.js(`dispatchEvent(new Event('blur'))`)
 	if at := r.address().At.Seconds(); at < reached {
-		t.Errorf("a user who goes to the address bar finds %v s, want at least %v s", at, reached)
+		t.Errorf("after the page loses the focus, its address has the time %v s, want at least the run's %v s", at, reached)
 	}
 
 	r.press("button/play")
 	paused := r.paused()
-	r.until("the pause in the address", func() bool {
+	r.until(fmt.Sprintf("the address holds a run paused at event %d", paused.Events), func() bool {
 		l := r.address()
 		return !l.Play && l.Events == paused.Events
 	})
@@ -115,6 +121,6 @@ func TestStartAgainAfterAReloadDropsTheUsersActions(t *testing.T) {
 	r.ok(r.Call("seek", "2s"))
 
 	s := r.paused()
-	expect.Equal(t, "S1, which the scenario crashes, is up", s.Servers[0].Up, false)
-	expect.Equal(t, "S3, which the user crashed, is up", s.Servers[2].Up, true)
+	expect.Equal(t, "S1, which the scenario crashes, is up 2 s after Start again", s.Servers[0].Up, false)
+	expect.Equal(t, "S3, which the user crashed, is up 2 s after Start again", s.Servers[2].Up, true)
 }

@@ -28,7 +28,7 @@ const frameCounter = `(() => {
 // fallAsleep waits until the program gets no frames.
 func (r *rig) fallAsleep() {
 	r.t.Helper()
-	r.until("the page sleeps", func() bool { return r.isTrue(`sleeps()`) })
+	r.until("the page sleeps (the program draws nothing for 20 browser frames)", func() bool { return r.isTrue(`sleeps()`) })
 }
 
 func (r *rig) isTrue(condition string) bool {
@@ -59,6 +59,7 @@ func TestAWaitingLessonSleepsUntilSomethingHappens(t *testing.T) {
 		{"a new address", func() { r.isTrue(`location.hash = 'lesson-6', true`) }},
 		{"a script's call", func() { r.isTrue(`raftarium.press('button/details')`) }},
 	} {
+		t.Logf("next, %s should wake the page", cause.name)
 		r.fallAsleep()
 		r.isTrue(`programFrames = 0, true`)
 		cause.happen()
@@ -87,6 +88,6 @@ func TestTheTimeAsleepDoesNotPassInTheRun(t *testing.T) {
 	r.ok(err)
 	// The first frame has one tick. Ebitengine adds another to the first frame of a program that has none.
 	if ticks := (after.Time - before.Time) / speed * ticksPerSecond; ticks < 0.5 || ticks > 2.5 {
-		t.Errorf("after 1 s asleep and a press on Play, the run has advanced by %.1f ticks, want 1 or 2", ticks)
+		t.Errorf("after 1 s asleep and a press on Play, the run has advanced by %.1f ticks, want 1 or 2 (the second asleep would add 60)", ticks)
 	}
 }

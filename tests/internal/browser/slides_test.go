@@ -11,9 +11,9 @@ import (
 
 // returnToASlide is the part of TestTheManual about the numbers and the addresses of slides.
 func returnToASlide(t *testing.T, r *rig) {
-	untilSlide := func(n int) {
+	untilSlide := func(action string, n int) {
 		t.Helper()
-		r.untilIs(`[location.hash, `+element(".number span")+`.textContent.split(' of ')[0]]`, fmt.Sprintf("#slide-%d,Slide %[1]d", n))
+		r.untilEqual("[address, slide counter] after "+action, `[location.hash, `+element(".number span")+`.textContent.split(' of ')[0]]`, fmt.Sprintf("#slide-%d,Slide %[1]d", n))
 	}
 	reload := func() {
 		t.Helper()
@@ -28,9 +28,9 @@ func returnToASlide(t *testing.T, r *rig) {
 
 	r.read("lesson-14.html#slide-999.9")
 	last := int(r.number(element("progress") + `.max`))
-	untilSlide(last)
+	untilSlide("opening the out-of-range #slide-999.9", last)
 	r.ok(r.Key(kb.Home))
-	untilSlide(1)
+	untilSlide("Home", 1)
 
 	r.pressUntil(".beat:nth-child(2)")
 	reload()
@@ -38,15 +38,15 @@ func returnToASlide(t *testing.T, r *rig) {
 	reload()
 	question := int(r.number(element("progress") + `.value`))
 	r.tapElement(".choices .wrong")
-	r.untilIs(visible(".choices [aria-pressed=true] b, .replies b")+`.map((e) => e.textContent)`, "A,A is wrong.")
+	r.untilEqual("[pressed choice, feedback] after a click on a wrong choice", visible(".choices [aria-pressed=true] b, .replies b")+`.map((e) => e.textContent)`, "A,A is wrong.")
 	r.ok(r.Key(kb.PageDown))
-	untilSlide(question + 1)
+	untilSlide("PageDown from the answered question", question+1)
 
 	r.js(`((list) => { list.selectedIndex = 1; list.dispatchEvent(new Event('change')); })(` + element(".number select") + `)`)
-	untilSlide(2)
+	untilSlide("choosing the slide list's second item", 2)
 	r.ok(r.Key(kb.End))
-	untilSlide(last)
+	untilSlide("End", last)
 	r.ok(r.Key(kb.Escape))
 	r.untilReturnedTo("blockquote")
-	r.untilIs(`location.hash`, "")
+	r.untilEqual("location.hash after Escape ends the presentation", `location.hash`, "")
 }

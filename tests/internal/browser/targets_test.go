@@ -3,7 +3,6 @@
 package browser
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -18,7 +17,9 @@ func (r *rig) placeOfServer(name string) (x, y float64) {
 	r.t.Helper()
 	place, err := Eval[[]float64](r.Page, `((box) => [box.x + box.width / 2, box.y + box.height / 2])(`+
 		visible(experiment+" .figure text")+`.find((text) => text.textContent === '`+name+`').getBoundingClientRect())`)
-	r.ok(err)
+	if err != nil {
+		r.t.Fatalf("finding %s in the experiment's picture: %v", name, err)
+	}
 	return place[0], place[1]
 }
 
@@ -34,15 +35,17 @@ func clickTheRows(t *testing.T, r *rig) {
 		x, y := r.placeOfServer(server)
 		_, err := run(r.Page, chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, x, y))
 		r.ok(err)
-		r.untilIs(`[`+labelsOf(".pointed")+`, `+visible(".target")+`.length]`, server+",1")
+		r.untilEqual("[highlighted choice, number of highlighted rows] with the mouse over "+server, `[`+labelsOf(".pointed")+`, `+visible(".target")+`.length]`, server+",1")
 
 		r.ok(r.Click(x, y))
-		r.untilIs(labelsOf("label:has(:checked)"), server)
-		r.untilIs(visible(experiment+" .figure text")+`.filter((text) => text.textContent === 'candidate').length`, "1")
+		r.untilEqual("the chosen server after a click on the row of "+server, labelsOf("label:has(:checked)"), server)
+		r.untilEqual("candidates in the picture after choosing "+server, visible(experiment+" .figure text")+`.filter((text) => text.textContent === 'candidate').length`, "1")
 	}
 
-	if slices.ContainsFunc(r.Requests(), func(address string) bool { return strings.Contains(address, ".wasm") }) {
-		t.Errorf("the chapter requests %q, want no WebAssembly", r.Requests())
+	for _, address := range r.Requests() {
+		if strings.Contains(address, ".wasm") {
+			t.Errorf("the chapter requests %s, want no WebAssembly", address)
+		}
 	}
 }
 
@@ -55,7 +58,7 @@ func tapTheRows(_ *testing.T, r *rig) {
 		{"S1", "S2"}, // it has crashed, and is no choice
 	} {
 		r.ok(r.Tap(r.placeOfServer(c.server)))
-		r.untilIs(labelsOf("label:has(:checked)"), c.label)
+		r.untilEqual("the chosen server (never the crashed S1) after a tap on the row of "+c.server, labelsOf("label:has(:checked)"), c.label)
 		r.untilFigure(experiment, ".option *")
 	}
 }

@@ -67,7 +67,7 @@ func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 
 	r.part("keys and the timeline move the playhead", func(t *testing.T, r *rig) {
 		r.ok(r.Key(kb.ArrowLeft))
-		r.state("Left goes one event back", func(s State) bool { return s.Events == cut.Events-1 })
+		r.state(fmt.Sprintf("Left goes one event back, to event %d", cut.Events-1), func(s State) bool { return s.Events == cut.Events-1 })
 		r.ok(r.Key(kb.Home))
 		r.state("Home goes to time 0", func(s State) bool { return s.Time == 0 })
 		r.ok(r.Key(kb.End))
@@ -78,8 +78,8 @@ func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 		r.state("a drag on the timeline goes to the run's first half", func(s State) bool { return s.Time > 0 && s.Time < end.Time/2 })
 		expect.Equal(t, "the timeline's role", n.Role, "slider")
 		expect.Contains(t, "the timeline's value for screen readers", r.value("timeline"), "seconds")
-		expect.Equal(t, "the error of a seek by events", r.js(fmt.Sprintf("raftarium.seek(%d)", cut.Events)), "")
-		expect.Equal(t, "the digest after a seek by events", r.paused().Digest, cut.Digest)
+		expect.Equal(t, "the error of raftarium.seek with an event count", r.js(fmt.Sprintf("raftarium.seek(%d)", cut.Events)), "")
+		expect.Equal(t, "the digest after seeking to 1.8 s by event count, which must equal that of a seek by time", r.paused().Digest, cut.Digest)
 		r.ok(r.Call("seek", "1.8s"))
 	})
 	r.part("a cell tells its story, and Back and Forward follow the clicks", func(_ *testing.T, r *rig) {
@@ -106,7 +106,7 @@ func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 		r.drawer("button/details", "narration")
 		// The newest line is first, and a fold has the place of its first event.
 		for _, text := range []string{"C1 tried", "C1 tries again"} {
-			r.until("the line "+text, func() bool {
+			r.until("scrolling the event log reveals a line with `"+text+"`", func() bool {
 				list, err := r.Nodes()
 				r.ok(err)
 				feed := r.node("narration")
@@ -129,7 +129,7 @@ func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 		healed := r.state("Heal removes all cuts", func(s State) bool { return len(s.Cuts) == 0 })
 		r.js(`addEventListener('copy', (e) => { window.copied = e.clipboardData.getData('text/plain'); })`)
 		r.click("button/link")
-		r.until("a copied link", func() bool { return strings.HasPrefix(r.js("window.copied"), r.base) })
+		r.until("Share copies a link that starts with "+r.base, func() bool { return strings.HasPrefix(r.js("window.copied"), r.base) })
 		r.ok(r.Go(strings.Replace(r.js("window.copied"), "#", "?other#", 1)))
 		r.at("the copied link opens the healed run", healed)
 		expect.Contains(t, "the difference between the futures", r.js("raftarium.compare(1, 2)"), "heal")
@@ -153,7 +153,7 @@ func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 		r.ok(r.Call("advance", "2s"))
 		r.click("violation/why")
 		r.click(r.saying("story/", "vote"))
-		r.state("an event before the violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
+		r.state("a click on the explanation's vote goes back to before the violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
 	})
 }
 
@@ -171,10 +171,10 @@ func TestAFingerScrubsTheTimelineAndSwitchesFutures(t *testing.T) {
 	r.ok(r.Touch(input.DispatchTouchEventTypeTouchEnd))
 	coarse, fine := times[1]-times[0], times[2]-times[3]
 	if math.Abs(coarse-0.7) > 0.2 {
-		t.Errorf("20 pixels on the timeline move the time by %v s, want 0.5 to 0.9 s", coarse)
+		t.Errorf("20 pixels of dragging on the timeline move the time by %v s, want 0.5 to 0.9 s", coarse)
 	}
 	if fine <= 0 || fine > coarse/10 {
-		t.Errorf("20 pixels far above the timeline move the time by %v s, want more than 0 and at most %v s", fine, coarse/10)
+		t.Errorf("20 pixels of dragging far above the timeline move the time by %v s, want more than 0 and at most %v s (a tenth of the same drag on the timeline)", fine, coarse/10)
 	}
 	r.ok(r.Call("do", "crash s3"))
 	r.tap("button/details")

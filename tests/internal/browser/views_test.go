@@ -16,7 +16,7 @@ func (r *rig) changes(what string, gesture func() error) {
 	r.t.Helper()
 	before := r.node("plot").Label
 	r.ok(gesture())
-	r.until(what+" changes the plot's range from "+before, func() bool { return r.node("plot").Label != before })
+	r.until(what+" changes the plot's time range, now labelled `"+before+"`", func() bool { return r.node("plot").Label != before })
 }
 
 func TestMouseAndKeysSwitchPanAndSaveViews(t *testing.T) {
@@ -33,7 +33,7 @@ func TestMouseAndKeysSwitchPanAndSaveViews(t *testing.T) {
 	r.changes("the key 0", func() error { return r.Key("0") })
 	r.ok(r.Key("$"))
 	r.click(r.saying("history/operation/", "C1: x=a"))
-	r.until("C1's operation in the address", func() bool { return strings.Contains(r.js("location.hash"), "about=operation:c1:1") })
+	r.until("a click on C1's operation puts about=operation:c1:1 in the address", func() bool { return strings.Contains(r.js("location.hash"), "about=operation:c1:1") })
 	r.at("using the views keeps the time", before)
 
 	r.js(`URL.createObjectURL = (blob) => { createImageBitmap(blob).then((b) => { window.saved = blob.type + b.width; }); return 'data:,'; }`)
@@ -41,14 +41,14 @@ func TestMouseAndKeysSwitchPanAndSaveViews(t *testing.T) {
 	r.click("menu/program")
 	r.click(r.saying("menu/", "Save"))
 	r.click(r.saying("menu/", "as PNG"))
-	r.until("a saved PNG that is 2560 pixels wide", func() bool { return r.js("window.saved") == "image/png2560" })
+	r.untilEqual("the saved picture's type, followed by its width in pixels", "window.saved", "image/png2560")
 
 	r.click("story/close")
 	r.ok(r.Call("seek", "2s"))
 	r.ok(r.Key("%"))
-	r.until("view=futures in the address", func() bool { return strings.Contains(r.js("location.hash"), "view=futures") })
+	r.until("the key % puts view=futures in the address", func() bool { return strings.Contains(r.js("location.hash"), "view=futures") })
 	r.ok(r.Reload())
-	expect.Equal(t, "the role of a fact of future B", r.node(r.saying("pair/B/fact/", "x=a, term 2")).Role, "cell")
+	expect.Equal(t, "the ARIA role of future B's fact `x=a, term 2` after a reload", r.node(r.saying("pair/B/fact/", "x=a, term 2")).Role, "cell")
 }
 
 func TestFingersZoomAndPanTheSpaceTimeView(t *testing.T) {

@@ -82,7 +82,7 @@ func newWindow(t *testing.T) *window {
 func (w *window) ok(err error) {
 	w.t.Helper()
 	if err != nil {
-		w.t.Fatal(err)
+		w.t.Fatalf("driving the browser's window: %v", err)
 	}
 }
 
@@ -139,16 +139,18 @@ func (w *window) until(what string, holds func(report) bool) report {
 	for {
 		r := w.latest()
 		if r.Failure != "" {
-			w.t.Fatalf("waiting for %s, the page says: %s", what, r.Failure)
+			w.t.Fatalf("the page stopped with the error %q while waiting for: %s", r.Failure, what)
 		}
 		if holds(r) {
 			return r
 		}
 		select {
 		case <-w.ended:
-			w.t.Fatalf("waiting for %s, the browser has ended", what)
+			w.t.Fatalf("the browser exited while waiting for: %s", what)
 		case <-limit:
-			w.t.Fatalf("after %s, still waiting for: %s; the last report is %+v", windowPatience, what, r)
+			// DEL
+			w.t.Fatalf("after %s, still waiting for: %s\naddress: %s%s\nready: %t, width: %d pixels, mouse: %+v\nannounced: %q\nrun: %+v\n%s",
+				windowPatience, what, r.Page, r.Hash, r.Ready, r.Width, r.Pointer, r.Announced, r.State, describeNodes(r.Nodes))
 		case <-time.After(200 * time.Millisecond):
 		}
 	}
@@ -165,7 +167,7 @@ func (w *window) search(title string) string {
 func (w *window) fit() {
 	w.t.Helper()
 	var id string
-	w.until("the browser's window", func(report) bool {
+	w.until("a browser window with raftarium in its title", func(report) bool {
 		id = w.search("raftarium")
 		return id != ""
 	})
@@ -178,7 +180,7 @@ func (w *window) measure() {
 	w.t.Helper()
 	const y = displayHeight / 2
 	x := displayWidth / 2
-	r := w.until("the mouse over the page", func(r report) bool {
+	r := w.until("the page is ready, fills the display's width and sees the mouse", func(r report) bool {
 		x ^= 1 // only a movement causes an event
 		w.xdotool("mousemove", fmt.Sprint(x), fmt.Sprint(y))
 		return r.Ready && r.Width == displayWidth && r.Pointer != nil
@@ -195,7 +197,7 @@ func (w *window) click(id string) {
 // pointAt moves the mouse to a node, and waits until the page has the mouse there.
 func (w *window) pointAt(id string) {
 	w.t.Helper()
-	w.until("the mouse over "+id, func(r report) bool {
+	w.until("the node "+id+" is shown, with the mouse at its centre", func(r report) bool {
 		n := r.node(id)
 		if n.ID == "" {
 			return false

@@ -28,7 +28,7 @@ func puzzleNode(id string) string {
 // clickInPuzzle waits for a node of the puzzle, and clicks its middle.
 func (r *rig) clickInPuzzle(id string) {
 	r.t.Helper()
-	r.untilIs(`Boolean(`+puzzleNode(id)+`)`, "true")
+	r.untilEqual("the puzzle shows the node "+id, `Boolean(`+puzzleNode(id)+`)`, "true")
 	at := r.inEmbed(id)
 	corner := element(".puzzle iframe") + `.getBoundingClientRect()`
 	r.ok(r.Click(at[0]+r.number(corner+`.x`), at[1]+r.number(corner+`.y`)))
@@ -36,7 +36,7 @@ func (r *rig) clickInPuzzle(id string) {
 
 func (r *rig) untilPuzzleSays(text string) {
 	r.t.Helper()
-	r.untilIs(puzzleNode("task/title")+`?.textContent.includes('`+text+`')`, "true")
+	r.untilEqual("the puzzle's title contains `"+text+"`", puzzleNode("task/title")+`?.textContent.includes('`+text+`')`, "true")
 }
 
 func solveInTheChapter(t *testing.T, r *rig) {
@@ -52,24 +52,24 @@ func solveInTheChapter(t *testing.T, r *rig) {
 	layout := `[scrollY, document.body.scrollHeight, history.length]`
 	before := r.js(layout)
 	posterSays := visible(".poster b") + `.map((e) => e.textContent)`
-	r.untilIs(posterSays, "Play the puzzle")
+	r.untilEqual("the unsolved puzzle's poster", posterSays, "Play the puzzle")
 	r.tapElement(".poster")
 	r.untilPuzzleSays("Make the bill show")
-	r.untilIs(`Boolean(`+puzzleNode("button/library")+`)`, "false")
+	r.untilEqual("the embedded puzzle shows the library button", `Boolean(`+puzzleNode("button/library")+`)`, "false")
 
 	for i, move := range []string{"move/lose-the-next-reply", "move/c1-pays"} {
 		r.clickInPuzzle(move)
-		r.untilIs(`Boolean(`+puzzleNode(fmt.Sprint("task/move/", i+1))+`)`, "true")
+		r.untilEqual("the puzzle lists "+move+" as played", `Boolean(`+puzzleNode(fmt.Sprint("task/move/", i+1))+`)`, "true")
 		r.clickInPuzzle("task/title") // it finishes the turn
 	}
 	r.untilPuzzleSays("You broke it in 2 moves")
-	r.untilIs(`JSON.parse(localStorage.getItem('raftarium.course')).lessons['puzzle-1'].done`, "true")
+	r.untilEqual("localStorage records puzzle-1 as done", `JSON.parse(localStorage.getItem('raftarium.course')).lessons['puzzle-1'].done`, "true")
 	r.clickInPuzzle("task/real")
 	r.clickInPuzzle("moment/switch")
 	r.clickInPuzzle("task/finish")
 	r.untilPuzzleSays("Real Raft stays safe")
 	if got := r.js(layout); got != before {
-		t.Errorf("the position, the height and the history of the page are %s, want %s", got, before)
+		t.Errorf("after the puzzle, %s is [%s], want [%s] as before", layout, got, before)
 	}
 
 	r.until("Tab leaves the puzzle", func() bool {
@@ -78,13 +78,13 @@ func solveInTheChapter(t *testing.T, r *rig) {
 	})
 	top := r.js(`scrollY`)
 	r.wheel(r.number(`innerWidth / 2 - 300`), r.number(`innerHeight / 2`), 200)
-	r.untilIs(`scrollY > `+top, "true")
+	r.untilEqual("the wheel over the puzzle scrolls the chapter", `scrollY > `+top, "true")
 
 	const solved = "✓ Solved. Play it again"
 	r.tapElement(".puzzle .close")
-	r.untilIs(posterSays, solved)
+	r.untilEqual("the poster after closing the solved puzzle", posterSays, solved)
 	r.read("lesson-8.html")
-	r.untilIs(posterSays, solved)
+	r.untilEqual("the solved puzzle's poster after a reload", posterSays, solved)
 
 	r.js(`localStorage.removeItem('raftarium.course')`) // other tests share the browser
 }
@@ -94,14 +94,14 @@ func playOnAPhone(_ *testing.T, r *rig) {
 	r.js(element(".poster") + `.scrollIntoView({block: 'center'})`)
 	before := r.js(`scrollY`)
 	r.tapElement(".poster")
-	r.untilIs(`((box) => [box.width, box.bottom, box.height > 600])(`+element(".puzzle iframe")+`.getBoundingClientRect())`, "390,664,true")
+	r.untilEqual("the puzzle's [width, bottom, height > 600] in pixels on a 390×664 phone", `((box) => [box.width, box.bottom, box.height > 600])(`+element(".puzzle iframe")+`.getBoundingClientRect())`, "390,664,true")
 	r.tapElement(".puzzle .close")
-	r.untilIs(`[frames.length, scrollY, document.activeElement.className]`, "0,"+before+",poster")
+	r.untilEqual("[open puzzles, scrollY, the focused element's class] after Close", `[frames.length, scrollY, document.activeElement.className]`, "0,"+before+",poster")
 
 	// Only a larger window lets the reader reach a second puzzle while one runs.
 	r.resize(laptopReader)
 	for i := range 2 {
 		r.js(fmt.Sprintf(`document.querySelectorAll('.poster')[%d].click()`, i))
-		r.untilIs(`[...document.querySelectorAll('.puzzle')].flatMap((e, i) => e.querySelector('iframe') ? [i] : [])`, fmt.Sprint(i))
+		r.untilEqual(fmt.Sprint("the indexes of the running puzzles after a click on poster ", i), `[...document.querySelectorAll('.puzzle')].flatMap((e, i) => e.querySelector('iframe') ? [i] : [])`, fmt.Sprint(i))
 	}
 }

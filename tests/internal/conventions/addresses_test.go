@@ -15,7 +15,7 @@ var markdownTarget = regexp.MustCompile(`\]\(\S*\)`)
 
 // A user who copies such an address from a terminal gets the punctuation too.
 func TestNoPunctuationTouchesAPrintedAddress(t *testing.T) {
-	_, all := files(t)
+	set, all := files(t)
 	for _, f := range all {
 		if f.test {
 			continue
@@ -27,7 +27,7 @@ func TestNoPunctuationTouchesAPrintedAddress(t *testing.T) {
 			}
 			text, _ := strconv.Unquote(literal.Value)
 			if found := touchedAddress.FindString(markdownTarget.ReplaceAllString(text, "")); found != "" {
-				t.Errorf("%s prints %q, want a space or a line break right after the address", f.path, found)
+				t.Errorf("%s:%d prints %q, want whitespace right after the address, or users will copy the punctuation too", f.path, set.Position(literal.Pos()).Line, found)
 			}
 		}
 	}

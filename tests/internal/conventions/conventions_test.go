@@ -42,10 +42,10 @@ func files(t *testing.T) (*token.FileSet, []file) {
 	}
 	root, err := filepath.Abs("../../..")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the module's root: %v", err)
 	}
 	if _, err := os.Stat(filepath.Join(root, "go.mod")); err != nil {
-		t.Fatalf("the module's root is not where it is expected: %v", err)
+		t.Fatalf("want go.mod three folders above this package: %v", err)
 	}
 	set := token.NewFileSet()
 	var all []file
@@ -76,7 +76,7 @@ func files(t *testing.T) (*token.FileSet, []file) {
 		return nil
 	})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the module's Go files: %v", err)
 	}
 	if len(all) < 50 {
 		t.Fatalf("only %d Go files found under %s, want at least 50", len(all), root)
@@ -100,7 +100,7 @@ func TestOnlyWiringCodeImportsOurImplementation(t *testing.T) {
 			path, _ := strconv.Unquote(imp.Path.Value)
 			switch strings.TrimPrefix(path, module) {
 			case "raft/core", "kv/server", "kv/client":
-				t.Errorf("%s imports %s; only cmd, tests and kv/live may", f.path, imp.Path.Value)
+				t.Errorf("%s imports %s; only cmd, tests and kv/live may, so that a student handout can omit our implementation", f.path, imp.Path.Value)
 			}
 		}
 	}
@@ -133,33 +133,33 @@ func TestSimulatedCodeUsesNothingNondeterministic(t *testing.T) {
 			if slices.Contains(impureImports, path) && !(path == "math" && slices.Contains(mathForLimits, f.path)) &&
 				!(path == "context" && f.path == "kv/service.go") &&
 				!(path == "runtime" && f.path == "netsim/cluster/panicstack.go") {
-				t.Errorf("%s imports %s, which simulated code must not", at(imp), path)
+				t.Errorf("%s imports %s, which is forbidden in raft, kv and netsim because a seed must always give the same run", at(imp), path)
 			}
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.GoStmt:
-				t.Errorf("%s starts a goroutine, which simulated code must not", at(n))
+				t.Errorf("%s starts a goroutine, which is forbidden in raft, kv and netsim because a seed must always give the same run", at(n))
 			case *ast.SelectStmt, *ast.ChanType:
-				t.Errorf("%s uses a channel, which simulated code must not", at(n))
+				t.Errorf("%s uses a channel, which is forbidden in raft, kv and netsim because a seed must always give the same run", at(n))
 			case *ast.BasicLit:
 				if n.Kind == token.FLOAT || n.Kind == token.IMAG {
-					t.Errorf("%s has the floating-point number %s, want only integers in simulated code", at(n), n.Value)
+					t.Errorf("%s has the floating-point number %s, want only integers, so that runs are identical on all platforms", at(n), n.Value)
 				}
 			case *ast.Ident:
 				if n.Name == "float64" || n.Name == "float32" {
-					t.Errorf("%s uses %s, want only integers in simulated code", at(n), n.Name)
+					t.Errorf("%s uses %s, want only integers, so that runs are identical on all platforms", at(n), n.Name)
 				}
 			case *ast.SelectorExpr:
 				if slices.Contains(floatNames, n.Sel.Name) {
-					t.Errorf("%s computes in floating point: %s; want only integers in simulated code", at(n), n.Sel.Name)
+					t.Errorf("%s computes in floating point: %s; want only integers, so that runs are identical on all platforms", at(n), n.Sel.Name)
 				}
 				if x, ok := n.X.(*ast.Ident); ok {
 					if x.Name == "time" && slices.Contains(clockNames, n.Sel.Name) {
 						t.Errorf("%s reads the clock: time.%s; want only virtual time in simulated code", at(n), n.Sel.Name)
 					}
 					if x.Name == "math" && !strings.HasPrefix(n.Sel.Name, "Max") && !strings.HasPrefix(n.Sel.Name, "Min") {
-						t.Errorf("%s computes in floating point: math.%s; want only integers in simulated code", at(n), n.Sel.Name)
+						t.Errorf("%s computes in floating point: math.%s; want only integers, so that runs are identical on all platforms", at(n), n.Sel.Name)
 					}
 				}
 			}
@@ -175,7 +175,7 @@ func TestEveryExportedNameIsDocumented(t *testing.T) {
 			continue
 		}
 		missing := func(n ast.Node, name string) {
-			t.Errorf("%s:%d: %s has no doc comment", f.path, set.Position(n.Pos()).Line, name)
+			t.Errorf("%s:%d: the exported name %s has no doc comment, want one", f.path, set.Position(n.Pos()).Line, name)
 		}
 		for _, decl := range f.ast.Decls {
 			switch d := decl.(type) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/tests/exercises/catalog"
@@ -48,7 +49,7 @@ func TestAStepFailsBeforeItsCodeIsWritten(t *testing.T) {
 			t.Fatal("the tests of the step pass without its code, want a failure")
 		}
 		if rung, _ := l.Rung(failure.Name); rung.Origin != step {
-			t.Errorf("the first failure is %s, which belongs to %+v, want one of this step: %s", failure.Name, rung.Origin, failure.Reason)
+			t.Errorf("the first failure is %s, which belongs to the step %+v, want a test of this step, %+v: %s", failure.Name, rung.Origin, step, failure.Reason)
 		}
 		t.Logf("%s: %s", failure.Name, failure.Reason)
 	})
@@ -136,18 +137,15 @@ func TestTheReportOfAMissingStepShowsTheHarmInASmallRun(t *testing.T) {
 		{2, 15, []string{"late reply from term 1", "^^^ committed with only 2 of 5 copies", "earlier messages from S2 to S1"}},
 		{3, 4, []string{"a confirmed write was lost", "S1, S2 and S3 restart"}},
 	} {
-		l := ladder.Of(&exercises[c.exercise])
-		failure, found := firstFailure(l, c.step-1, lab.Options{Only: l.TestsOf(c.step)})
-		if !found {
-			t.Errorf("the tests of step %d.%d pass without its code, want a failure", c.exercise, c.step)
-			continue
-		}
-		var report strings.Builder
-		lab.PrintReport(&report, &failure)
-		for _, want := range c.want {
-			if !strings.Contains(report.String(), want) {
-				t.Errorf("step %d.%d: got\n%s\nwant it to contain %q", c.exercise, c.step, &report, want)
+		t.Run(fmt.Sprintf("without step %d.%d", c.exercise, c.step), func(t *testing.T) {
+			l := ladder.Of(&exercises[c.exercise])
+			failure, found := firstFailure(l, c.step-1, lab.Options{Only: l.TestsOf(c.step)})
+			if !found {
+				t.Fatal("the step's tests pass without its code, want a failure")
 			}
-		}
+			var report strings.Builder
+			lab.PrintReport(&report, &failure)
+			expect.Contains(t, "the report of "+failure.Name, report.String(), c.want...)
+		})
 	}
 }

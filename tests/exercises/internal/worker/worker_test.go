@@ -21,7 +21,7 @@ func TestMain(m *testing.M) {
 func TestLimitsComeFromTheEnvironmentAndNotFromFlags(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding the test binary: %v", err)
 	}
 	for setting, want := range map[string]int{
 		limitsEnvVar + "=":          0,
@@ -31,7 +31,7 @@ func TestLimitsComeFromTheEnvironmentAndNotFromFlags(t *testing.T) {
 		cmd := exec.CommandContext(t.Context(), self, "child", "--memory", "512", "--report", "out.csv")
 		cmd.Env = append(os.Environ(), setting, "GORACE=atexit_sleep_ms=0")
 		if err := cmd.Run(); cmd.ProcessState.ExitCode() != want {
-			t.Errorf("with the setting %s, the child ends with the error %v, want exit status %d", setting, err, want)
+			t.Errorf("with %s in its environment and the flag --memory 512, the child exits with status %d (error %v), want %d", setting, cmd.ProcessState.ExitCode(), err, want)
 		}
 	}
 }
