@@ -27,7 +27,7 @@ func TestPlatformTestsNeedNoOtherBuildTag(t *testing.T) {
 		}
 		isSet := func(tag string) bool { return tag == "platforms" || tag == "linux" || tag == "unix" }
 		if !needs.Eval(isSet) {
-			t.Errorf(`%s has %q, but .ci/platforms sets only the tag "platforms"`, f.path, line)
+			t.Errorf(`%s has %q, but .ci/platforms sets only the tag "platforms", so its tests would never run`, f.path, line)
 		}
 	}
 }
@@ -35,7 +35,7 @@ func TestPlatformTestsNeedNoOtherBuildTag(t *testing.T) {
 func TestDesignListsEveryBuildTag(t *testing.T) {
 	design, err := os.ReadFile("../../../docs/design.md")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the table of build tags: %v", err)
 	}
 	_, table, _ := strings.Cut(string(design), "| tag | effect |")
 	table, _, _ = strings.Cut(table, "## ")

@@ -42,7 +42,7 @@ func TestNoFileIsTooLong(t *testing.T) {
 			limit = 800 // a type and all its methods share a file
 		}
 		if f.size > limit {
-			t.Errorf("%s has %d lines, want at most %d: does it have a second job?", f.path, f.size, limit)
+			t.Errorf("%s has %d lines, want at most %d: split it by purpose", f.path, f.size, limit)
 		}
 	}
 }
@@ -91,13 +91,13 @@ func TestATypeKeepsItsMethodsTogether(t *testing.T) {
 
 	for _, name := range slices.Sorted(maps.Keys(filesOf)) {
 		if paths := filesOf[name]; len(paths) > maxFilesOfType && spreadTypes[name] == "" {
-			t.Errorf("%s has methods in %d files, want at most %d; move them to its file, or split it: %v",
+			t.Errorf("%s has methods in %d files, want at most %d; move them to the type's file, or split the type: %v",
 				name, len(paths), maxFilesOfType, paths)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(spreadTypes)) {
 		if n := len(filesOf[name]); n <= maxFilesOfType {
-			t.Errorf("%s has methods in only %d files, so remove it from spreadTypes", name, n)
+			t.Errorf("%s has methods in %d files, within the limit of %d: remove its exception from spreadTypes", name, n, maxFilesOfType)
 		}
 	}
 }

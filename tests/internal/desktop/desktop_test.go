@@ -24,7 +24,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 	canShow(t) // skip before building anything
 	scenario := filepath.Join(t.TempDir(), "quiet.txt")
 	if err := os.WriteFile(scenario, []byte(quiet), 0o600); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the scenario: %v", err)
 	}
 	w := launch(t, build(t, command), scenario, "--at", "400ms")
 	leader := w.leader()
@@ -58,7 +58,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		n := w.byID(server(1))
 		x, y := n.center()
 		w.drag(x, y, x+1.5*n.Rect[2], y)
-		w.until("S1 is cut from four servers", func(s state) bool { return len(s.Cuts) == 8 })
+		w.until("S1 is cut from four servers in both directions (8 cuts)", func(s state) bool { return len(s.Cuts) == 8 })
 		w.key("h")
 		w.until("no link is cut", func(s state) bool { return len(s.Cuts) == 0 })
 		w.endGlide()
@@ -98,14 +98,16 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		w.key("ctrl+z")
 		w.until("Ctrl+Z makes C9 idle again", func(s state) bool { return !s.Clients[8].Busy })
 	})
-	part("digits select, C crashes, question mark lists the keys, Escape closes, Tab goes to the controls", func(w *window) {
+	part("a digit selects a server, and C crashes it", func(w *window) {
 		w.key("3")
 		w.key("c")
 		w.until("server 3 is down", func(s state) bool { return !s.Servers[2].Up })
+	})
+	part("question mark lists the keys, and Escape closes the list", func(w *window) {
 		w.key("question")
-		w.node("the dialog", func(n node) bool { return n.Role == "dialog" })
+		w.node("the dialog that lists the keys", func(n node) bool { return n.Role == "dialog" })
 		w.key("Escape")
-		w.until("the dialog is gone", func(s state) bool {
+		w.until("Escape closes the dialog", func(s state) bool {
 			for _, n := range s.Screen.Nodes {
 				if n.Role == "dialog" {
 					return false
@@ -113,6 +115,8 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 			}
 			return true
 		})
+	})
+	part("Tab focuses a control", func(w *window) {
 		w.key("Tab")
 		w.until("a control has the focus", func(s state) bool { return s.Screen.Focus != "" })
 		w.key("Escape")
@@ -127,14 +131,14 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		w.key("Caps_Lock") // switches it off again
 		w.key("5")
 		w.key("c")
-		if s := w.until("server 5 is down", func(s state) bool { return !s.Servers[4].Up }); !s.Servers[3].Up {
+		if s := w.until("C crashes server 5 once Caps Lock is released", func(s state) bool { return !s.Servers[4].Up }); !s.Servers[3].Up {
 			w.t.Error("C has crashed server 4 while Caps Lock was held, want the key ignored")
 		}
 		w.key("Escape")
 	})
 	part("S saves a file that replays the same run", func(w *window) {
 		before, err := w.read()
-		w.ok(err)
+		w.ok("reading the state file", err)
 		w.key("s")
 		name := filepath.Join(w.home, "raftarium-7.txt")
 		var sc *script.Scenario
@@ -154,7 +158,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		for uint64(s.Events()) < before.Events && s.Step() {
 		}
 		if got := fmt.Sprintf("%016x", s.Digest()); got != before.Digest {
-			w.t.Errorf("the saved run has digest %s, want the window's %s", got, before.Digest)
+			w.t.Errorf("the saved run replays to digest %s after %d events, want the window's %s after %d", got, s.Events(), before.Digest, before.Events)
 		}
 	})
 	part("F12 saves a screenshot, even while nothing moves", func(w *window) {
@@ -171,7 +175,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 	})
 	part("Space lets time pass", func(w *window) {
 		before, err := w.read()
-		w.ok(err)
+		w.ok("reading the state file", err)
 		w.key("space")
 		w.until("time passes", func(s state) bool { return s.Playing && s.Time > before.Time })
 	})
@@ -181,15 +185,15 @@ func TestTheWindowClosesOnASignal(t *testing.T) {
 	canShow(t) // skip before building anything
 	closes := func(t *testing.T, w *window, sig syscall.Signal) {
 		t.Helper()
-		w.ok(w.command.Process.Signal(sig))
+		w.ok("sending the signal", w.command.Process.Signal(sig))
 		if err := w.ended(); err != nil {
-			t.Errorf("%v ends the window with %v, want status 0", sig, err)
+			t.Errorf("after the signal %q, the program ends with %q, want exit status 0", sig, err)
 		}
 	}
 	t.Run("SIGINT", func(t *testing.T) { closes(t, launch(t, build(t, command)), syscall.SIGINT) })
 	t.Run("SIGTERM", func(t *testing.T) { closes(t, launch(t, build(t, command)), syscall.SIGTERM) })
 	// The program of an exercise also has a window, and builds it on request.
-	t.Run("SIGTERM, of an exercise", func(t *testing.T) {
+	t.Run("SIGTERM to an exercise's program", func(t *testing.T) {
 		// HOME is different there, so set the caches explicitly.
 		out, err := exec.CommandContext(t.Context(), "go", "env", "GOCACHE", "GOMODCACHE").Output()
 		if err != nil {

@@ -11,14 +11,15 @@ func TestFourClicksShowAPartitionInTheWindow(t *testing.T) {
 	count := func(what string, want int, of func(state) int) {
 		t.Helper()
 		// A busy machine plays slowly, so the limit is in virtual time.
+		var s state
 		for limit := 0.0; limit < 10; {
-			s := w.until(what, func(s state) bool { return of(s) == want || s.Time > limit })
+			s = w.until(what, func(s state) bool { return of(s) == want || s.Time > limit })
 			if of(s) == want {
 				return
 			}
 			limit = s.Time + 0.02
 		}
-		t.Fatalf("after 10 virtual seconds, still waiting for: %s", what)
+		t.Fatalf("after 10 virtual seconds, still waiting for: %s; got %d", what, of(s))
 	}
 	leaders := func(s state) (n int) {
 		for _, server := range s.Servers {

@@ -24,7 +24,7 @@ func build(t *testing.T, pkg string) string {
 	if built.dir == "" {
 		dir, err := os.MkdirTemp("", "raftarium-desktop")
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the build folder: %v", err)
 		}
 		built.dir = dir
 	}

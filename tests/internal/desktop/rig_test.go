@@ -158,9 +158,9 @@ func launchIn(t *testing.T, dir, home string, env []string, program string, args
 	t.Helper()
 	w := &window{t: t, file: filepath.Join(home, "state.json"), home: home}
 	settings, err := json.Marshal(map[string]string{"settings": `{"tourDone":true,"width":900,"height":640}`})
-	w.ok(err)
-	w.ok(os.MkdirAll(filepath.Join(home, "raftarium"), 0o700))
-	w.ok(os.WriteFile(filepath.Join(home, "raftarium", "settings.json"), settings, 0o600))
+	w.ok("encoding the settings", err)
+	w.ok("creating the settings folder", os.MkdirAll(filepath.Join(home, "raftarium"), 0o700))
+	w.ok("writing the settings", os.WriteFile(filepath.Join(home, "raftarium", "settings.json"), settings, 0o600))
 	w.env = append(os.Environ(), "DISPLAY="+display(t), "WAYLAND_DISPLAY=", "HOME="+home, "XDG_CONFIG_HOME="+home, "RAFTARIUM_STATE="+w.file)
 	w.env = append(w.env, env...)
 
@@ -169,11 +169,11 @@ func launchIn(t *testing.T, dir, home string, env []string, program string, args
 	var said bytes.Buffer
 	w.command.Stdout, w.command.Stderr, w.command.WaitDelay = &said, &said, lingering
 	confine(w.command)
-	w.ok(w.command.Start())
+	w.ok("starting the program", w.command.Start())
 	t.Cleanup(func() {
 		stop(w.command)
 		if t.Failed() {
-			t.Logf("the program said: %q", said.String())
+			t.Logf("the program's output:\n%s", said.String())
 		}
 	})
 	w.until("the window's first screen", func(s state) bool { return len(s.Screen.Nodes) > 0 })
@@ -182,10 +182,10 @@ func launchIn(t *testing.T, dir, home string, env []string, program string, args
 	return w
 }
 
-func (w *window) ok(err error) {
+func (w *window) ok(step string, err error) {
 	w.t.Helper()
 	if err != nil {
-		w.t.Fatal(err)
+		w.t.Fatalf("%s: %v", step, err)
 	}
 }
 
@@ -223,8 +223,12 @@ func (w *window) until(what string, holds func(state) bool) state {
 			w.t.Fatalf("reading the state file while waiting for %q: %v", what, err)
 		}
 		if time.Now().After(end) {
+			var screen strings.Builder
+			for _, n := range s.Screen.Nodes {
+				fmt.Fprintf(&screen, "\n  %s: label %q, value %q, disabled %t", n.ID, n.Label, n.Value, n.Disabled)
+			}
 			s.Screen.Nodes = nil
-			w.t.Fatalf("after %s, still waiting for: %s; the state is %+v", patience, what, s)
+			w.t.Fatalf("after %s, still waiting for: %s\nstate: %+v\nnodes on the screen:%s", patience, what, s, &screen)
 		}
 		time.Sleep(pollEvery)
 	}
@@ -265,8 +269,8 @@ func (w *window) move(x, y float64) {
 func (w *window) seen() {
 	w.t.Helper()
 	now, err := w.read()
-	w.ok(err)
-	w.until("the next tick", func(s state) bool { return s.Tick > now.Tick+1 })
+	w.ok("reading the state file", err)
+	w.until("the program's next poll of the mouse and keyboard", func(s state) bool { return s.Tick > now.Tick+1 })
 }
 
 // endGlide waits until the servers have reached their places after a change of the partition.
@@ -274,7 +278,7 @@ func (w *window) endGlide() {
 	w.t.Helper()
 	const glideTicks = 30
 	now, err := w.read()
-	w.ok(err)
+	w.ok("reading the state file", err)
 	w.until("the end of the servers' animation", func(s state) bool { return s.Tick > now.Tick+glideTicks })
 }
 
@@ -333,7 +337,7 @@ func (w *window) press(id string) {
 	const samePlace, doubleClickTicks = 16, 30
 	if math.Hypot(x-w.lastX, y-w.lastY) <= samePlace {
 		now, err := w.read()
-		w.ok(err)
+		w.ok("reading the state file", err)
 		w.until("the end of the double-click interval", func(s state) bool { return s.Tick > now.Tick+doubleClickTicks })
 	}
 	w.lastX, w.lastY = x, y
@@ -343,7 +347,7 @@ func (w *window) press(id string) {
 // saying waits for a node with a prefix of its ID and a text, and returns the ID.
 func (w *window) saying(prefix, text string) string {
 	w.t.Helper()
-	return w.node(fmt.Sprintf("a node %s* with the text %q", prefix, text), func(n node) bool {
+	return w.node(fmt.Sprintf("the text %q in a node whose ID starts with %q", text, prefix), func(n node) bool {
 		return strings.HasPrefix(n.ID, prefix) && strings.Contains(n.Label+" "+n.Value, text) && n.Rect[3] > 10
 	}).ID
 }

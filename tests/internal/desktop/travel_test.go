@@ -13,7 +13,7 @@ func TestTheWindowMovesThroughTimeAndFutures(t *testing.T) {
 	// This xclip writes the clipboard to a file.
 	home := t.TempDir()
 	if err := os.WriteFile(filepath.Join(home, "xclip"), []byte("#!/bin/sh\ncat >clipboard\n"), 0o700); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing a fake xclip: %v", err)
 	}
 	w := launchIn(t, home, home, []string{"PATH=" + home + ":" + os.Getenv("PATH")}, build(t, command), "partition.txt", "--at", "1.8s")
 	cut := w.until("the run opens paused at 1.8 s", func(s state) bool { return !s.Playing && s.Time == 1.8 })
@@ -38,20 +38,20 @@ func TestTheWindowMovesThroughTimeAndFutures(t *testing.T) {
 	w.press(line)
 	stored := w.until("a click on the explanation's first line goes back before 1 s", func(s state) bool { return s.Time < 1 })
 	w.xdotool("key", "Left")
-	w.until("Left goes back from that line's event", func(s state) bool { return s.Events < stored.Events })
+	w.until("Left goes back from the event of the explanation's first line", func(s state) bool { return s.Events < stored.Events })
 	w.press(w.saying("story/", "from now"))
-	w.until("a click on the line ahead returns to its event", func(s state) bool { return s.Events == stored.Events })
+	w.until("a click on the explanation's 'from now' line returns to its event", func(s state) bool { return s.Events == stored.Events })
 
 	w.key("colon")
 	w.byID("field")
 	w.xdotool("type", "1.8\r")
-	w.until("typing 1.8 returns to the partition", func(s state) bool { return s.Digest == cut.Digest })
+	w.until("typing the time 1.8 returns to the opening state, with digest "+cut.Digest, func(s state) bool { return s.Digest == cut.Digest })
 	w.press("button/heal")
 	healed := w.until("Heal removes all cuts", func(s state) bool { return len(s.Cuts) == 0 })
 	w.press("button/link")
 	w.saying("toast", "Copied")
 	address, err := os.ReadFile(filepath.Join(home, "clipboard"))
-	w.ok(err)
+	w.ok("reading the copied link from the fake clipboard", err)
 
 	w.press("button/library")
 	w.byID("library/search")
@@ -67,7 +67,7 @@ func TestTheWindowMovesThroughTimeAndFutures(t *testing.T) {
 	w.saying("story/", "S5")
 
 	w = launch(t, build(t, command), string(address))
-	w.until("the copied link opens the healed run", func(s state) bool { return !s.Playing && s.Digest == healed.Digest })
+	w.until("the copied link opens the healed run, paused at digest "+healed.Digest, func(s state) bool { return !s.Playing && s.Digest == healed.Digest })
 	w.key("Up")
-	w.until("Up switches to the future with the partition", func(s state) bool { return s.Digest == cut.Digest })
+	w.until("Up switches to the future with the partition, with digest "+cut.Digest, func(s state) bool { return s.Digest == cut.Digest })
 }

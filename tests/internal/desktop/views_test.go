@@ -21,7 +21,7 @@ func TestTheWindowSwitchesPansAndSavesViews(t *testing.T) {
 		t.Fatal("the library has no scenario figure-8")
 	}
 	if err := os.WriteFile(filepath.Join(home, "run.raft"), []byte(figure.Text), 0o600); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the scenario: %v", err)
 	}
 	w := launchIn(t, home, home, nil, build(t, command), "run.raft", "--at", "2s")
 	w.until("Figure 8 opens paused at 2 s", func(s state) bool { return !s.Playing && s.Time == 2 })
@@ -48,8 +48,8 @@ func TestTheWindowSwitchesPansAndSavesViews(t *testing.T) {
 	w.press(w.saying("menu/", "as PNG"))
 	w.saying("toast", "Saved as")
 	file, err := os.Open(filepath.Join(home, "raftarium-histories.png"))
-	w.ok(err)
+	w.ok("opening the view that was saved as PNG", err)
 	defer file.Close()
 	_, err = png.Decode(file)
-	w.ok(err)
+	w.ok("decoding raftarium-histories.png", err)
 }

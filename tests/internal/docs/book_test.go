@@ -35,7 +35,7 @@ func TestTheBookQuotesTheSource(t *testing.T) {
 	for _, chapter := range chapters(t) {
 		data, err := os.ReadFile(chapter)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a chapter: %v", err)
 		}
 		text := string(data)
 		if got, want := len(codeIn.FindAllString(text, -1)), strings.Count(text, "<!-- begin code"); got != want {
@@ -63,9 +63,10 @@ func TestTheBookQuotesTheSource(t *testing.T) {
 			continue
 		}
 		if !*update {
-			t.Errorf("%s: quoted code differs from its source; regenerate it, and check the text around it: go test ./tests/internal/docs -run Book -update", chapter)
+			t.Errorf("%s: quoted code differs from its source; regenerate it, and check the text around it: go test ./tests/internal/docs -run Book -update\n%s",
+				chapter, firstDifference(text, renewed))
 		} else if err := os.WriteFile(chapter, []byte(renewed), 0o644); err != nil {
-			t.Fatal(err)
+			t.Fatalf("updating the page: %v", err)
 		}
 	}
 }
@@ -78,7 +79,7 @@ func TestQuotedCodeFitsALaptop(t *testing.T) {
 	for _, chapter := range chapters(t) {
 		data, err := os.ReadFile(chapter)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a chapter: %v", err)
 		}
 		for line := range strings.SplitSeq(strings.Join(goBlock.FindAllString(string(data), -1), "\n"), "\n") {
 			if width := utf8.RuneCountInString(strings.ReplaceAll(line, "\t", "    ")); width > widestQuote {
@@ -121,28 +122,30 @@ func excerpt(source, text string, count int) (string, error) {
 	return code, nil
 }
 
-func TestAnExcerptForTheBook(t *testing.T) {
+func TestBookExcerptsAreUnindentedAndMarkOmissions(t *testing.T) {
 	const source = "func f() {\n\tif a {\n\n\t\tb()\n\t}\n}\n"
 	for _, c := range []struct {
-		text  string
-		count int
-		want  string // the excerpt or the error
+		name, text string
+		count      int
+		want       string // the excerpt or the error
 	}{
-		{"if a", 4, "if a {\n\n\tb()\n}\n"},
-		{"b()", 2, "\tb()\n}\n…\n"},
-		{"func", 5, "func f() {\n\tif a {\n\n\t\tb()\n\t}\n\t…\n"},
-		{"b()", 1, "b()\n…\n"},
-		{"{", 1, `2 lines contain "{", want 1`},
-		{"g()", 1, `0 lines contain "g()", want 1`},
-		{"b()", 4, `the file has no 4 lines from "b()"`},
+		{"whole block", "if a", 4, "if a {\n\n\tb()\n}\n"},
+		{"end of a block", "b()", 2, "\tb()\n}\n…\n"},
+		{"unclosed block", "func", 5, "func f() {\n\tif a {\n\n\t\tb()\n\t}\n\t…\n"},
+		{"single line", "b()", 1, "b()\n…\n"},
+		{"ambiguous start", "{", 1, `2 lines contain "{", want 1`},
+		{"missing start", "g()", 1, `0 lines contain "g()", want 1`},
+		{"past the end of the file", "b()", 4, `the file has no 4 lines from "b()"`},
 	} {
-		got, err := excerpt(source, c.text, c.count)
-		if err != nil {
-			got = err.Error()
-		}
-		if got != c.want {
-			t.Errorf("%d lines from %q are %q, want %q", c.count, c.text, got, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			got, err := excerpt(source, c.text, c.count)
+			if err != nil {
+				got = err.Error()
+			}
+			if got != c.want {
+				t.Errorf("excerpt(%q, %q, %d) = %q, want %q", source, c.text, c.count, got, c.want)
+			}
+		})
 	}
 }
 
@@ -155,7 +158,7 @@ func TestTheSlidesOfALongRuleHaveAllItsSentences(t *testing.T) {
 	for _, chapter := range chapters(t) {
 		data, err := os.ReadFile(chapter)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a chapter: %v", err)
 		}
 		for _, text := range rule.FindAllString(string(data), -1) {
 			rest := text
@@ -177,7 +180,7 @@ func TestTheBookNamesStopsThatExist(t *testing.T) {
 	for _, page := range pages(t) {
 		data, err := os.ReadFile(page)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a page: %v", err)
 		}
 		for _, m := range stopLinkIn.FindAllStringSubmatch(string(data), -1) {
 			found++
@@ -187,15 +190,21 @@ func TestTheBookNamesStopsThatExist(t *testing.T) {
 		}
 	}
 	if found == 0 {
-		t.Error("found no link to a stop in any page, want some: does stopLinkIn still match?")
+		t.Error("found no link like lesson-6.txt#step=3 in any page, want some: does stopLinkIn still match?")
 	}
 }
 
 func TestWrongLinksOfTheBookAreFound(t *testing.T) {
 	const lesson = root + "/docs/scenarios/lesson-6.txt"
-	for _, fragment := range []string{"step=0", "step=99", "view=logs", "step=4&views=logs", "step=3"} {
+	for fragment, mistake := range map[string]string{
+		"step=0":            "steps start at 1",
+		"step=99":           "the lesson has fewer stops",
+		"view=logs":         "it names no step",
+		"step=4&views=logs": `"views" is an unknown key`,
+		"step=3":            "that stop isn't a question",
+	} {
 		if checkStopLink("Question", lesson, fragment) == nil {
-			t.Errorf("the Question link lesson-6.txt#%s is accepted, want an error", fragment)
+			t.Errorf("the Question link lesson-6.txt#%s is accepted, want an error because %s", fragment, mistake)
 		}
 	}
 	if err := checkStopLink("Question", lesson, "step=4&view=logs,service"); err != nil {

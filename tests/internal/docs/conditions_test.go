@@ -20,7 +20,7 @@ func TestTeachingTextsKeepTheirConditions(t *testing.T) {
 	} {
 		text, err := os.ReadFile(path.Join(root, "docs", c.file))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a page: %v", err)
 		}
 		unwrapped := strings.Join(strings.Fields(string(text)), " ")
 		if !strings.Contains(unwrapped, c.statement) {
@@ -28,7 +28,7 @@ func TestTeachingTextsKeepTheirConditions(t *testing.T) {
 		}
 		for sentence := range strings.SplitSeq(unwrapped, ". ") {
 			if strings.Contains(sentence, c.statement) && !strings.Contains(sentence, c.condition) {
-				t.Errorf("%s: want %q in the sentence %q", c.file, c.condition, sentence)
+				t.Errorf("docs/%s: this sentence is false without its condition, want %q in it: %q", c.file, c.condition, sentence)
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func described(t *testing.T) []description {
 	all := []description{{"statuses", "status", s.statuses()}}
 	for _, o := range outputs {
 		if s.fields(o.dir, o.typ) == nil {
-			t.Fatalf("%s has no type %s: state the type of the table %q in outputs", o.dir, o.typ, o.table)
+			t.Fatalf("%s has no struct %s, from which the reference table %q is generated: correct this test's outputs list", o.dir, o.typ, o.table)
 		}
 		all = append(all, description{o.table, "field", s.list(o.dir, o.typ, "")})
 	}
@@ -79,7 +79,7 @@ func TestDescribeKeepsMeaningsAndReportsMissingOnes(t *testing.T) {
 	old := "| field | meaning |\n|---|---|\n| `gone` | an old field |\n| `a` | text with `code` \\| and a bar |\n| `b` |  |\n"
 	table, missing := describe(old, "field", []string{"b", "a", "c"})
 	want := "| field | meaning |\n|---|---|\n| `b` |  |\n| `a` | text with `code` \\| and a bar |\n| `c` |  |\n"
-	expect.Equal(t, "the new table", table, want)
+	expect.Equal(t, "the table after its rows change from [gone a b] to [b a c]", table, want)
 	expect.DeepEqual(t, "rows without a meaning", missing, []string{"b", "c"})
 }
 
@@ -96,7 +96,7 @@ func (s *source) files(dir string) []*ast.File {
 	if s.packages[dir] == nil {
 		names, err := filepath.Glob(filepath.Join(root, filepath.FromSlash(dir), "*.go"))
 		if err != nil || len(names) == 0 {
-			s.t.Fatalf("no Go files in %s", dir)
+			s.t.Fatalf("found no Go files in %s (error: %v), want a package with JSON types", dir, err)
 		}
 		for _, name := range names {
 			if strings.HasSuffix(name, "_test.go") {
@@ -104,7 +104,7 @@ func (s *source) files(dir string) []*ast.File {
 			}
 			f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
 			if err != nil {
-				s.t.Fatal(err)
+				s.t.Fatalf("parsing the source for the reference tables: %v", err)
 			}
 			s.packages[dir] = append(s.packages[dir], f)
 		}
@@ -133,7 +133,7 @@ func (s *source) statuses() []string {
 		}
 	}
 	if len(list) < 7 {
-		s.t.Fatalf("only %d exit statuses found in %s, want at least 7", len(list), cli)
+		s.t.Fatalf("found the exit statuses %v in the Status constants of %s, want at least 7", list, cli)
 	}
 	slices.SortFunc(list, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return list
@@ -210,7 +210,7 @@ func (s *source) resolve(dir string, of ast.Expr) (in, name string) {
 			for _, imp := range f.Imports {
 				path, err := strconv.Unquote(imp.Path.Value)
 				if err != nil {
-					s.t.Fatal(err)
+					s.t.Fatalf("unquoting the import %s in %s: %v", imp.Path.Value, dir, err)
 				}
 				if inside, ok := strings.CutPrefix(path, s.moduleName()+"/"); ok && (path == pkg || strings.HasSuffix(path, "/"+pkg)) {
 					return inside, of.Sel.Name
@@ -225,7 +225,7 @@ func (s *source) moduleName() string {
 	if s.module == "" {
 		data, err := os.ReadFile(filepath.Join(root, "go.mod"))
 		if err != nil {
-			s.t.Fatal(err)
+			s.t.Fatalf("reading the module's name: %v", err)
 		}
 		line, _, _ := strings.Cut(string(data), "\n")
 		s.module = strings.TrimSpace(strings.TrimPrefix(line, "module "))

@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -33,10 +34,21 @@ func manualPages(t *testing.T) (list []string) {
 	return list
 }
 
+// firstDifference describes the first line in which a text differs from its regenerated version.
+func firstDifference(got, want string) string {
+	gotLines, wantLines := strings.SplitAfter(got, "\n"), strings.SplitAfter(want, "\n")
+	for i := range min(len(gotLines), len(wantLines)) {
+		if gotLines[i] != wantLines[i] {
+			return fmt.Sprintf("first difference, in line %d:\n got %q\nwant %q", i+1, gotLines[i], wantLines[i])
+		}
+	}
+	return "no difference"
+}
+
 func TestTheIndexLinksToEveryPage(t *testing.T) {
 	index, err := os.ReadFile(root + "/docs/README.md")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the manual's index: %v", err)
 	}
 	for _, page := range manualPages(t) {
 		_, name, _ := strings.Cut(filepath.ToSlash(page), "/docs/")
@@ -70,7 +82,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 	for _, page := range pages(t) {
 		data, err := os.ReadFile(page)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a page: %v", err)
 		}
 		links := linkIn.FindAllStringSubmatch(string(data), -1)
 		for _, l := range links {
@@ -107,13 +119,13 @@ func TestLinksLeadSomewhere(t *testing.T) {
 	}
 }
 
-func TestScenariosInTheTextParse(t *testing.T) {
+func TestScenariosInTheManualParseAndMeetTheirExpectations(t *testing.T) {
 	slow.Test(t, "plays each scenario of the manual")
 	found := 0
 	for _, page := range pages(t) {
 		data, err := os.ReadFile(page)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a page: %v", err)
 		}
 		for _, b := range fencedIn.FindAllStringSubmatch(string(data), -1) {
 			if b[1] != "raftarium" && !strings.HasPrefix(b[2], "servers ") {
@@ -125,14 +137,14 @@ func TestScenariosInTheTextParse(t *testing.T) {
 				err = sc.Check(nil)
 			}
 			if err != nil {
-				t.Errorf("%s has a scenario that cannot be opened: %v", page, err)
+				t.Errorf("%s has a scenario that cannot be opened: %v\n%s", page, err, b[2])
 			} else if strings.Contains(b[2], " expect ") {
 				file := filepath.Join(t.TempDir(), "scenario.txt")
 				if err := os.WriteFile(file, []byte(b[2]), 0o644); err != nil {
-					t.Fatal(err)
+					t.Fatalf("writing the scenario: %v", err)
 				}
 				if out := run(t, "run", file); strings.Count(out, "✓") != strings.Count(b[2], " expect ") {
-					t.Errorf("%s has a scenario with a failed expectation:\n%s", page, out)
+					t.Errorf("%s: want one ✓ for each expect line of the scenario\n%sgot:\n%s", page, b[2], out)
 				}
 			}
 		}
@@ -162,8 +174,11 @@ func TestNamedPagesExist(t *testing.T) {
 		}
 		return err
 	})
-	if err != nil || found == 0 {
-		t.Errorf("found %d paths like docs/NAME.md in the source (error: %v), want some and no error", found, err)
+	if err != nil {
+		t.Fatalf("searching the source for page names: %v", err)
+	}
+	if found == 0 {
+		t.Error("found no path like docs/NAME.md in the source, want some to check")
 	}
 }
 
@@ -180,7 +195,7 @@ var blockIn = regexp.MustCompile("(?ms)^ *```([a-z]*)\n(.*?)^ *```$")
 func TestCommandsHaveNoComments(t *testing.T) {
 	exercises, err := filepath.Glob(root + "/tests/exercises/*/README.md")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the exercises' READMEs: %v", err)
 	}
 	others := []string{root + "/tests/README.md", root + "/tests/exercises/README.md"}
 
@@ -188,7 +203,7 @@ func TestCommandsHaveNoComments(t *testing.T) {
 	for _, page := range slices.Concat(pages(t), exercises, others) {
 		data, err := os.ReadFile(page)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a page: %v", err)
 		}
 		for _, block := range blockIn.FindAllStringSubmatch(string(data), -1) {
 			language, text := block[1], block[2]
@@ -199,11 +214,11 @@ func TestCommandsHaveNoComments(t *testing.T) {
 			}
 			found++
 			for _, line := range withComment.FindAllString(text, -1) {
-				t.Errorf("%s: the command %q has a shell comment, want it in the surrounding text instead", page, line)
+				t.Errorf("%s: the command %q has a shell comment, which zsh passes as arguments when pasted; move it to the text", page, line)
 			}
 		}
 	}
 	if found < 50 {
-		t.Errorf("found %d blocks of commands, want at least 50", found)
+		t.Errorf("found %d blocks of shell commands in the docs, want at least 50", found)
 	}
 }

@@ -33,14 +33,15 @@ func TestTheGlossaryPageIsUpToDate(t *testing.T) {
 	const file = root + "/docs/reference/glossary.md"
 	if *update {
 		if err := os.WriteFile(file, []byte(glossaryPage()), 0o644); err != nil {
-			t.Fatal(err)
+			t.Fatalf("updating the page: %v", err)
 		}
 	}
 	got, err := os.ReadFile(file)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the glossary page: %v", err)
 	}
 	if string(got) != glossaryPage() {
-		t.Error("docs/reference/glossary.md differs from the program; regenerate it: go test ./tests/internal/docs -update")
+		t.Errorf("docs/reference/glossary.md differs from internal/glossary; regenerate it: go test ./tests/internal/docs -update\n%s",
+			firstDifference(string(got), glossaryPage()))
 	}
 }

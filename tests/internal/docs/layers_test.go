@@ -33,7 +33,7 @@ func layerSizes(t *testing.T) map[string]int {
 	for folder := range readPackages(t) {
 		files, err := fs.Glob(os.DirFS(root), path.Join(folder, "*.go"))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("listing the Go files in %s: %v", folder, err)
 		}
 		for _, file := range files {
 			if strings.HasSuffix(file, "_test.go") {
@@ -41,7 +41,7 @@ func layerSizes(t *testing.T) map[string]int {
 			}
 			text, err := os.ReadFile(path.Join(root, file))
 			if err != nil {
-				t.Fatal(err)
+				t.Fatalf("counting a file's lines: %v", err)
 			}
 			sizes[layerOf(file)] += bytes.Count(text, []byte("\n"))
 		}
@@ -67,7 +67,7 @@ func TestTheReadmeStatesEachLayersSize(t *testing.T) {
 	const readme = root + "/README.md"
 	text, err := os.ReadFile(readme)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the README: %v", err)
 	}
 
 	for layer, size := range layerSizes(t) {
@@ -77,17 +77,17 @@ func TestTheReadmeStatesEachLayersSize(t *testing.T) {
 		}
 		cells := row.FindSubmatch(text)
 		if cells == nil {
-			t.Fatalf("the README has no row for the layer %q", layer)
+			t.Fatalf("the README's table of layers lacks a row like `| **%s** ... | 1,200 lines |`", layer)
 		}
 		stated, _ := strconv.Atoi(strings.ReplaceAll(string(cells[2]), ",", ""))
 		if math.Abs(float64(stated-size)) > float64(size)/10 {
-			t.Errorf("the layer %q has %d lines, but the README says %s; regenerate it: go test ./tests/internal/docs -update", layer, size, cells[2])
+			t.Errorf("the layer %q has %d lines, but the README says %s, which is off by over 10%%; regenerate it: go test ./tests/internal/docs -update", layer, size, cells[2])
 		}
 	}
 
 	if *update {
 		if err := os.WriteFile(readme, text, 0o644); err != nil {
-			t.Fatal(err)
+			t.Fatalf("updating the page: %v", err)
 		}
 	}
 }

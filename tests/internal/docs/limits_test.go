@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -19,7 +20,7 @@ func limits() []limit {
 		}
 		return []limit{
 			{what, text, fmt.Sprintf(line, hi), fmt.Sprintf(line, hi+1)},
-			{"", "", fmt.Sprintf(line, lo), fmt.Sprintf(line, lo-1)},
+			{"", text, fmt.Sprintf(line, lo), fmt.Sprintf(line, lo-1)},
 		}
 	}
 	const longest = 65_536
@@ -74,15 +75,15 @@ func limitTable(t *testing.T) string {
 		}
 		return err
 	}
-	start := func(text string) string { return text[:min(len(text), 60)] }
 	var b strings.Builder
 	b.WriteString("| subject | limit |\n|---|---|\n")
 	for _, l := range limits() {
 		if err := opens(l.fits); err != nil {
-			t.Errorf("%q is within the limits, want it accepted, got: %v", start(l.fits), err)
+			t.Errorf("the scenario %.60q (%d bytes in all) is within the documented limits, want it accepted, got: %v", l.fits, len(l.fits), err)
 		}
 		if opens(l.exceeds) == nil {
-			t.Errorf("%q exceeds a limit (%s %s): got no error, want one", start(l.exceeds), l.what, l.text)
+			t.Errorf("the scenario %.60q (%d bytes in all) is accepted, want an error because of the limit (%s: %s)",
+				l.exceeds, len(l.exceeds), cmp.Or(l.what, "allowed range"), l.text)
 		}
 		if l.what != "" {
 			fmt.Fprintf(&b, "| %s | %s |\n", l.what, l.text)

@@ -27,12 +27,12 @@ func TestTheMessagesOfTroubleshootingExist(t *testing.T) {
 			return err
 		})
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading the source in %s: %v", dir, err)
 		}
 	}
 	page, err := os.ReadFile(root + "/docs/troubleshooting.md")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the troubleshooting page: %v", err)
 	}
 	messages := quotedIn.FindAllStringSubmatch(string(page), -1)
 	if len(messages) < 10 {

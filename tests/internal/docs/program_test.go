@@ -48,7 +48,7 @@ func run(t *testing.T, args ...string) string {
 	}
 	program, err := build()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("preparing to run raftarium %q: %v", args, err)
 	}
 	cmd := exec.CommandContext(t.Context(), program, args...)
 	cmd.Dir = temp
@@ -68,7 +68,7 @@ func TestTheOutputOfReadmeCommandsFitsOnAScreen(t *testing.T) {
 	const screen = 22 // lines of a terminal, without its prompt
 	data, err := os.ReadFile(root + "/README.md")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the README: %v", err)
 	}
 	commands := regexp.MustCompile(`(?m)^(?:\$ )?(?:raftarium|go run \S+) ((?:run|hunt) [^#\n]*)`).FindAllStringSubmatch(string(data), -1)
 	if len(commands) == 0 {
@@ -79,8 +79,10 @@ func TestTheOutputOfReadmeCommandsFitsOnAScreen(t *testing.T) {
 		if _, report, failed := strings.Cut(out, "\nviolation of "); failed {
 			out = report // the statistics above it may leave the screen
 		}
-		if n := strings.Count(out, "\n"); n == 0 || n > screen {
-			t.Errorf("%q prints %d lines, want 1 to %d", c[0], n, screen)
+		if n := strings.Count(out, "\n"); n == 0 {
+			t.Errorf("the README's command %q prints %q, want at least one line", c[0], out)
+		} else if n > screen {
+			t.Errorf("the README's command %q prints %d lines, want at most %d:\n%s", c[0], n, screen, out)
 		}
 	}
 }
@@ -90,7 +92,7 @@ func TestQuotedOutputMatchesTheProgram(t *testing.T) {
 	for _, page := range pages(t) {
 		data, err := os.ReadFile(page)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a page: %v", err)
 		}
 		text := string(data)
 		for _, m := range outputIn.FindAllStringSubmatch(text, -1) {
@@ -98,7 +100,10 @@ func TestQuotedOutputMatchesTheProgram(t *testing.T) {
 			count, _ := strconv.Atoi(m[3])
 			lines := strings.Split(strings.TrimRight(run(t, strings.Fields(m[1])[1:]...), "\n"), "\n")
 			first := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), m[2]) })
-			if first < 0 || first+count > len(lines) {
+			if first < 0 {
+				t.Fatalf("%s: want a line that starts with %q in the output of %q, got:\n%s", page, m[2], m[1], strings.Join(lines, "\n"))
+			}
+			if first+count > len(lines) {
 				t.Fatalf("%s: want %d lines starting at %q in the output of %q, got:\n%s", page, count, m[2], m[1], strings.Join(lines, "\n"))
 			}
 			quoted := lines[first : first+count]
@@ -113,11 +118,11 @@ func TestQuotedOutputMatchesTheProgram(t *testing.T) {
 		}
 		if *update && text != string(data) {
 			if err := os.WriteFile(page, []byte(text), 0o644); err != nil {
-				t.Fatal(err)
+				t.Fatalf("updating the page: %v", err)
 			}
 		}
 	}
 	if found == 0 {
-		t.Error("no page quotes the output of the program, want at least one")
+		t.Error("no page has a <!-- begin output: ... --> block, want at least one")
 	}
 }

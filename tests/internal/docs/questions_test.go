@@ -23,7 +23,7 @@ func invitation(name string) string {
 	file, _ := scenarios.Find(name)
 	sc, err := script.Parse(strings.NewReader(file.Text), name)
 	if err != nil {
-		panic(err)
+		panic(fmt.Sprintf("parsing the scenario %q that an answer links to: %v", name, err))
 	}
 	code := builtin.Code()
 	for _, rule := range code.Rules() {
@@ -73,7 +73,7 @@ func TestTheQuestionsPageIsUpToDate(t *testing.T) {
 	const page = root + "/docs/reference/questions.md"
 	data, err := os.ReadFile(page)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the questions page: %v", err)
 	}
 	text := string(data)
 	for name, table := range map[string]string{"questions": questionSections(), "lessons": lessonTable(t)} {
@@ -81,7 +81,7 @@ func TestTheQuestionsPageIsUpToDate(t *testing.T) {
 		before, rest, _ := strings.Cut(text, begin)
 		_, after, found := strings.Cut(rest, end)
 		if !found {
-			t.Fatalf("%s lacks %q or %q", page, begin, end)
+			t.Fatalf("%s has no place for generated text, want the marker %q followed by %q", page, begin, end)
 		}
 		text = before + begin + table + end + after
 	}
@@ -89,9 +89,10 @@ func TestTheQuestionsPageIsUpToDate(t *testing.T) {
 		return
 	}
 	if !*update {
-		t.Fatal("docs/reference/questions.md differs from the program; regenerate it: go test ./tests/internal/docs -update")
+		t.Fatalf("docs/reference/questions.md differs from the program; regenerate it: go test ./tests/internal/docs -update\n%s",
+			firstDifference(string(data), text))
 	}
 	if err := os.WriteFile(page, []byte(text), 0o644); err != nil {
-		t.Fatal(err)
+		t.Fatalf("updating the page: %v", err)
 	}
 }

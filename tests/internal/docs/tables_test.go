@@ -101,7 +101,7 @@ func actionTables(t *testing.T) map[string]string {
 		for name := range strings.FieldsSeq(names) {
 			v, ok := unlisted[name]
 			if !ok {
-				t.Errorf("verbsByPurpose has %q twice, or there is no such verb", name)
+				t.Errorf("verbsByPurpose has %q twice, or script.Verbs lacks it; want each scenario verb listed once", name)
 			}
 			delete(unlisted, name)
 			table += fmt.Sprintf("| %s | %s | %s |\n", code(v.Usage), cell(v.Help), examples(&v))
@@ -190,12 +190,13 @@ func commands(t *testing.T) string {
 	var walk func(words []string, about string)
 	walk = func(words []string, about string) {
 		text := run(t, append(slices.Clone(words), "--help")...)
+		name := strings.Join(append([]string{"raftarium"}, words...), " ")
 		if wide := tooWideIn.FindString(text); wide != "" {
-			t.Errorf("the help of %q has a line of over 80 columns:\n%s", words, wide)
+			t.Errorf("%s --help has a line of %d columns, want at most 80:\n%s", name, len([]rune(wide)), wide)
 		}
 		_, examples, _ := strings.Cut(text, "\nExamples:\n")
 		if remark := remarkIn.FindString(examples); remark != "" {
-			t.Errorf("the help of %q has the example %q, want only a command that can be pasted", words, remark)
+			t.Errorf("%s --help has the example %q, want no remark after the command, so that it can be pasted", name, remark)
 		}
 		if len(words) == 0 {
 			for _, c := range subcommandIn.FindAllStringSubmatch(text, -1) {
@@ -209,9 +210,8 @@ func commands(t *testing.T) string {
 		usage = wrappedIn.ReplaceAllString(usage, " $1")
 		line := usageIn.FindStringSubmatch(usage)
 		if line == nil {
-			t.Fatalf("the help of %q has no usage:\n%s", words, text)
+			t.Fatalf("%s --help: want a raftarium command below \"Usage:\", got:\n%s", name, text)
 		}
-		name := strings.Join(append([]string{"raftarium"}, words...), " ")
 		fmt.Fprintf(&list, "| %s | %s |\n", code(line[1]), cell(about))
 		rest, _, _ := strings.Cut(usage, "\nShared flags:\n") // the parent lists them
 		rest, _, _ = strings.Cut(rest, "\nExamples:\n")
@@ -246,7 +246,7 @@ func TestReferenceTablesMatchTheProgram(t *testing.T) {
 		renewTable(t, d.name, func(old string) string {
 			table, missing := describe(old, d.head, d.rows)
 			for _, row := range missing {
-				t.Errorf("the table %q does not explain %s: write its meaning there", d.name, row)
+				t.Errorf("the table %q in docs/reference does not explain %q: write its meaning there", d.name, row)
 			}
 			return table
 		})
@@ -267,7 +267,7 @@ func renewTable(t *testing.T, name string, generate func(old string) string) {
 		file := root + "/docs/reference/" + page
 		data, err := os.ReadFile(file)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading a page: %v", err)
 		}
 		before, rest, _ := strings.Cut(string(data), begin)
 		got, after, found := strings.Cut(rest, end)
@@ -280,11 +280,12 @@ func renewTable(t *testing.T, name string, generate func(old string) string) {
 			return
 		}
 		if !*update {
-			t.Errorf("the table %q in docs/reference/%s differs from the program; regenerate it: go test ./tests/internal/docs -update", name, page)
+			t.Errorf("the table %q in docs/reference/%s differs from the program; regenerate it: go test ./tests/internal/docs -update\n%s",
+				name, page, firstDifference(got, want))
 			return
 		}
 		if err := os.WriteFile(file, []byte(before+begin+want+end+after), 0o644); err != nil {
-			t.Fatal(err)
+			t.Fatalf("updating the page: %v", err)
 		}
 		return
 	}

@@ -52,7 +52,7 @@ func (r *hostileRun) refute(format string, args ...any) {
 	if err != nil {
 		r.t.Fatalf("saving the run that refutes an answer: %v", err)
 	}
-	r.t.Fatalf("event %d refutes an answer: %s\n%s", r.session.Events(), fmt.Sprintf(format, args...), &file)
+	r.t.Fatalf("event %d of the run below contradicts the log analysis: %s\n%s", r.session.Events(), fmt.Sprintf(format, args...), &file)
 }
 
 // termAt returns the term of an entry in a log, or 0.
@@ -80,7 +80,7 @@ func (r *hostileRun) examine(counts tally) {
 		f := script.Fact{Kind: script.FactElectable, Server: st.ID}
 		wins, _ := r.session.Holds(f)
 		if st.Role == raft.Leader && r.losers[st.ID] == logs {
-			r.refute("%v has won, although the answer for these logs was that it cannot", st.ID)
+			r.refute("%v has won, although it was proved unelectable with these logs (server, last index, last term):\n%s", st.ID, logs)
 		}
 		if !wins && st.Role != raft.Leader && r.losers[st.ID] != logs && counts.ask(r.t, r.session, f).Decision == cluster.No {
 			r.losers[st.ID] = logs
@@ -91,8 +91,12 @@ func (r *hostileRun) examine(counts tally) {
 			}
 		}
 		for e, proof := range r.doomed {
-			if index := raft.Index(e[0]); wins && termAt(st, index) == e[1] || int(r.session.Judge().CommittedTerm(index)) == e[1] {
-				r.refute("%v can commit entry %d of term %d, which was proved uncommittable: %s", st.ID, e[0], e[1], proof)
+			index := raft.Index(e[0])
+			if wins && termAt(st, index) == e[1] {
+				r.refute("%v can win with entry %d of term %d, which was proved uncommittable: %s", st.ID, e[0], e[1], proof)
+			}
+			if int(r.session.Judge().CommittedTerm(index)) == e[1] {
+				r.refute("entry %d of term %d is committed, but was proved uncommittable: %s", e[0], e[1], proof)
 			}
 		}
 		for _, entry := range st.Log {
@@ -128,7 +132,7 @@ func (r *hostileRun) disks() script.Given {
 // The exhaustive search has no late messages. These runs have them, and also stale leaders, unsaved
 // entries, snapshots and changes of membership. Each "no" must hold in the rest of its run,
 // and no state may count as impossible.
-func TestHostileRunsRefuteNoProof(t *testing.T) {
+func TestProofsAboutLogsHoldUnderRandomFaults(t *testing.T) {
 	counts := tally{}
 	for seed := range uint64(slow.Count(2, 200)) {
 		random := rand.New(rand.NewPCG(seed, 35))
@@ -149,12 +153,16 @@ func TestHostileRunsRefuteNoProof(t *testing.T) {
 			}
 			if r.examine(counts); len(r.servers) == n {
 				if c := r.disks().Contradiction(n); c != nil {
-					r.refute("the run reached logs that are called impossible: %v\n%v", c, r.disks())
+					r.refute("the run reached logs that Contradiction calls impossible: %v\n%v", c, r.disks())
 				}
 			}
 		}
 	}
-	if t.Log(counts); counts["proved before the commit"] == 0 || counts["win no"] == 0 {
-		t.Errorf(`got the counts %v, want at least one "proved before the commit" and one "win no"`, counts)
+	t.Log("answers by kind:", counts)
+	if counts["proved before the commit"] == 0 {
+		t.Error("no entry was proved safe before its commit, want at least one such proof to test")
+	}
+	if counts["win no"] == 0 {
+		t.Error("no server was proved unelectable, want at least one such proof to test")
 	}
 }

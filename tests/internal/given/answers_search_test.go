@@ -1,6 +1,7 @@
 package given
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -18,6 +19,10 @@ import (
 type state struct {
 	logs string
 	term raft.Term
+}
+
+func (st state) String() string {
+	return fmt.Sprintf("logs %q (a digit is an entry's term) in term %d", strings.Split(st.logs, ","), st.term)
 }
 
 // reign lets a candidate time out, on the real machines and without the simulator. If it wins, it
@@ -188,21 +193,23 @@ func TestAnswersAgreeWithAnExhaustiveSearch(t *testing.T) {
 		{4, []int{2, 1, 1}[:slow.Count(1, 3)], 2},
 		{5, []int{2, 1, 1, 1}[:slow.Count(1, 4)], 2},
 	} {
-		states := map[state]bool{{logs: strings.Repeat(",", c.servers-1)}: true}
-		for _, appends := range c.appends {
-			next := map[state]bool{}
-			for st := range states {
-				maps.Copy(next, successors(st, appends))
+		t.Run(fmt.Sprint(c.servers, " servers"), func(t *testing.T) {
+			states := map[state]bool{{logs: strings.Repeat(",", c.servers-1)}: true}
+			for _, appends := range c.appends {
+				next := map[state]bool{}
+				for st := range states {
+					maps.Copy(next, successors(st, appends))
+				}
+				states = next
 			}
-			states = next
-		}
-		found := &search{knownSurvivors: map[bounded]string{}, knownWinners: map[bounded]string{}, knownWins: map[candidacy]bool{}}
-		counts := tally{}
-		for st := range states {
-			compare(t, found, st, c.ahead, counts)
-		}
-		t.Logf("%d servers: %d states, %d searched: %v", c.servers, len(states), len(found.knownSurvivors), counts)
-		counts.mostlyDecided(t, 2)
+			found := &search{knownSurvivors: map[bounded]string{}, knownWinners: map[bounded]string{}, knownWins: map[candidacy]bool{}}
+			counts := tally{}
+			for st := range states {
+				compare(t, found, st, c.ahead, counts)
+			}
+			t.Logf("%d states, %d searched; answers by kind: %v", len(states), len(found.knownSurvivors), counts)
+			counts.mostlyDecided(t, 2)
+		})
 	}
 }
 
@@ -222,7 +229,7 @@ func compare(t *testing.T, found *search, st state, ahead int, counts tally) {
 		}
 		asked[key] = true
 		if a := counts.ask(t, s, f); a.Decision != cluster.NotDecided && (a.Decision == cluster.Yes) != possible {
-			t.Fatalf("logs and term %v: %s\ngot %v\nwant possible = %v, as the exhaustive search finds", st, a.Question, &a, possible)
+			t.Fatalf("%v: %s\ngot %v\nwant the opposite answer, which the exhaustive search finds", st, a.Question, &a)
 		} else if a.Decision == cluster.NotDecided && possible {
 			counts["not decided, but possible"]++
 		}
@@ -233,12 +240,19 @@ func compare(t *testing.T, found *search, st state, ahead int, counts tally) {
 			if !asked[log[:i+1]] {
 				a, err := s.Committable(raft.Index(i+1), term)
 				if err != nil {
-					t.Fatalf("logs and term %v: asking whether entry %d of term %d can be committed: %v", st, i+1, term, err)
+					t.Fatalf("%v: asking whether entry %d of term %d can be committed: %v", st, i+1, term, err)
 				}
 				counts["commit "+string(a.Decision)]++
-				if leads := func(terms int) bool { return strings.Contains(found.winners(st, terms), ","+log[:i+1]) }; a.Decision == cluster.No && leads(2) || a.Decision != cluster.No && (a.Decision == cluster.Yes) != leads(1) {
-					t.Fatalf("logs and term %v: %s\ngot %v\nbut in the search, a log with the entry leads within one term: %t, within two: %t",
-						st, a.Question, &a, leads(1), leads(2))
+				leads := func(terms int) bool { return strings.Contains(found.winners(st, terms), ","+log[:i+1]) }
+				switch {
+				case a.Decision == cluster.No:
+					if leads(2) {
+						t.Fatalf("%v: %s\ngot %v\nbut the search elects a server with the entry within two terms", st, a.Question, &a)
+					}
+				case a.Decision == cluster.Yes && !leads(1):
+					t.Fatalf("%v: %s\ngot %v\nbut in the search, no server with the entry wins the next term", st, a.Question, &a)
+				case a.Decision != cluster.Yes && leads(1):
+					t.Fatalf("%v: %s\ngot %v\nwant yes, since a server with the entry wins the next term in the search", st, a.Question, &a)
 				}
 			}
 			check(log[:i+1], script.Fact{Kind: script.FactSafe, N: i + 1, Term: term}, !strings.HasPrefix(survivors, log[:i+1]))

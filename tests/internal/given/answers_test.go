@@ -71,8 +71,10 @@ func (c tally) mostlyDecided(t *testing.T, percent int) {
 	if undecided := c["win not decided"] + c["lose not decided"]; 100*undecided > percent*c["all"] {
 		t.Errorf("%d of %d answers are not decided, want at most %d%%", undecided, c["all"], percent)
 	}
-	if c["lose yes"] == 0 || c["lose no"] == 0 {
-		t.Errorf(`got the answers %v, want both "lose yes" and "lose no"`, c)
+	for _, answer := range []string{"yes", "no"} {
+		if c["lose "+answer] == 0 {
+			t.Errorf(`"can the entry be lost?" never got the answer %q, want both answers tested; answers by kind: %v`, answer, c)
+		}
 	}
 }
 
@@ -92,18 +94,23 @@ func replay(t *testing.T, sc *script.Scenario, d *cluster.Demo, f script.Fact) {
 	for i := range raft.Index(f.N) {
 		superseded = superseded || s.Judge().CommittedTerm(i+1) > f.Term
 	}
-	shown := f.Kind == script.FactSafe || s.Glance(f.Server).Role == raft.Leader
+	if f.Kind != script.FactSafe && s.Glance(f.Server).Role != raft.Leader {
+		t.Fatalf("the demonstration %q ends with %v as %v, want it to lead:\n%s", d.Title, f.Server, s.Glance(f.Server).Role, &file)
+	}
 	for _, id := range script.FirstServers(sc.Config.Servers) {
 		if f.Kind == script.FactSafe && !s.Glance(id).Away {
 			term, _ := s.OnDisk(id, raft.Index(f.N))
-			shown = shown && (term != f.Term || !s.Glance(id).Up && superseded) && s.Judge().CommittedTerm(raft.Index(f.N)) != f.Term
+			mayKeep := !s.Glance(id).Up && superseded
+			if term == f.Term && !mayKeep {
+				t.Fatalf("the demonstration %q leaves entry %d of term %d on %v's disk, want it lost:\n%s", d.Title, f.N, f.Term, id, &file)
+			}
+			if s.Judge().CommittedTerm(raft.Index(f.N)) == f.Term {
+				t.Fatalf("the demonstration %q commits entry %d of term %d, want it lost:\n%s", d.Title, f.N, f.Term, &file)
+			}
 		}
 	}
-	if !shown {
-		t.Fatalf("the demonstration %q ends without its claimed outcome:\n%s", d.Title, &file)
-	}
 	if s.Digest() != d.Digest {
-		t.Fatalf("the demonstration %q replays with the digest %x, want %x:\n%s", d.Title, s.Digest(), d.Digest, &file)
+		t.Fatalf("the demonstration %q replays from its file with the digest %x, want the original run's %x:\n%s", d.Title, s.Digest(), d.Digest, &file)
 	}
 }
 
@@ -170,12 +177,12 @@ func TestAnswersHaveTheRightDecisionAndReason(t *testing.T) {
 			before := s.Digest()
 			a := tally{}.ask(t, s, f)
 			if a.Decision != c.want {
-				t.Fatalf("%s: got %v, want the decision %s", c.about, &a, c.want)
+				t.Fatalf("%s\ngot %v\nwant the decision %q", a.Question, &a, c.want)
 			}
 			expect.Contains(t, "the reason", a.Reason, c.reason)
-			expect.Equal(t, "the run's digest after the question", s.Digest(), before)
+			expect.Equal(t, "the run's digest, which a question must not change", s.Digest(), before)
 			if holds, _ := s.Holds(f); holds != (f.Kind == script.FactSafe && c.want == no || f.Kind == script.FactElectable && c.want == yes) {
-				t.Errorf("Holds(%v) = %t, want %t", f, holds, !holds)
+				t.Errorf("Holds(%v) = %t, want %t to match the answer %q to %q", f, holds, !holds, a.Decision, a.Question)
 			}
 			if c.want == yes {
 				replay(t, a.Demo.Scenario, a.Demo, f)
@@ -191,17 +198,17 @@ func TestAStaleLeaderCanTurnHalfIntoAMajority(t *testing.T) {
 	s.Advance(150 * time.Millisecond)
 	safe, proof := s.Holds(fact(t, "safe 2 2"))
 	if safe {
-		t.Errorf("entry 2 of term 2 is called safe, want no proof: %s", proof)
+		t.Errorf("entry 2 of term 2 is called safe, but the stale leader S4 can still overwrite it; the proof: %s", proof)
 	}
 	s.Advance(time.Second)
-	expect.Equal(t, "the committed term at index 2", s.Judge().CommittedTerm(2), 1)
+	expect.Equal(t, "the committed term at index 2 after the stale leader S4 removes S1", s.Judge().CommittedTerm(2), 1)
 }
 
 func TestTheErrorForAnAmbiguousOrMissingEntryListsTheTerms(t *testing.T) {
 	for f, want := range map[[2]int]string{{2, 0}: "the terms 2 and 3 at index 2: write the term that you mean, like safe:2:2", {3, 7}: "only term 4"} {
 		_, err := start(t, parse(t, figure8c)).Answer(script.Fact{Kind: script.FactSafe, N: f[0], Term: raft.Term(f[1])})
 		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("index and term %v: got the error %v, want %q in it", f, err, want)
+			t.Errorf("asking about entry %d of term %d (0 for any) in Figure 8 (c): got the error %v, want %q in it", f[0], f[1], err, want)
 		}
 	}
 }
@@ -211,7 +218,7 @@ func TestUnsavedCopiesDoNotProtectAnEntry(t *testing.T) {
 	s := start(t, parse(t, "workload none\nservers 3\nat 0s timeout s1\nat 100ms disk 100ms\nat 100ms put c1 x a via s1\n"))
 	s.Advance(140 * time.Millisecond)
 	a := tally{}.ask(t, s, fact(t, "safe 2 1"))
-	expect.Equal(t, "the entry can be lost", a.Decision, cluster.Yes)
+	expect.Equal(t, "whether entry 2 can be lost while its writes are pending", a.Decision, cluster.Yes)
 	expect.Contains(t, "the reason", a.Reason, "are saved")
 	if strings.Contains(a.Reason, "§5.4.2") {
 		t.Errorf("got the reason %q, want no mention of §5.4.2, which is about saved copies", a.Reason)
@@ -220,18 +227,24 @@ func TestUnsavedCopiesDoNotProtectAnEntry(t *testing.T) {
 
 func TestSafeAndElectableTriggerWhenStepsAndNeedFormat4(t *testing.T) {
 	for _, line := range []string{"when safe 2 2 note x", "when not s5 electable note x"} {
-		sc := parse(t, "workload none\n"+figure8c+"at 0s isolate s5\nat 0s timeout s1\nat 0s "+line)
-		s := start(t, sc)
-		if s.Advance(time.Second); len(s.Stops()) != 1 || s.Stops()[0].At == 0 {
-			t.Errorf("%s: got the stops %v, want one after time 0", line, s.Stops())
-		}
-		var file strings.Builder
-		_, err := parse(t, "at 0s "+line).WriteTo(&file)
-		if err != nil {
-			t.Fatalf("saving a scenario with %q: %v", line, err)
-		}
-		expect.Contains(t, "the saved file", file.String(), "format 4", line)
+		t.Run(line, func(t *testing.T) {
+			sc := parse(t, "workload none\n"+figure8c+"at 0s isolate s5\nat 0s timeout s1\nat 0s "+line)
+			s := start(t, sc)
+			s.Advance(time.Second)
+			if expect.Len(t, "notes that the step triggered", s.Stops(), 1) && s.Stops()[0].At == 0 {
+				t.Error("the step triggered at time 0, want it to wait until its condition holds")
+			}
+			var file strings.Builder
+			_, err := parse(t, "at 0s "+line).WriteTo(&file)
+			if err != nil {
+				t.Fatalf("saving a scenario with %q: %v", line, err)
+			}
+			expect.Contains(t, "the saved file", file.String(), "format 4", line)
+		})
 	}
+}
+
+func TestMalformedSafeAndElectableFactsAreRefused(t *testing.T) {
 	for _, bad := range []string{"safe", "safe 2", "safe 0 1", "safe 1 0", "s1 safe 1 1", "electable", "c1 electable"} {
 		if _, err := script.ParseAction("expect " + bad); err == nil {
 			t.Errorf("the malformed fact %q is accepted, want an error", bad)
@@ -280,7 +293,7 @@ func TestAnswersAboutRandomRunsHoldAndReplay(t *testing.T) {
 		}
 		counts["proved before the commit"] += len(proved)
 	}
-	t.Log(counts)
+	t.Log("answers by kind:", counts)
 	counts.mostlyDecided(t, 15)
 }
 
@@ -308,10 +321,10 @@ func TestDemonstrationsReplayFromSavedFutures(t *testing.T) {
 			counts["replayed"]++
 		}
 		if seed > 10*counts["replayed"]+20 {
-			t.Fatalf("got the counts %v, want a demonstration for about one seed in ten, or more", counts)
+			t.Fatalf("%d of %d seeds gave a demonstration, want about one in ten, or more; answers by kind: %v", counts["replayed"], seed, counts)
 		}
 	}
-	t.Log(counts)
+	t.Log("answers by kind:", counts)
 }
 
 func TestPracticeQuestionsAreConsistentAndRepeatable(t *testing.T) {
@@ -323,9 +336,10 @@ func TestPracticeQuestionsAreConsistentAndRepeatable(t *testing.T) {
 			t.Fatalf("generating question %d: %v", number, err)
 		}
 		counts[fmt.Sprint("kind ", number%3, " ", q.Answer.Decision)]++
-		if impossible := (script.Given{Logs: q.Logs}).Contradiction(len(q.Logs)) != nil; impossible != (q.Scenario == "") {
-			t.Fatalf("question %d: the logs %v are contradictory: %t; want a scenario exactly if they aren't. The answer is %v",
-				number, q.Logs, impossible, &q.Answer)
+		if c := (script.Given{Logs: q.Logs}).Contradiction(len(q.Logs)); c != nil && q.Scenario != "" {
+			t.Fatalf("question %d has a scenario, want none for the impossible logs %v (%v); answer: %v", number, q.Logs, c, &q.Answer)
+		} else if c == nil && q.Scenario == "" {
+			t.Fatalf("question %d has no scenario, want one for the consistent logs %v; answer: %v", number, q.Logs, &q.Answer)
 		}
 		if q.Answer.Decision == cluster.No {
 			continue
@@ -333,9 +347,14 @@ func TestPracticeQuestionsAreConsistentAndRepeatable(t *testing.T) {
 		s := start(t, parse(t, q.Scenario))
 		for len(s.Ahead()) > 0 && s.Step() {
 		}
-		if d := q.Answer.Demo; len(s.Skipped())+len(s.Judge().Violations()) > 0 || d != nil && d.Digest != s.Digest() {
-			t.Fatalf("question %d replays with the skipped steps %v and the violations %v; want neither, and its demonstration's digest:\n%s",
-				number, s.Skipped(), s.Judge().Violations(), q.Scenario)
+		if skipped := s.Skipped(); len(skipped) > 0 {
+			t.Fatalf("question %d: its scenario skips the steps %+v, want none skipped:\n%s", number, skipped, q.Scenario)
+		}
+		if found := s.Judge().Violations(); len(found) > 0 {
+			t.Fatalf("question %d: its scenario has the violations %+v, want none:\n%s", number, found, q.Scenario)
+		}
+		if d := q.Answer.Demo; d != nil && d.Digest != s.Digest() {
+			t.Fatalf("question %d: its scenario ends with the digest %x, want its demonstration's %x:\n%s", number, s.Digest(), d.Digest, q.Scenario)
 		}
 		for k, log := range q.Logs {
 			if ok, actual := s.Holds(script.Fact{Kind: script.FactLog, Server: raft.ID(k + 1), Terms: log}); !ok && q.Answer.Demo == nil {

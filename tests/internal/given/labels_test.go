@@ -34,6 +34,22 @@ func labelledLogs(random *rand.Rand) (text string, leaders map[raft.ID]raft.Term
 	return text, leaders
 }
 
+// askPossible asks whether Raft can produce the logs of a scenario, which text shows. It checks that
+// the answer has an example if and only if it is "yes".
+func askPossible(t *testing.T, sc *script.Scenario, text string) cluster.Answer {
+	t.Helper()
+	a, err := cluster.Possible(builtin.Code(), sc)
+	switch {
+	case err != nil:
+		t.Fatalf("%sasking whether these logs are possible: %v", text, err)
+	case a.Decision == cluster.Yes && a.Demo == nil:
+		t.Fatalf("%sthe answer %q has no example run, want one for every yes", text, &a)
+	case a.Decision != cluster.Yes && a.Demo != nil:
+		t.Fatalf("%sthe answer %q has an example run, want one only for a yes", text, &a)
+	}
+	return a
+}
+
 // The rule: the example of a "yes" ends with the logs, and with each labelled server as the leader of its term.
 func TestTheExampleEndsWithTheLabelledLeaders(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 4))
@@ -41,19 +57,18 @@ func TestTheExampleEndsWithTheLabelledLeaders(t *testing.T) {
 	for range slow.Count(60, 3000) {
 		text, leaders := labelledLogs(random)
 		sc := parse(t, text)
-		a, err := cluster.Possible(builtin.Code(), sc)
-		if err != nil || (a.Decision == cluster.Yes) != (a.Demo != nil) {
-			t.Fatalf("%sgot the answer %v (error %v), want an example exactly if it is yes", text, &a, err)
-		}
+		a := askPossible(t, sc, text)
 		decisions[a.Decision]++
 		if a.Demo == nil {
 			continue
 		}
 		s := play(t, builtin.Code(), a.Demo.Scenario)
 		for id, term := range leaders {
-			leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: id})
-			if !leads || !strings.Contains(a.Reason, fmt.Sprintf("S%d wins term %d ", id, term)) {
-				t.Fatalf("%swant S%d to win term %d and lead; it leads: %t, and the reason is: %s", text, id, term, leads, a.Reason)
+			if leads, actual := s.Holds(script.Fact{Kind: script.FactLeads, Server: id}); !leads {
+				t.Fatalf("%swant S%d to lead at the end of the example, but %s", text, id, actual)
+			}
+			if want := fmt.Sprintf("S%d wins term %d ", id, term); !strings.Contains(a.Reason, want) {
+				t.Fatalf("%sgot the reason %q, want %q in it", text, a.Reason, want)
 			}
 		}
 		for _, id := range script.FirstServers(sc.Config.Servers) {
@@ -64,41 +79,45 @@ func TestTheExampleEndsWithTheLabelledLeaders(t *testing.T) {
 	}
 	t.Log(decisions)
 	if decisions[cluster.Yes] == 0 || decisions[cluster.No] == 0 {
-		t.Errorf("got the decisions %v, want both yes and no", decisions)
+		t.Errorf("the random logs got the answers %v, want both yes and no tested", decisions)
 	}
 }
 
 func TestAnnotationsInPastedLogsAffectTheAnswerOrGetARemark(t *testing.T) {
 	const behind = "S1: 1\nS2: 1 2\nS3: 1 2\n"
 	for _, c := range []struct {
-		text string
-		want cluster.Decision
-		says string
+		name, text string
+		want       cluster.Decision
+		says       string
 	}{
-		{"S1: 1 1\nS2 (leader, term 2): 1 2\nS3: 1 2", cluster.Yes, "S2 wins term 2"},
-		{"S1: 1 1\nS2: 1 1\nS3 (leader, term 2): 1 1", cluster.Yes, "if S1 and S2 are in term 2"},
-		{"S1: 1 1\nS2: 1 1\nS3 (leader, term 2): 1 1", cluster.Yes, "S3 has not changed any log yet"},
-		{"S1 (leader, term 3): 1\nS2: 1 2\nS3: 1 2\ncommitted 2", cluster.No, "lacks a committed entry"},
-		{"S1 is the leader for term 3.\n" + behind, cluster.No, "impossible that S1 leads term 3"},
-		{behind + "The leader of term 3 is server 1", cluster.No, "Line 4 is read as part of S1's label"},
-		{"S1 leads T3\n" + behind, cluster.No, "impossible that S1 leads term 3"},
-		{"S1 (leader in T3): 1\nS2: 1 2\nS3: 1 2", cluster.No, "impossible that S1 leads term 3"},
-		{"Leader in T3: 1\n(a) 1 2\n(b) 1 2", cluster.No, "impossible that S1 leads term 3"},
-		{"Suppose that S1 has just been elected.\n" + behind, cluster.Yes, `answer ignores "Suppose that S1`},
-		{"S2 has crashed.\n" + behind, cluster.Yes, "begins with `crash s2`"},
-		{"S1: 1(x=1) 1(x=2)\nS2: 1(x=1) 1(x=3)\nS3: 1(x=1)", cluster.No, `At index 2, in term 1, S1 has "x=2" and S2 has "x=3"`},
-		{"servers 3\nS1: 1 (y←1) 1 (x←2)\nS2: 1 (y←2)\nS3: 1", cluster.No, "At index 1"},
-		{"S1: 1(x=1) 1(x=2)\nS2: 1(x ← 1) 2(x=3)\nS3: 1(x=1)", cluster.Yes, "Ignored"},
-		{"S1: 1(add) 1(mov)\nS2: 1(add) 1(jmp)\nS3: 1(add)", cluster.Yes, "If these are commands, Raft cannot produce the logs"},
-		{"S1: 1 1 2*\nS2: 1 1\nS3: 1", cluster.Yes, "A * beside an entry is ignored"},
-		{"servers 3\nS1: 1 **1**\nS2: 1 1\nS3: 1", cluster.Yes, "A * beside an entry is ignored"},
+		{"leader label", "S1: 1 1\nS2 (leader, term 2): 1 2\nS3: 1 2", cluster.Yes, "S2 wins term 2"},
+		{"leader needs voters in its term", "S1: 1 1\nS2: 1 1\nS3 (leader, term 2): 1 1", cluster.Yes, "if S1 and S2 are in term 2"},
+		{"leader without own entries", "S1: 1 1\nS2: 1 1\nS3 (leader, term 2): 1 1", cluster.Yes, "S3 has not changed any log yet"},
+		{"leader lacks a committed entry", "S1 (leader, term 3): 1\nS2: 1 2\nS3: 1 2\ncommitted 2", cluster.No, "lacks a committed entry"},
+		{"leader named above the logs", "S1 is the leader for term 3.\n" + behind, cluster.No, "impossible that S1 leads term 3"},
+		{"leader named below the logs", behind + "The leader of term 3 is server 1", cluster.No, "Line 4 is read as part of S1's label"},
+		{"T3 in a sentence", "S1 leads T3\n" + behind, cluster.No, "impossible that S1 leads term 3"},
+		{"T3 in a label", "S1 (leader in T3): 1\nS2: 1 2\nS3: 1 2", cluster.No, "impossible that S1 leads term 3"},
+		{"leader's row without a server", "Leader in T3: 1\n(a) 1 2\n(b) 1 2", cluster.No, "impossible that S1 leads term 3"},
+		{"unrecognised sentence", "Suppose that S1 has just been elected.\n" + behind, cluster.Yes, `answer ignores "Suppose that S1`},
+		{"crash in a sentence", "S2 has crashed.\n" + behind, cluster.Yes, "begins with `crash s2`"},
+		{"conflicting commands", "S1: 1(x=1) 1(x=2)\nS2: 1(x=1) 1(x=3)\nS3: 1(x=1)", cluster.No, `At index 2, in term 1, S1 has "x=2" and S2 has "x=3"`},
+		{"conflicting commands with arrows", "servers 3\nS1: 1 (y←1) 1 (x←2)\nS2: 1 (y←2)\nS3: 1", cluster.No, "At index 1"},
+		{"consistent commands", "S1: 1(x=1) 1(x=2)\nS2: 1(x ← 1) 2(x=3)\nS3: 1(x=1)", cluster.Yes, "Ignored"},
+		{"words that may be commands", "S1: 1(add) 1(mov)\nS2: 1(add) 1(jmp)\nS3: 1(add)", cluster.Yes, "If these are commands, Raft cannot produce the logs"},
+		{"starred entry", "S1: 1 1 2*\nS2: 1 1\nS3: 1", cluster.Yes, "A * beside an entry is ignored"},
+		{"bold entry", "servers 3\nS1: 1 **1**\nS2: 1 1\nS3: 1", cluster.Yes, "A * beside an entry is ignored"},
 	} {
-		sc := parse(t, c.text)
-		a, err := cluster.Possible(builtin.Code(), sc)
-		said := a.Reason + " " + strings.Join(sc.Remarks(), " ")
-		expect.Equal(t, fmt.Sprintf("%q: error", c.text), err, nil)
-		expect.Equal(t, fmt.Sprintf("%q: decision", c.text), a.Decision, c.want)
-		expect.Contains(t, fmt.Sprintf("%q: reason and remarks", c.text), said, c.says)
+		t.Run(c.name, func(t *testing.T) {
+			sc := parse(t, c.text)
+			a, err := cluster.Possible(builtin.Code(), sc)
+			if err != nil {
+				t.Fatalf("asking whether %q is possible: %v", c.text, err)
+			}
+			said := a.Reason + " " + strings.Join(sc.Remarks(), " ")
+			expect.Equal(t, fmt.Sprintf("whether %q is possible", c.text), a.Decision, c.want)
+			expect.Contains(t, fmt.Sprintf("the reason and remarks for %q", c.text), said, c.says)
+		})
 	}
 }
 
@@ -110,8 +129,8 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	if leads, actual := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2}); !leads {
 		t.Errorf("want S2 to lead in place of the crashed S1, but %s", actual)
 	}
-	if expect.Len(t, "steps that the label adds", sc.Steps, 1) {
-		expect.Equal(t, "the step that the label adds", sc.Steps[0].Action.String(), "crash s1")
+	if expect.Len(t, "steps that the label (crashed) adds", sc.Steps, 1) {
+		expect.Equal(t, "the step that the label (crashed) adds", sc.Steps[0].Action.String(), "crash s1")
 	}
 	pasted, err := script.ReadLogs(rows)
 	if err != nil {

@@ -104,14 +104,30 @@ func checkRun(t *testing.T, g script.Given, o script.Origin) {
 	for _, r := range o.Run {
 		base, end, votes := logs[r.Leader-1], digits(r.Logs[r.Leader-1]), 0
 		added, ok := strings.CutPrefix(end, base)
-		ok = ok && r.Term > term && o.Terms[r.Leader-1] >= r.Term && strings.Trim(added, digits([]raft.Term{r.Term})) == ""
+		switch {
+		case r.Term <= term:
+			t.Fatalf("%sthe example has term %d after term %d, want rising terms: %+v", g, r.Term, term, o.Run)
+		case o.Terms[r.Leader-1] < r.Term:
+			t.Fatalf("%sS%d leads term %d of the example, but ends in the earlier term %d: %+v", g, r.Leader, r.Term, o.Terms[r.Leader-1], o.Run)
+		case !ok:
+			t.Fatalf("%sthe leader of term %d changes its log's terms from %q to %q, want only appends: %+v", g, r.Term, base, end, o.Run)
+		case strings.Trim(added, digits([]raft.Term{r.Term})) != "":
+			t.Fatalf("%sthe leader of term %d appends entries of the terms %q, want only its own term: %+v", g, r.Term, added, o.Run)
+		}
 		var stored []int
 		for i, old := range logs {
 			if o.Terms[i] >= r.Term && !newer(old, base) {
 				votes++
 			}
 			if logs[i] = digits(r.Logs[i]); logs[i] != old {
-				ok = ok && o.Terms[i] >= r.Term && strings.HasPrefix(end, logs[i]) && !strings.HasPrefix(old, logs[i])
+				switch {
+				case o.Terms[i] < r.Term:
+					t.Fatalf("%sS%d's log changes in term %d, but it ends in the earlier term %d: %+v", g, i+1, r.Term, o.Terms[i], o.Run)
+				case !strings.HasPrefix(end, logs[i]):
+					t.Fatalf("%sin term %d, S%d's log gets the terms %q, want a prefix of the leader's %q: %+v", g, r.Term, i+1, logs[i], end, o.Run)
+				case strings.HasPrefix(old, logs[i]):
+					t.Fatalf("%sin term %d, S%d truncates its log from %q to %q, want that only for a conflict: %+v", g, r.Term, i+1, old, logs[i], o.Run)
+				}
 				stored = append(stored, len(logs[i]))
 			}
 		}
@@ -119,20 +135,20 @@ func checkRun(t *testing.T, g script.Given, o script.Origin) {
 		if i := len(stored) - raft.Quorum(len(logs)); i >= 0 && stored[i] > len(base) {
 			committed = max(committed, stored[i])
 		}
-		if term = r.Term; !ok || 2*votes <= len(logs) {
-			t.Fatalf("%sterm %d of the example has %d votes, and legal log changes: %t; want a majority and true: %v", g, term, votes, ok, o.Run)
+		if term = r.Term; 2*votes <= len(logs) {
+			t.Fatalf("%sthe example's leader of term %d can get %d of %d votes, want a majority: %+v", g, term, votes, len(logs), o.Run)
 		}
 	}
 	if committed < int(g.Committed) {
-		t.Fatalf("%sthe run commits up to %d, want at least %d: %v", g, committed, g.Committed, o)
+		t.Fatalf("%sthe run commits up to index %d, want at least %d; example: %+v", g, committed, g.Committed, o)
 	}
 	for i, log := range logs {
 		id := raft.ID(i + 1)
 		if want := digits(g.Log(id)); log != want {
-			t.Fatalf("%s%v ends with the log %q, want %q: %v", g, id, log, want, o)
+			t.Fatalf("%s%v ends with entries of the terms %q, want %q; example: %+v", g, id, log, want, o)
 		}
 		if len(g.Terms) > 0 && o.Terms[i] != g.Term(id) {
-			t.Fatalf("%s%v ends in term %d, want %d: %v", g, id, o.Terms[i], g.Term(id), o)
+			t.Fatalf("%s%v ends in term %d, want %d; example: %+v", g, id, o.Terms[i], g.Term(id), o)
 		}
 	}
 }
@@ -154,47 +170,50 @@ var oneIn = flag.Int("one-in", 20, "check one in so many of the 575,757 pictures
 func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 	slow.Test(t, "searches all small clusters")
 	for n := 1; n <= slow.Count(3, 5); n++ {
-		reachable := []map[string]bool{{key(make([]string, n)): true}}
-		for term := 1; term <= 4+min(2, 5-n); term++ {
-			reachable = append(reachable, nextTerm(reachable[term-1], term, 3))
-		}
-		var pictures, withDefault, withAny int
-		var longest time.Duration
-		var slowest string
-		random := rand.New(rand.NewPCG(1, 1))
-		eachPicture(n, func(logs []string) {
-			if n == 5 && random.IntN(*oneIn) > 0 {
-				return
+		t.Run(fmt.Sprint(n, " servers"), func(t *testing.T) {
+			reachable := []map[string]bool{{key(make([]string, n)): true}}
+			for term := 1; term <= 4+min(2, 5-n); term++ {
+				reachable = append(reachable, nextTerm(reachable[term-1], term, 3))
 			}
-			sc, start := scenarioOf(logs), time.Now()
-			free, highest := originOf(t, sc), sc.Config.Given.Term(1)
-			if d := time.Since(start); d > longest {
-				longest, slowest = d, key(logs)
-			}
-			sc.Config.Given.Terms = map[raft.ID]raft.Term{1: highest}
-			fixed := free
-			if !free.Impossible || n <= 3 {
-				fixed = originOf(t, sc)
-			}
-			// A "yes" has a checked run, so it may need more terms than the exhaustive search has.
-			if want := reachable[highest][key(logs)]; fixed.Possible != want || fixed.Impossible == want {
-				t.Errorf("logs %s with the default terms: got %+v, want Possible %t and Impossible %t", key(logs), fixed, want, !want)
-			}
-			if free.Possible == free.Impossible {
-				t.Errorf("logs %s with any terms: got %+v, want either Possible or Impossible", key(logs), free)
-			}
-			if !free.Possible && reachable[len(reachable)-1][key(logs)] {
-				t.Errorf("logs %s with any terms: got %+v, want Possible, since the search reaches it", key(logs), free)
-			}
-			if pictures++; fixed.Possible {
-				withDefault++
-			}
-			if free.Possible {
-				withAny++
-			}
+			var pictures, withDefault, withAny int
+			var longest time.Duration
+			var slowest string
+			random := rand.New(rand.NewPCG(1, 1))
+			eachPicture(n, func(logs []string) {
+				if n == 5 && random.IntN(*oneIn) > 0 {
+					return
+				}
+				sc, start := scenarioOf(logs), time.Now()
+				free, highest := originOf(t, sc), sc.Config.Given.Term(1)
+				if d := time.Since(start); d > longest {
+					longest, slowest = d, key(logs)
+				}
+				sc.Config.Given.Terms = map[raft.ID]raft.Term{1: highest}
+				fixed := free
+				if !free.Impossible || n <= 3 {
+					fixed = originOf(t, sc)
+				}
+				// A "yes" has a checked run, so it may need more terms than the exhaustive search has.
+				if want := reachable[highest][key(logs)]; fixed.Possible != want || fixed.Impossible == want {
+					t.Errorf("%sgot Possible %t and Impossible %t (%s), want %t and %t, as the exhaustive search finds",
+						sc.Config.Given, fixed.Possible, fixed.Impossible, fixed.Reason, want, !want)
+				}
+				if free.Possible == free.Impossible {
+					t.Errorf("%swith any current terms, Possible and Impossible are both %t (%s), want exactly one", scenarioOf(logs).Config.Given, free.Possible, free.Reason)
+				}
+				if !free.Possible && reachable[len(reachable)-1][key(logs)] {
+					t.Errorf("%swith any current terms: got %q, want Possible, since the search reaches these logs", scenarioOf(logs).Config.Given, free.Reason)
+				}
+				if pictures++; fixed.Possible {
+					withDefault++
+				}
+				if free.Possible {
+					withAny++
+				}
+			})
+			t.Logf("%d servers: %d sets of logs, %d possible with the default terms, %d with any; slowest: %s in %v",
+				n, pictures, withDefault, withAny, slowest, longest)
 		})
-		t.Logf("%d servers: %d pictures, %d possible with the default terms, %d with any; slowest: %s in %v",
-			n, pictures, withDefault, withAny, slowest, longest)
 	}
 }
 
@@ -245,7 +264,7 @@ func TestRandomRunsAreNeverImpossible(t *testing.T) {
 		}
 	}
 	if t.Logf("%d of %d are not decided", undecided, runs); undecided > runs/20 {
-		t.Errorf("%d runs are not decided, want at most %d", undecided, runs/20)
+		t.Errorf("Origin leaves the logs of %d of %d runs undecided, want at most 5%%", undecided, runs)
 	}
 }
 
@@ -255,7 +274,7 @@ var hardPictures = []string{"1/2/111/113/144", "111/113/14/144/222", "111/111/12
 func TestTheHardestImpossibleLogsAreProvedImpossible(t *testing.T) {
 	for _, picture := range hardPictures {
 		if o := originOf(t, scenarioOf(strings.Split(picture, "/"))); !o.Impossible {
-			t.Errorf("logs %s: want Impossible, got: %s", picture, o.Reason)
+			t.Errorf("logs %s (a digit is an entry's term, and / separates servers): want Impossible, got: %s", picture, o.Reason)
 		}
 	}
 }
@@ -277,13 +296,13 @@ var figures = []string{
 	"12/12/1/1/1", "12/12/1/1/13", "124/12/12/1/13", "13/13/13/13/13", "124/124/124/1/13",
 }
 
-func TestFiguresArePossibleInAnyOrder(t *testing.T) {
+func TestLogsOfFigures7And8ArePossibleInAnyOrder(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for _, figure := range figures {
 		logs := strings.Split(figure, "/")
 		for range slow.Count(10, 200) {
 			if o := originOf(t, scenarioOf(logs)); !o.Possible {
-				t.Fatalf("logs %v: want Possible, got: %s", logs, o.Reason)
+				t.Fatalf("logs %q (a digit is an entry's term): want Possible, got: %s", logs, o.Reason)
 			}
 			random.Shuffle(len(logs), func(i, k int) { logs[i], logs[k] = logs[k], logs[i] })
 		}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/slow"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
@@ -25,17 +24,15 @@ func TestASavedExampleReplaysToTheGivenLogs(t *testing.T) {
 	replayed := 0
 	for _, picture := range pictures {
 		sc := scenarioOf(strings.Split(picture, "/"))
-		a, err := cluster.Possible(builtin.Code(), sc)
-		if err != nil || (a.Decision == cluster.Yes) != (a.Demo != nil) {
-			t.Fatalf("logs %s: got the answer %v (error %v), want an example exactly if it is yes", picture, &a, err)
-		}
+		logs := header(picture)
+		a := askPossible(t, sc, logs)
 		if a.Demo == nil {
 			continue
 		}
 		replayed++
 		var file strings.Builder
 		if _, err := a.Demo.Scenario.WriteTo(&file); err != nil {
-			t.Fatalf("logs %s: saving the example: %v", picture, err)
+			t.Fatalf("%ssaving the example of these logs: %v", logs, err)
 		}
 		s := play(t, builtin.Code(), parse(t, file.String()))
 		for _, id := range script.FirstServers(sc.Config.Servers) {
@@ -45,10 +42,10 @@ func TestASavedExampleReplaysToTheGivenLogs(t *testing.T) {
 				log = append(log, term)
 			}
 			if want := sc.Config.Given.Log(id); !slices.Equal(log, want) {
-				t.Fatalf("logs %s: %v ends the example with the log %v, want %v", picture, id, log, want)
+				t.Fatalf("%s%v ends with entries of the terms %v, want %v; the example:\n%s", logs, id, log, want, &file)
 			}
 			if found := s.Judge().Violations(); len(found) > 0 {
-				t.Fatalf("logs %s: the example has the violations %v, want none", picture, found)
+				t.Fatalf("%sgot the violations %+v, want none; the example:\n%s", logs, found, &file)
 			}
 		}
 	}

@@ -19,10 +19,10 @@ import (
 // jobs runs the commands of the installed program, mainly those that build something.
 func (r *rig) jobs(module string) {
 	r.t.Helper()
-	expect.Contains(r.t, "the output of run", r.raftarium(0, "run", "--for", "1s"), "digest")
+	expect.Contains(r.t, "the output of raftarium run", r.raftarium(0, "run", "--for", "1s"), "digest")
 	r.raftarium(0, "hunt", "--seeds", "3")
 	alice := r.submission()
-	expect.Contains(r.t, "the output of grade", r.raftarium(0, "grade", "--exercise", "01-election", alice), "alice, 30 of 30 points")
+	expect.Contains(r.t, "the grade of the reference solution", r.raftarium(0, "grade", "--exercise", "01-election", alice), "alice, 30 of 30 points")
 	handout := r.path("handout")
 	r.raftarium(0, "handout", "--with", "1", handout)
 	if got := gotool.Name(handout); got != module {
@@ -41,8 +41,8 @@ func (r *rig) servePage() string {
 	cmd.Env = slices.Concat(r.env, r.settings)
 	cmd.Stderr = r.t.Output()
 	out, err := cmd.StdoutPipe()
-	r.ok(err)
-	r.ok(cmd.Start())
+	r.ok("piping the output of raftarium web", err)
+	r.ok("starting raftarium web", cmd.Start())
 	r.t.Cleanup(func() {
 		cancel()
 		_ = cmd.Wait() // the process was killed
@@ -58,9 +58,12 @@ func (r *rig) servePage() string {
 	}
 	page := r.get(url)
 	if !strings.Contains(string(page), `<img alt="" src="data:`) {
-		r.t.Error("the page has no poster, want an inline image")
+		r.t.Error(`the page of raftarium web has no poster, want an inline image: <img alt="" src="data:...`)
 	}
 	wasm := regexp.MustCompile(`raftarium\.[0-9a-f]+\.wasm`).Find(page)
+	if wasm == nil {
+		r.t.Fatal("the page of raftarium web names no program, want raftarium.HASH.wasm in it")
+	}
 	if program := r.get(url + string(wasm)); !strings.HasPrefix(string(program), "\x00asm") {
 		r.t.Errorf("the page's program %q starts with %.20q, want the WebAssembly header", wasm, program)
 	}
@@ -71,10 +74,10 @@ func (r *rig) servePage() string {
 func (r *rig) get(url string) []byte {
 	r.t.Helper()
 	res, err := http.Get(url)
-	r.ok(err)
+	r.ok("requesting a file from raftarium web", err)
 	defer res.Body.Close()
 	text, err := io.ReadAll(res.Body)
-	r.ok(err)
+	r.ok("reading the body of "+url, err)
 	if res.StatusCode != http.StatusOK {
 		r.t.Errorf("GET %s: got %s, want 200 OK", url, res.Status)
 	}

@@ -33,7 +33,7 @@ func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 	clone := r.path("clone")
 	r.copy(clone)
 	r.run(0, clone, "go", "install", "./cmd/raftarium")
-	r.ok(os.RemoveAll(clone))
+	r.ok("deleting the checkout after go install", os.RemoveAll(clone))
 
 	r.write(r.path("go.work"), []byte("go 1.20\n\nuse ./elsewhere\n"))
 	r.write(r.path("settings"), []byte("GOAMD64=v4\nGOEXPERIMENT=nonsense\nGOFLAGS=-tags=nonsense\nGOWASM=nonsense\nGO111MODULE=off\n"))
@@ -43,13 +43,13 @@ func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 	}
 	r.jobs(gotool.Module())
 	if page := r.get(r.servePage() + "manual/tutorial.html"); !strings.Contains(string(page), "<h1") {
-		t.Errorf("the tutorial has no heading:\n%s", page)
+		t.Errorf("want an <h1> heading in the served manual/tutorial.html, got:\n%s", page)
 	}
 	r.window()
 
 	// Without modules and without a network, the message contains the reason.
 	r.settings = append(r.settings, "GOMODCACHE="+r.path("modules"), "GOPROXY=off")
 	for _, args := range [][]string{{"grade", "--exercise", "01-election", r.path("class", "alice")}, {"web", "--no-open", "--addr", "127.0.0.1:0"}} {
-		expect.Contains(t, "the output of "+args[0]+" without modules", r.raftarium(1, args...), "could not download a module")
+		expect.Contains(t, "the output of raftarium "+args[0]+" with an empty module cache and GOPROXY=off", r.raftarium(1, args...), "could not download a module")
 	}
 }

@@ -76,7 +76,8 @@ func (r *rig) runWith(env []string, status int, dir, program string, args ...str
 	cmd.Stdout, cmd.Stderr = &out, &out
 	err := cmd.Run()
 	if cmd.ProcessState == nil || cmd.ProcessState.ExitCode() != status {
-		r.t.Fatalf("%s %s: got the error %v, want exit status %d\n%s", filepath.Base(program), strings.Join(args, " "), err, status, out.String())
+		r.t.Fatalf("%s %s: got exit status %d (error: %v), want %d; output:\n%s",
+			filepath.Base(program), strings.Join(args, " "), cmd.ProcessState.ExitCode(), err, status, out.String())
 	}
 	return out.String()
 }
@@ -89,27 +90,27 @@ func (r *rig) raftarium(status int, args ...string) string {
 		name += ".exe"
 	}
 	empty := r.path("empty")
-	r.ok(os.MkdirAll(empty, 0o755))
+	r.ok("creating an empty working folder", os.MkdirAll(empty, 0o755))
 	return r.runWith(slices.Concat(r.env, r.settings), status, empty, name, args...)
 }
 
-func (r *rig) ok(err error) {
+func (r *rig) ok(step string, err error) {
 	r.t.Helper()
 	if err != nil {
-		r.t.Fatal(err)
+		r.t.Fatalf("%s: %v", step, err)
 	}
 }
 
 func (r *rig) write(name string, text []byte) {
 	r.t.Helper()
-	r.ok(os.MkdirAll(filepath.Dir(name), 0o755))
-	r.ok(os.WriteFile(name, text, 0o644))
+	r.ok("creating a fixture's folder", os.MkdirAll(filepath.Dir(name), 0o755))
+	r.ok("writing a fixture", os.WriteFile(name, text, 0o644))
 }
 
 // copy copies the files of the checkout to a folder, without git's own.
 func (r *rig) copy(dir string) {
 	r.t.Helper()
-	r.ok(fs.WalkDir(os.DirFS(top), ".", func(name string, d fs.DirEntry, err error) error {
+	r.ok("copying the checkout", fs.WalkDir(os.DirFS(top), ".", func(name string, d fs.DirEntry, err error) error {
 		hidden := name != "." && name != ".ci" && strings.ContainsAny(path.Base(name)[:1], "._")
 		switch {
 		case err != nil:
@@ -142,7 +143,7 @@ func renamed(t *testing.T, text []byte, old, module string) []byte {
 	for _, imp := range slices.Backward(f.Imports) {
 		path, err := strconv.Unquote(imp.Path.Value)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("unquoting the import %s: %v", imp.Path.Value, err)
 		}
 		if below, ours := strings.CutPrefix(path+"/", old+"/"); ours {
 			start, end := set.Position(imp.Path.Pos()).Offset, set.Position(imp.Path.End()).Offset

@@ -45,15 +45,15 @@ func (r *rig) site() {
 		r.t.Errorf("the site lacks the manual: %v", err)
 	}
 	page, err := os.ReadFile(filepath.Join(dir, "index.html"))
-	r.ok(err)
+	r.ok("reading the page that web --out wrote", err)
 	if !strings.Contains(string(page), `<img alt="" src="data:`) {
-		r.t.Error("the page has no poster, want an inline image")
+		r.t.Error(`the site's index.html has no poster, want an inline image: <img alt="" src="data:...`)
 	}
 	if !strings.Contains(string(page), `"og:image" content="https://example.org/raft/preview.`) {
 		r.t.Error("index.html has no og:image below the --url https://example.org/raft, want one")
 	}
 	if list, err := filepath.Glob(filepath.Join(dir, "raftarium.*.wasm")); err != nil || len(list) != 1 {
-		r.t.Errorf("the site has the programs %v (error %v), want one", list, err)
+		r.t.Errorf("the site has the WebAssembly files %v (error %v), want one", list, err)
 	}
 }
 
@@ -64,17 +64,18 @@ func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
 	for range 2 { // a repeated release is no error
 		r.run(0, repository, "bash", ".ci/tag", version, address)
 	}
-	expect.Equal(t, "the branch and the tag's parent", r.run(0, repository, "git", "rev-parse", "HEAD", version+"^"), head+head)
+	expect.Equal(t, "HEAD, which tagging must not move", r.run(0, repository, "git", "rev-parse", "HEAD"), head)
+	expect.Equal(t, "the tag's parent, which must be HEAD", r.run(0, repository, "git", "rev-parse", version+"^"), head)
 	expect.Equal(t, "the branch's module after tagging", gotool.Name(repository), gotool.Module())
 	r.commit(repository)
-	for _, c := range []struct{ version, address, want string }{
-		{version, address, "choose a new version"},
-		{"v1.2", address, "not of the form v1.2.3"},
-		{"v2.0.0", address, "should be v0 or v1"},
-		{"v1.0.0", "https://" + address, "malformed module path"},
+	for _, c := range []struct{ name, version, address, want string }{
+		{"a version that another commit has", version, address, "choose a new version"},
+		{"no patch number", "v1.2", address, "not of the form v1.2.3"},
+		{"v2 without /v2 in the address", "v2.0.0", address, "should be v0 or v1"},
+		{"a URL as the address", "v1.0.0", "https://" + address, "malformed module path"},
 	} {
 		if out := r.run(2, repository, "bash", ".ci/tag", c.version, c.address); !strings.Contains(out, c.want) {
-			t.Errorf("tag %s %s: want %q in:\n%s", c.version, c.address, c.want, out)
+			t.Errorf(".ci/tag with %s (%s %s): want %q in the error, got:\n%s", c.name, c.version, c.address, c.want, out)
 		}
 	}
 
@@ -94,7 +95,7 @@ func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
 	}
 	snippet := goTest.FindStringSubmatch(readme)
 	if snippet == nil {
-		t.Fatal("the README has no Go test")
+		t.Fatal("the tag's README has no example test, want a Go block with an import and a Test function")
 	}
 	mine := r.path("mine")
 	r.write(filepath.Join(mine, "mine_test.go"), []byte("package mine\nimport \"testing\"\n"+snippet[1]))
@@ -102,12 +103,12 @@ func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
 	r.run(0, mine, "go", "get", address+"/tests/sim@latest")
 	r.run(0, mine, "go", "test", "-vet=off")
 
-	r.ok(os.RemoveAll(repository))
+	r.ok("deleting the repository after go install", os.RemoveAll(repository))
 	expect.Contains(t, "the output of --version", r.raftarium(0, "--version"), version)
 	r.jobs(address)
 	// try needs the whole interface, which go install has compiled in the same folder.
-	expect.Contains(t, "the output of try", r.raftarium(0, "try", r.path("class", "alice"), "01-election", "check"), "30 of 30 points")
+	expect.Contains(t, "the output of raftarium try for the reference solution", r.raftarium(0, "try", r.path("class", "alice"), "01-election", "check"), "30 of 30 points")
 	r.site()
-	r.ok(os.CopyFS(r.path("lab"), os.DirFS(filepath.Join(top, "cmd", "raftarium", "internal", "mitlab", "testdata", "small"))))
+	r.ok("copying the sample MIT lab", os.CopyFS(r.path("lab"), os.DirFS(filepath.Join(top, "cmd", "raftarium", "internal", "mitlab", "testdata", "small"))))
 	r.raftarium(0, "lab", r.path("lab"), "--test", "election", "--seed", "1", "--time", "4m")
 }

@@ -81,7 +81,7 @@ func TestCatchUpUsesASlowLinkWell(t *testing.T) {
 			change(sc)
 			sent, distinct, took := catchUp(t, sc)
 			ideal := sc.Config.Bandwidth.Time(distinct)
-			t.Logf("%d bytes for %d, in %v for %v", sent, distinct, took, ideal)
+			t.Logf("S3 received %d bytes and needed %d; it took %v, and the ideal is %v", sent, distinct, took, ideal)
 			if distinct < 10_000 {
 				t.Errorf("S3 needed %d bytes, want at least 10000 for a meaningful test", distinct)
 			}
@@ -89,7 +89,7 @@ func TestCatchUpUsesASlowLinkWell(t *testing.T) {
 				t.Errorf("S3 received %d bytes, want at most 1.2 times the %d that it needed", sent, distinct)
 			}
 			if took > ideal*13/10 {
-				t.Errorf("S3 caught up in %v, want at most 1.3 times the ideal %v", took, ideal)
+				t.Errorf("S3 caught up in %v, want at most 1.3 times the %v that the link needs for %d bytes", took, ideal, distinct)
 			}
 		})
 	}
@@ -97,11 +97,11 @@ func TestCatchUpUsesASlowLinkWell(t *testing.T) {
 
 func TestRepeatedChunksCollapseATransfer(t *testing.T) {
 	sc := load(t, bandwidthSample)
-	expect.Equal(t, "the sample's format", sc.Format(), 5)
+	expect.Equal(t, "the file format version of format5-bandwidth.txt", sc.Format(), 5)
 	passes(t, builtin.Code(), sc, check.Yes)
 	sc.Config.Without = []string{"repeat-only-lost-chunks"}
 	if v := play(t, builtin.Code(), sc).Final(); v.Progress != check.No {
-		t.Errorf("without repeat-only-lost-chunks: got %+v, want a violation of progress", v)
+		t.Errorf("without the rule repeat-only-lost-chunks: got %s, want a violation of progress", summary(v))
 	}
 }
 
@@ -120,6 +120,6 @@ at 0s timeout s1
 at 9s restart s3
 at 9.1s crash s2`)
 	if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
-		t.Errorf("got %+v, want no violation", v)
+		t.Errorf("while commits wait for S3's snapshot on a 50 kbit/s link: got %s, want no violation", summary(v))
 	}
 }

@@ -5,15 +5,43 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 )
+
+// summary describes a verdict for the message of a failure.
+func summary(v check.Verdict) string {
+	text := "progress " + string(v.Progress)
+	if v.Stall != "" {
+		text += " (" + v.Stall + ")"
+	}
+	for _, found := range v.Violations {
+		text += fmt.Sprintf(" and a violation of %s at %v (%s)", found.Property, found.At, found.Text)
+	}
+	if v.Linearizable == check.No {
+		text += " in a run that isn't linearizable"
+	}
+	return text
+}
+
+// wantProgressWithCause checks the verdict on progress, and that its explanation contains cause.
+func wantProgressWithCause(t *testing.T, v check.Verdict, want check.Answer, cause string) {
+	t.Helper()
+	switch {
+	case v.Progress != want:
+		t.Errorf("got %s, want progress %s", summary(v), want)
+	case want == check.No:
+		expect.Contains(t, "the first violation", v.Violations[0].Text, cause)
+	default:
+		expect.Contains(t, "the explanation of the wait", v.Stall, cause)
+	}
+}
 
 func TestRunsNearTheTimeLimitsGetTheRightVerdictOnProgress(t *testing.T) {
 	for name, progress := range map[string]check.Answer{
@@ -38,19 +66,17 @@ func TestUnjudgedWaitNamesOnlyABoundThatApplied(t *testing.T) {
 		start  = "servers 5\nclients 1\nworkload none\nat 0s timeout s1\nat 100ms put c1 x a\n"
 		outage = "without yield-when-stalled\n" + start + "at 1s disk s2 2s\nat 1s disk s1 1h\nat 1s cut s1 s4\nat 1s cut s1 s5\nat 1s put c1 x b\n"
 	)
-	for scenario, want := range map[string]string{
-		"for 22s\n" + outage + "at 20s crash s1": "from 1s to 20.186s: a majority with these links and disks usually needs at most 4.5s, and 3.9s to replace a leader whose writes hang",
+	for _, c := range []struct{ name, scenario, want string }{
+		{"the leader's writes hang", "for 22s\n" + outage + "at 20s crash s1", "from 1s to 20.186s: a majority with these links and disks usually needs at most 4.5s, and 3.9s to replace a leader whose writes hang"},
 		// For a moment, the majority may need hours.
-		"for 22s\n" + outage + "at 2s disk s3 s4 s5 1h\nat 2.1s disk s3 s4 s5 200us\nat 20s crash s1": "from 1s to 20.186s: a majority with these links and disks usually needs less time",
-		"for 3s\nelection 2s..4s\n" + start + "at 1s crash s1\nat 1s put c1 x b":                      "with these settings it may wait 43s after the last fault",
-		"for 7.1s\n" + start + "at 1s crash s1 s2 s3 s4 s5\nat 1s put c1 x b\nat 7s restart all":      "from 1s to 7.1s: no majority is healthy and connected",
-
-		"for 7s\nwithout retry-elsewhere\n" + start + "at 1s crash all\nat 1s put c1 x b\nat 3s restart s2 s3 s4 s5\nat 4.5s cut s1 s2\nat 6s cut s1 s3": "from 1s to 7s: its time limit of 5.5s only started at 6",
+		{"the majority's disks hang briefly", "for 22s\n" + outage + "at 2s disk s3 s4 s5 1h\nat 2.1s disk s3 s4 s5 200us\nat 20s crash s1", "from 1s to 20.186s: a majority with these links and disks usually needs less time"},
+		{"long election timeouts", "for 3s\nelection 2s..4s\n" + start + "at 1s crash s1\nat 1s put c1 x b", "with these settings it may wait 43s after the last fault"},
+		{"all servers are down", "for 7.1s\n" + start + "at 1s crash s1 s2 s3 s4 s5\nat 1s put c1 x b\nat 7s restart all", "from 1s to 7.1s: no majority is healthy and connected"},
+		{"later faults restart the limit", "for 7s\nwithout retry-elsewhere\n" + start + "at 1s crash all\nat 1s put c1 x b\nat 3s restart s2 s3 s4 s5\nat 4.5s cut s1 s2\nat 6s cut s1 s3", "from 1s to 7s: its time limit of 5.5s only started at 6"},
 	} {
-		v := play(t, builtin.Code(), parse(t, scenario)).Final()
-		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) {
-			t.Errorf("%s\ngot %+v, want the progress Unknown, with %q in the stall", scenario, v, want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			wantProgressWithCause(t, play(t, builtin.Code(), parse(t, c.scenario)).Final(), check.Unknown, c.want)
+		})
 	}
 }
 
@@ -181,8 +207,10 @@ func TestExtraFaultsDoNotTurnALongWaitIntoConfirmedProgress(t *testing.T) {
 	for seed := range uint64(runs) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		o := drawOutage(r)
-		if v, waited := o.run(t); !waited || v.Progress == check.Yes {
-			t.Fatalf("%sthe client waited: %t, verdict %+v; want a wait, and a progress other than Yes", &o, waited, v)
+		if v, waited := o.run(t); !waited {
+			t.Fatalf("seed %d, before adding faults: C1 isn't waiting at %v, want it to wait for the whole outage:\n%s", seed, o.to, &o)
+		} else if v.Progress == check.Yes {
+			t.Fatalf("seed %d, before adding faults: got progress yes despite a long wait, want no or unknown:\n%s", seed, &o)
 		}
 		if seed%3 == 0 {
 			o.addFault(r)
@@ -198,7 +226,7 @@ func TestExtraFaultsDoNotTurnALongWaitIntoConfirmedProgress(t *testing.T) {
 		}
 		compared++
 		if v.Progress == check.Yes {
-			t.Errorf("seed %d: got the progress Yes despite a long wait, want No or Unknown:\n%s", seed, &o)
+			t.Errorf("seed %d: got progress yes although C1 waited for %v, want no or unknown:\n%s", seed, o.to-o.from, &o)
 		}
 	}
 	if compared < runs*2/3 {
@@ -207,21 +235,23 @@ func TestExtraFaultsDoNotTurnALongWaitIntoConfirmedProgress(t *testing.T) {
 }
 
 // The limit for Yes must leave a correct leader enough time for slow links and disks.
-func TestSlowButWorkingClusterGetsYes(t *testing.T) {
+func TestSlowButWorkingClusterHasItsProgressConfirmed(t *testing.T) {
 	for seed := range uint64(slow.Count(5, 100)) {
-		r := rand.New(rand.NewPCG(seed, 3))
-		disk := pick(r, "200us", "100ms", "700ms", "1500ms")
-		link := pick(r, "10ms", "40ms", "100ms")
-		client := pick(r, "10ms", "500ms", "2s", "5s")
-		text := fmt.Sprintf("servers 3\nclients 2\nworkload none\nseed %d\nfor 45s\nat 0s timeout s1\n", seed)
-		text += fmt.Sprintf("at 1s disk all %s\nat 1s latency s1 s2 %s\nat 1s latency s1 s3 %[2]s\n", disk, link)
-		for id := 1; id <= 3; id++ {
-			text += fmt.Sprintf("at 1s latency c1 s%d %s\n", id, client)
-		}
-		text += "at 2s put c2 x a\nat 2s put c1 x b\n"
-		if v := play(t, builtin.Code(), parse(t, text)).Final(); v.Progress != check.Yes {
-			t.Errorf("%sgot %+v, want the progress Yes", text, v)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 3))
+			disk := pick(r, "200us", "100ms", "700ms", "1500ms")
+			link := pick(r, "10ms", "40ms", "100ms")
+			client := pick(r, "10ms", "500ms", "2s", "5s")
+			text := fmt.Sprintf("servers 3\nclients 2\nworkload none\nseed %d\nfor 45s\nat 0s timeout s1\n", seed)
+			text += fmt.Sprintf("at 1s disk all %s\nat 1s latency s1 s2 %s\nat 1s latency s1 s3 %[2]s\n", disk, link)
+			for id := 1; id <= 3; id++ {
+				text += fmt.Sprintf("at 1s latency c1 s%d %s\n", id, client)
+			}
+			text += "at 2s put c2 x a\nat 2s put c1 x b\n"
+			if v := play(t, builtin.Code(), parse(t, text)).Final(); v.Progress != check.Yes {
+				t.Errorf("%sgot %s, want progress yes", text, summary(v))
+			}
+		})
 	}
 }
 
@@ -243,17 +273,14 @@ func TestUnknownProgressNamesTheCauseOfTheWait(t *testing.T) {
 		"slow-election.txt":               "for S3, S4 and S5 while messages take up to 10ms, and durable writes up to 600ms",
 		"result-between-checks.txt":       "from 901ms to 4.19",
 	} {
-		v := play(t, builtin.Code(), load(t, "bounds/"+name)).Final()
-		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) {
-			t.Errorf("%s: got %+v, want the progress Unknown, with %q in the stall", name, v, want)
-		}
+		t.Run(name, func(t *testing.T) {
+			wantProgressWithCause(t, play(t, builtin.Code(), load(t, "bounds/"+name)).Final(), check.Unknown, want)
+		})
 	}
 }
 
 func TestMajorityInAViolationHasNoLearner(t *testing.T) {
 	sc := load(t, "bounds/outage-beside-a-learner.txt")
 	v := play(t, builtin.Code(), sc).Final()
-	if v.Progress != check.No || !strings.Contains(v.Violations[0].Text, "majority (S3, S4 and S5)") {
-		t.Errorf("got %+v, want a violation of progress that names the majority S3, S4 and S5", v)
-	}
+	wantProgressWithCause(t, v, check.No, "majority (S3, S4 and S5)")
 }

@@ -45,7 +45,7 @@ func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
 		correct := reference()
 		correct.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsMembership}
 		if v := play(t, correct, parse(t, text)).Final(); !v.OK() {
-			t.Errorf("got %+v, want no violation by the reference Raft in\n%s", v.Violations[0], text)
+			t.Errorf("got %s, want no violation by the reference Raft in\n%s", summary(v), text)
 		}
 
 		lied := false
@@ -55,8 +55,10 @@ func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
 			continue
 		}
 		lies++
-		if len(got) == 0 || !strings.Contains(got[0].Text, "reported a membership change as done") {
-			t.Errorf("a Raft that answers Done too early gets the violations %+v, want the first to say that it reported a change as done, in\n%s", got, text)
+		if len(got) == 0 {
+			t.Errorf("a Raft that answers Done before the promotion commits gets no violation, want one in\n%s", text)
+		} else if want := "reported a membership change as done"; !strings.Contains(got[0].Text, want) {
+			t.Errorf("a Raft that answers Done before the promotion commits gets the violation %q, want %q in it; scenario:\n%s", got[0].Text, want, text)
 		}
 	}
 	if lies < runs*3/4 {

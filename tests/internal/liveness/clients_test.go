@@ -47,6 +47,11 @@ type clientDesign struct {
 	broken, keepsTimers bool
 }
 
+func (d clientDesign) String() string {
+	return fmt.Sprintf("%s, tick %v, timeout %v, pause %v, backoff %t, jitter %t, pauses after a timeout %t, keeps its timers if broken %t",
+		d.style, d.tick, d.timeout, d.pause, d.backoff, d.jitter, d.pausesAfterTimeout, d.keepsTimers)
+}
+
 // drawDesign returns a correct design. A third of them reach the limit of 20 s, or come within two ticks of it.
 func drawDesign(seed uint64) clientDesign {
 	random := rand.New(rand.NewPCG(seed, 0))
@@ -242,12 +247,15 @@ func TestGeneratedClientStallsOnlyIfItStopsRetrying(t *testing.T) {
 		// The first two servers that the client tries are down.
 		const steps = "servers 5\nclients 1\nworkload none\nat 0s timeout s5\nat 0s crash s2 s3\nat 1s put c1 x last\n"
 		s := play(t, d.change(reference()), parse(t, "for 62s\n"+steps))
-		if v := s.Final(); !v.OK() || s.Busy(1) {
-			t.Errorf("the correct client %+v: got the violations %+v and busy = %t, want none and false", d, v.Violations, s.Busy(1))
+		if v := s.Final(); !v.OK() {
+			t.Errorf("a correct client got %s, want no violation\nclient: %v", summary(v), d)
+		}
+		if s.Busy(1) {
+			t.Errorf("a correct client still waits at 62s, want its Put completed despite two dead servers\nclient: %v", d)
 		}
 		for _, broken := range d.breaks() {
 			if v := play(t, broken.change(reference()), parse(t, "for 22s\n"+steps)).Final(); v.Progress != check.No {
-				t.Errorf("the client %+v never retries: got %+v, want a stall", broken, v)
+				t.Errorf("a client that never retries got %s, want a violation of progress\nclient: %v", summary(v), broken)
 			}
 		}
 	})
@@ -258,11 +266,11 @@ func TestGeneratedClientLosesPointsOnlyIfItStopsRetrying(t *testing.T) {
 	eachDesign(t, len(timerStyles), func(t *testing.T, d clientDesign) {
 		for _, exercise := range []lab.Exercise{exam6.Exercise(), exam7.Exercise()} {
 			if failed := firstFailure(&exercise, d); failed != nil {
-				t.Errorf("the correct client %+v fails %s of %s, want all points: %s", d, failed.Name, exercise.Name, failed.Reason)
+				t.Errorf("a correct client fails the test %q of %s, want all points: %s\nclient: %v", failed.Name, exercise.Name, failed.Reason, d)
 			}
 			for _, broken := range d.breaks() {
 				if firstFailure(&exercise, broken) == nil {
-					t.Errorf("the client %+v never retries, but gets all points of %s, want fewer", broken, exercise.Name)
+					t.Errorf("a client that never retries gets all points of %s, want fewer\nclient: %v", exercise.Name, broken)
 				}
 			}
 		}

@@ -1,6 +1,7 @@
 package liveness
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -30,28 +31,30 @@ func TestClustersServeBesideBadDisks(t *testing.T) {
 			for seed := range uint64(slow.Count(3, 20)) {
 				for _, reads := range []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease} {
 					sc.Config.Seed, sc.Config.Reads = seed+1, reads
-					s := play(t, builtin.Code(), sc)
-					wantNoSkippedSteps(t, s)
-					if v := s.Final(); !v.OK() {
-						t.Errorf("seed %d, reads %v: got %+v, want no violation", seed+1, reads, v)
-					}
-					for _, e := range s.Expectations() {
-						if !e.OK {
-							t.Errorf("seed %d, reads %v: expected %v, but %s", seed+1, reads, e.Fact, e.Actual)
+					t.Run(fmt.Sprintf("seed %d, reads by %v", seed+1, reads), func(t *testing.T) {
+						s := play(t, builtin.Code(), sc)
+						wantNoSkippedSteps(t, s)
+						if v := s.Final(); !v.OK() {
+							t.Errorf("got %s, want no violation", summary(v))
 						}
-					}
+						for _, e := range s.Expectations() {
+							if !e.OK {
+								t.Errorf("at %v, the scenario expects %q, but %s", e.At, e.Fact, e.Actual)
+							}
+						}
+					})
 				}
 			}
 			if sc.Config.Without = []string{rule}; rule != "" {
 				if v := play(t, builtin.Code(), sc).Final(); v.Progress != check.No {
-					t.Errorf("without %s: got %+v, want a violation of progress", rule, v)
+					t.Errorf("without the rule %s: got %s, want a violation of progress", rule, summary(v))
 				}
 			}
 		})
 	}
 }
 
-func TestYieldingIsNarrated(t *testing.T) {
+func TestNarrationSaysWhenASlowLeaderStopsAndResumesHeartbeats(t *testing.T) {
 	sc := load(t, "disks/slow-leader.txt")
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
 	if err != nil {
@@ -60,9 +63,13 @@ func TestYieldingIsNarrated(t *testing.T) {
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}
 	notes, _ := s.Notes(0)
+	var texts []string
+	for _, n := range notes {
+		texts = append(texts, n.Text)
+	}
 	for _, want := range []string{"S1 stops its heartbeats", "S1 sends heartbeats again"} {
 		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return strings.HasPrefix(n.Text, want) }) {
-			t.Errorf("the narration has no note that starts with %q, want one", want)
+			t.Errorf("slow-leader.txt: want a note that starts with %q, got:\n%s", want, strings.Join(texts, "\n"))
 		}
 	}
 }
@@ -70,16 +77,18 @@ func TestYieldingIsNarrated(t *testing.T) {
 // Exercises and other Rafts owe nothing beside such faults.
 func TestOnlyCodeWithTheRulesGetsBadDisksAndSlowLinks(t *testing.T) {
 	for name, code := range implementations() {
-		drawn, limited := false, false
-		for seed := range uint64(200) {
-			sc := hunt.Scenario(hunt.Default(code), seed)
-			for _, step := range sc.Steps {
-				d, ok := step.Action.(script.SlowDisk)
-				drawn = drawn || ok && d.Write > time.Hour
+		t.Run(name, func(t *testing.T) {
+			drawn, limited := false, false
+			for seed := range uint64(200) {
+				sc := hunt.Scenario(hunt.Default(code), seed)
+				for _, step := range sc.Steps {
+					d, ok := step.Action.(script.SlowDisk)
+					drawn = drawn || ok && d.Write > time.Hour
+				}
+				limited = limited || sc.Config.Bandwidth != 0
 			}
-			limited = limited || sc.Config.Bandwidth != 0
-		}
-		expect.Equal(t, name+": the hunt draws hanging disks", drawn, name == "builtin")
-		expect.Equal(t, name+": the hunt draws slow links", limited, name == "builtin")
+			expect.Equal(t, "any of 200 hunt scenarios has a hanging disk (only builtin must cope with one)", drawn, name == "builtin")
+			expect.Equal(t, "any of 200 hunt scenarios limits the bandwidth (only builtin must cope with that)", limited, name == "builtin")
+		})
 	}
 }

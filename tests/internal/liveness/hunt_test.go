@@ -1,6 +1,7 @@
 package liveness
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"testing"
@@ -134,11 +135,11 @@ func TestDefaultHuntFindsStalls(t *testing.T) {
 				t.Logf("seed %d: %s", seed, v.Violations[0].Text)
 				expect.Equal(t, "seed "+strconv.FormatUint(seed, 10)+": the first violated property", v.Violations[0].Property, check.Progress)
 				if correct := play(t, builtin.Code(), sc).Final(); !correct.OK() {
-					t.Errorf("seed %d with correct code: got %+v, want no violation", seed, correct)
+					t.Errorf("seed %d with correct code: got %s, want no violation", seed, summary(correct))
 				}
 				return
 			}
-			t.Error("no seed up to 1000 fails, want a stall")
+			t.Errorf("the faulty code passes every %dth seed up to 1000 (those with lasting faults), want a violation of progress", lasting)
 		})
 	}
 }
@@ -153,7 +154,7 @@ func TestCorrectCodePassesTheReducedRunOfAStall(t *testing.T) {
 		t.Fatalf("reducing the stalled run: %v", err)
 	}
 	if v := play(t, builtin.Code(), small.Scenario).Final(); !v.OK() {
-		t.Errorf("correct code gets the violations %+v in the reduced run, want none", v.Violations)
+		t.Errorf("correct code got %s, want no violation in the reduced run:\n%s", summary(v), textOf(t, small.Scenario))
 	}
 }
 
@@ -162,10 +163,12 @@ func TestCorrectCodePassesLastingFaults(t *testing.T) {
 	for name, code := range implementations() {
 		t.Run(name, func(t *testing.T) {
 			for i := range uint64(slow.Count(3, 40)) {
-				sc := hunt.Scenario(hunt.Default(code), (i+1)*lasting)
-				if v := play(t, code, sc).Final(); !v.OK() {
-					t.Errorf("seed %d: got the violations %+v, want none", sc.Config.Seed, v.Violations)
-				}
+				t.Run(fmt.Sprint("seed ", (i+1)*lasting), func(t *testing.T) {
+					sc := hunt.Scenario(hunt.Default(code), (i+1)*lasting)
+					if v := play(t, code, sc).Final(); !v.OK() {
+						t.Errorf("got %s, want no violation", summary(v))
+					}
+				})
 			}
 		})
 	}
@@ -177,22 +180,26 @@ func TestRunsWithLastingFaultsAreJudged(t *testing.T) {
 	o := hunt.Default(code)
 	for i := range slow.Count(9, 90) {
 		o.Servers = 1 + i%9
-		sc := hunt.Scenario(o, uint64(i+1)*lasting)
-		// The clients start after the last fault.
-		last := sc.Steps[len(sc.Steps)-1]
-		last.Action, sc.Config.Workload = script.Load{Workload: script.Mixed}, script.NoWorkload
-		sc.Steps = append(sc.Steps, last)
-		if v := play(t, code, sc).Final(); v.Progress != check.No {
-			t.Errorf("%d servers, seed %d: progress is %s, want a violation, since the clients drop all replies", o.Servers, sc.Config.Seed, v.Progress)
-		}
+		t.Run(fmt.Sprintf("%d servers, seed %d", o.Servers, (i+1)*lasting), func(t *testing.T) {
+			sc := hunt.Scenario(o, uint64(i+1)*lasting)
+			// The clients start after the last fault.
+			last := sc.Steps[len(sc.Steps)-1]
+			last.Action, sc.Config.Workload = script.Load{Workload: script.Mixed}, script.NoWorkload
+			sc.Steps = append(sc.Steps, last)
+			if v := play(t, code, sc).Final(); v.Progress != check.No {
+				t.Errorf("got %s, want a violation of progress, since the clients drop all replies", summary(v))
+			}
+		})
 	}
 }
 
 func TestAStaleLeaderCausesNoViolation(t *testing.T) {
 	for _, name := range []string{"slow-repair-beside-a-stale-leader.txt", "heartbeats-after-a-crash.txt"} {
-		if v := play(t, builtin.Code(), load(t, "bounds/"+name)).Final(); !v.OK() {
-			t.Errorf("%s: got %+v, want no violation", name, v.Violations)
-		}
+		t.Run(name, func(t *testing.T) {
+			if v := play(t, builtin.Code(), load(t, "bounds/"+name)).Final(); !v.OK() {
+				t.Errorf("got %s, want no violation", summary(v))
+			}
+		})
 	}
 }
 
@@ -200,6 +207,6 @@ func TestAStaleLeaderCausesNoViolation(t *testing.T) {
 func TestASuccessorDoesNotInheritTheWaitForASlowDisk(t *testing.T) {
 	code := builtin.Code()
 	if v := play(t, code, hunt.Scenario(hunt.Default(code), 2028052)).Final(); !v.OK() {
-		t.Errorf("got the violations %+v, want none", v.Violations)
+		t.Errorf("hunt seed 2028052, where the leader yields to a majority with quick disks: got %s, want no violation", summary(v))
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/builtin"
@@ -16,7 +15,7 @@ import (
 const figure2 = "without pre-vote leader-stickiness check-quorum\n"
 
 // No client waits in these runs, so only the time without a leader can rule out Yes.
-func TestALongTimeWithoutALeaderLeavesProgressUnknown(t *testing.T) {
+func TestOnlyALongTimeWithoutALeaderLeavesProgressUnknown(t *testing.T) {
 	const (
 		served     = "servers 3\nclients 1\nworkload none\nfor 13s\nat 0s timeout s1\nat 500ms put c1 x 1\n"
 		leaderless = "a healthy majority had no leader from "
@@ -50,11 +49,13 @@ func TestALongTimeWithoutALeaderLeavesProgressUnknown(t *testing.T) {
 				want = check.Yes
 			}
 			if !v.OK() {
-				t.Errorf("got %+v, want no violation", v)
+				t.Errorf("got %s, want no violation", summary(v))
 			}
-			expect.Equal(t, "the verdict on progress", v.Progress, want)
+			if v.Progress != want {
+				t.Fatalf("got %s, want progress %s in:\n%s", summary(v), want, test.scenario)
+			}
 			if !strings.HasPrefix(v.Stall, test.want) {
-				t.Errorf("got the stall %q, want %q at its start", v.Stall, test.want)
+				t.Errorf("the wait is explained as %q, want %q at its start", v.Stall, test.want)
 			}
 		})
 	}
@@ -64,29 +65,36 @@ func TestALongTimeWithoutALeaderLeavesProgressUnknown(t *testing.T) {
 // rules of Figure 2, it then deposes every leader.
 func TestFormerVoterThatCampaignsCausesNoViolation(t *testing.T) {
 	for seed := range uint64(slow.Count(6, 100)) {
-		r := rand.New(rand.NewPCG(seed, 4))
-		text := fmt.Sprintf("servers %d\nclients 1\nlatency 8ms..16ms\nworkload none\nseed %d\nfor 7s\n", pick(r, 3, 4, 5), seed) + figure2
-		text += fmt.Sprintf("at 0s timeout s1\nat 1s %s\n", pick(r, "remove s1", "remove s1 joint", "demote s1"))
-		text += "at 2s crash s1\nat 2.1s restart s1\n"
-		text += pick(r, "", "at 2.1s cut s2 -> s1\nat 2.1s cut s3 -> s1\n")
-		text += "at 2.5s clock s1 +900%\nat 3s put c1 x 1\n"
-		v := play(t, builtin.Code(), parse(t, text)).Final()
-		if !v.OK() && !strings.Contains(v.Violations[0].Text, "on the fastest clock") {
-			t.Errorf("%sgot %v, want no violation, or one that blames the fastest clock", text, v.Violations[0])
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 4))
+			text := fmt.Sprintf("servers %d\nclients 1\nlatency 8ms..16ms\nworkload none\nseed %d\nfor 7s\n", pick(r, 3, 4, 5), seed) + figure2
+			text += fmt.Sprintf("at 0s timeout s1\nat 1s %s\n", pick(r, "remove s1", "remove s1 joint", "demote s1"))
+			text += "at 2s crash s1\nat 2.1s restart s1\n"
+			text += pick(r, "", "at 2.1s cut s2 -> s1\nat 2.1s cut s3 -> s1\n")
+			text += "at 2.5s clock s1 +900%\nat 3s put c1 x 1\n"
+			v := play(t, builtin.Code(), parse(t, text)).Final()
+			if !v.OK() && !strings.Contains(v.Violations[0].Text, "on the fastest clock") {
+				t.Errorf("%sgot %s, want no violation, or one that blames the fastest clock", text, summary(v))
+			}
+		})
 	}
 }
 
 // A former voter that knows of its removal excuses nothing. Neither does a learner that never voted.
 func TestServerThatCannotCampaignExcusesNoStall(t *testing.T) {
 	const start = "servers 3\nclients 1\nworkload none\nfor 8s\n" + figure2 + "at 0s timeout s1\n"
-	for _, steps := range []string{
-		"at 1s remove s1\nat 2s clock s1 +900%\nat 3s without retry-election\nat 3s crash s2 s3\nat 3s restart all\nat 3s timeout s2 s3\n",
-		"at 1s add s4\nat 2s crash s1 s4\nat 2s restart s4\nat 2s clock s4 +900%\nat 2s without retry-election\nat 2s timeout s2 s3\n",
+	for name, steps := range map[string]string{
+		"removed voter": "at 1s remove s1\nat 2s clock s1 +900%\nat 3s without retry-election\nat 3s crash s2 s3\nat 3s restart all\nat 3s timeout s2 s3\n",
+		"learner":       "at 1s add s4\nat 2s crash s1 s4\nat 2s restart s4\nat 2s clock s4 +900%\nat 2s without retry-election\nat 2s timeout s2 s3\n",
 	} {
-		v := play(t, builtin.Code(), parse(t, start+steps+"at 3s put c1 x 1")).Final()
-		if v.Progress != check.No || !strings.HasPrefix(v.Violations[0].Text, "nothing new was applied") {
-			t.Errorf("%sgot %+v, want a violation of progress because nothing new was applied", steps, v)
-		}
+		t.Run(name, func(t *testing.T) {
+			v := play(t, builtin.Code(), parse(t, start+steps+"at 3s put c1 x 1")).Final()
+			if v.Progress != check.No {
+				t.Fatalf("%sgot %s, want a violation of progress, since the split vote is never retried", steps, summary(v))
+			}
+			if got, want := v.Violations[0].Text, "nothing new was applied"; !strings.HasPrefix(got, want) {
+				t.Errorf("got the violation %q, want %q at its start", got, want)
+			}
+		})
 	}
 }

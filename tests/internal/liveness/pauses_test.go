@@ -6,8 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 )
@@ -34,37 +36,40 @@ func TestTimerWithoutARetryOnlyPostponesTheVerdict(t *testing.T) {
 		"is replaced for ever": {timers{timer(0, second/10)}, timers{timer(0, second/10), timer(1, 3*second)}, 21 * second, "C1 sent no request for 20s"},
 		"ticks for ever":       {timers{timer(0, second/100)}, timers{timer(0, second/100)}, 21 * second, "C1 sent no request for 20s"},
 	} {
-		code := changed(reference(), neverRetries(c.atInvoke, c.atTimer))
-		v := play(t, code, parse(t, "for 22s\n"+firstServerDown)).Final()
-		if v.Progress != check.No {
-			t.Errorf("%s: got %+v, want a stall", name, v)
-			continue
-		}
-		if got := v.Violations[0]; got.At.Duration().Round(time.Microsecond) != c.at || !strings.HasSuffix(got.Text, c.text) {
-			t.Errorf("%s: got the stall %q at %v, want one that ends with %q at %v", name, got.Text, got.At, c.text, c.at)
-		}
+		t.Run(name, func(t *testing.T) {
+			code := changed(reference(), neverRetries(c.atInvoke, c.atTimer))
+			v := play(t, code, parse(t, "for 22s\n"+firstServerDown)).Final()
+			if v.Progress != check.No {
+				t.Fatalf("a client that never retries got %s, want a violation of progress", summary(v))
+			}
+			got := v.Violations[0]
+			expect.Equal(t, "the time of the violation", got.At.Duration().Round(time.Microsecond), c.at)
+			if !strings.HasSuffix(got.Text, c.text) {
+				t.Errorf("got the violation %q, want %q at its end", got.Text, c.text)
+			}
+		})
 	}
 }
 
 func TestVerdictNamesALongPause(t *testing.T) {
 	client := waits(5*time.Second, 10*time.Millisecond)
 	for _, c := range []struct {
-		length  string
-		changes []change
-		want    string
+		name, length string
+		changes      []change
+		want         string
 	}{
-		{"4s", []change{client}, "C1 waited for a result from 1s to 4s, and sent no request for 3s of this time: the run ended while its timer was running, and a client may pause for up to 20s"},
-		{"9s", []change{client}, "and sent no request for 5s of this time"},
-		{"60s", []change{client, staysWithS2}, "the time limit was extended by 45s, because C1 paused for 5s before a retry"},
+		{"the run ends during the pause", "4s", []change{client}, "C1 waited for a result from 1s to 4s, and sent no request for 3s of this time: the run ended while its timer was running, and a client may pause for up to 20s"},
+		{"the retry succeeds", "9s", []change{client}, "and sent no request for 5s of this time"},
+		{"every retry goes to a dead server", "60s", []change{client, staysWithS2}, "the time limit was extended by 45s, because C1 paused for 5s before a retry"},
 	} {
-		v := play(t, changed(reference(), c.changes...), parse(t, "for "+c.length+"\n"+firstServerDown)).Final()
-		got := v.Stall
-		if v.Progress == check.No {
-			got = v.Violations[0].Text
-		}
-		if !strings.Contains(got, c.want) {
-			t.Errorf("after %s: got the stall %q, want %q in it", c.length, got, c.want)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			v := play(t, changed(reference(), c.changes...), parse(t, "for "+c.length+"\n"+firstServerDown)).Final()
+			got := v.Stall
+			if v.Progress == check.No {
+				got = v.Violations[0].Text
+			}
+			expect.Contains(t, "the explanation of C1's wait after "+c.length, got, c.want)
+		})
 	}
 }
 
@@ -83,10 +88,12 @@ func TestPauseExcusesOnlyTheWaitOfItsClient(t *testing.T) {
 				}
 			})}},
 	} {
-		v := play(t, changed(reference(), c.changes...), parse(t, "for 11s\n"+firstServerDown+c.steps)).Final()
-		if v.Progress != check.No {
-			t.Errorf("%s: got %+v, want a stall", name, v)
-		}
+		t.Run(name, func(t *testing.T) {
+			v := play(t, changed(reference(), c.changes...), parse(t, "for 11s\n"+firstServerDown+c.steps)).Final()
+			if v.Progress != check.No {
+				t.Errorf("got %s, want a violation of progress despite C1's earlier pause of 5s", summary(v))
+			}
+		})
 	}
 }
 
@@ -110,6 +117,19 @@ func TestALongPauseOfAnEarlierOperationEarnsNoTime(t *testing.T) {
 	}
 }
 
+func wantHuntToFindAStall(t *testing.T, code cluster.Code, o hunt.Options, seed uint64) {
+	t.Helper()
+	trial, err := hunt.Try(code, o, seed)
+	if err != nil {
+		t.Fatalf("running the hunt: %v", err)
+	}
+	if first, found := trial.First(); !found {
+		t.Error("the hunt finds nothing, want a violation of progress")
+	} else if first.Property != check.Progress {
+		t.Errorf("the hunt finds a violation of %s (%s), want one of progress", first.Property, first.Text)
+	}
+}
+
 func TestHuntFindsAClientThatOnlyTicks(t *testing.T) {
 	for _, tick := range []time.Duration{10 * time.Millisecond, 700 * time.Millisecond, check.MaxPause} {
 		code := changed(reference(), neverRetries(nil, timers{timer(0, tick)}))
@@ -117,10 +137,9 @@ func TestHuntFindsAClientThatOnlyTicks(t *testing.T) {
 		o.Subjects = []string{"recovery"}
 		o.MaxEvents = 1 // this ends the long run, which is too short for the verdict
 		for seed := range uint64(slow.Count(1, 3)) {
-			trial, err := hunt.Try(code, o, seed+1)
-			if first, _ := trial.First(); err != nil || first.Property != check.Progress {
-				t.Errorf("ticks of %v, seed %d: got %+v and the error %v, want a stall", tick, seed+1, first, err)
-			}
+			t.Run(fmt.Sprintf("ticks of %v, seed %d", tick, seed+1), func(t *testing.T) {
+				wantHuntToFindAStall(t, code, o, seed+1)
+			})
 		}
 	}
 }
@@ -133,16 +152,15 @@ func TestHuntFindsAClientThatNeverRetries(t *testing.T) {
 		} {
 			code := changed(reference(), neverRetries(atInvoke, nil))
 			for seed := range uint64(slow.Count(1, 6)) {
-				trial, err := hunt.Try(code, hunt.Default(code), seed+1)
-				if first, _ := trial.First(); err != nil || first.Property != check.Progress {
-					t.Errorf("%s timer of %v, seed %d: got %+v and the error %v, want a stall", name, length, seed+1, first, err)
-				}
+				t.Run(fmt.Sprintf("%s timer of %v, seed %d", name, length, seed+1), func(t *testing.T) {
+					wantHuntToFindAStall(t, code, hunt.Default(code), seed+1)
+				})
 			}
 		}
 	}
 }
 
-func TestClientWithLongPausesIsNeverAccused(t *testing.T) {
+func TestClientWithLongPausesCausesNoViolation(t *testing.T) {
 	lengths := []time.Duration{10 * time.Millisecond, 200 * time.Millisecond, time.Second, 3 * time.Second, check.MaxPause}
 	for _, timeout := range lengths[1:] {
 		for _, pause := range lengths {
@@ -152,11 +170,13 @@ func TestClientWithLongPausesIsNeverAccused(t *testing.T) {
 					code = changed(reference(), waits(timeout, 10*time.Millisecond), pausesAfterTimeout(pause))
 				}
 				for seed := range slow.Count(1, 8) {
-					text := fmt.Sprintf("servers 5\nclients %d\nworkload none\nseed %d\nfor %v\n", 1+seed%3, seed+1, 5*time.Second+6*(timeout+pause))
-					text += fmt.Sprintf("at 0s crash s2\nat 0s fire %[1]d x\nat 1s crash leader\nat 1s fire %[1]d y\n", 1+seed%3)
-					if v := play(t, code, parse(t, text)).Final(); !v.OK() {
-						t.Errorf("timeout %v, pause %v, also after a timeout %t:\n%sgot %+v, want no violation", timeout, pause, afterTimeout, text, v.Violations)
-					}
+					t.Run(fmt.Sprintf("timeout %v, pause %v, pauses after a timeout %t, seed %d", timeout, pause, afterTimeout, seed+1), func(t *testing.T) {
+						text := fmt.Sprintf("servers 5\nclients %d\nworkload none\nseed %d\nfor %v\n", 1+seed%3, seed+1, 5*time.Second+6*(timeout+pause))
+						text += fmt.Sprintf("at 0s crash s2\nat 0s fire %[1]d x\nat 1s crash leader\nat 1s fire %[1]d y\n", 1+seed%3)
+						if v := play(t, code, parse(t, text)).Final(); !v.OK() {
+							t.Errorf("%sgot %s, want no violation", text, summary(v))
+						}
+					})
 				}
 			}
 		}

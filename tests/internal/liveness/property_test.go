@@ -32,7 +32,7 @@ func stalls(t *testing.T) map[string]*script.Scenario {
 	}
 	files, err := os.ReadDir("testdata/stalls")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the scenarios: %v", err)
 	}
 	for _, f := range files {
 		all[f.Name()] = load(t, "stalls/"+f.Name())
@@ -61,7 +61,7 @@ func findBystanders(t *testing.T, sc *script.Scenario) (b bystanders) {
 	s.View(&after)
 	v := s.Final()
 	if v.Progress != check.No {
-		t.Fatalf("without further faults: got %+v, want a violation of progress", v)
+		t.Fatalf("without further faults: got %s, want a violation of progress", summary(v))
 	}
 	for _, m := range before.InFlight {
 		if m.From.Client != 0 || m.To.Client != 0 {
@@ -137,28 +137,32 @@ func TestUnrelatedFaultsDoNotHideAStall(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := findBystanders(t, base)
 			for seed := range uint64(slow.Count(2, 20)) {
-				r, sc := rand.New(rand.NewPCG(seed, uint64(len(name)))), *base
-				sc.Steps = slices.Clone(base.Steps)
-				for range 1 + r.IntN(4) {
-					if line := b.idleFault(r, &sc.Config); line != "" {
-						a, err := script.ParseAction(line)
-						if err != nil {
-							t.Fatalf("parsing the fault %q: %v", line, err)
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+					r, sc := rand.New(rand.NewPCG(seed, uint64(len(name)))), *base
+					sc.Steps = slices.Clone(base.Steps)
+					for range 1 + r.IntN(4) {
+						if line := b.idleFault(r, &sc.Config); line != "" {
+							a, err := script.ParseAction(line)
+							if err != nil {
+								t.Fatalf("parsing the fault %q: %v", line, err)
+							}
+							sc.Steps = append(sc.Steps, script.Step{At: sc.Steps[len(sc.Steps)-1].At, Action: a})
 						}
-						sc.Steps = append(sc.Steps, script.Step{At: sc.Steps[len(sc.Steps)-1].At, Action: a})
 					}
-				}
-				if sc.Config.For += time.Second; len(b.spare) > 0 { // beside faulty servers, only the longer bound for each client may apply
-					sc.Config.For += 10 * time.Second
-				}
-				added := sc.Steps[len(base.Steps):]
-				if v := firstViolation(t, builtin.Code(), &sc); v.Progress != check.No || !v.Safety {
-					t.Errorf("seed %d, with the added faults %v: got %+v, want a safe run that violates progress", seed, added, v)
-				}
-				sc.Config.For = min(sc.Config.For, base.Config.For+4*time.Second)
-				if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
-					t.Errorf("seed %d, with all rules and the added faults %v: got %+v, want no violation", seed, added, v)
-				}
+					if sc.Config.For += time.Second; len(b.spare) > 0 { // beside faulty servers, only the longer bound for each client may apply
+						sc.Config.For += 10 * time.Second
+					}
+					added := sc.Steps[len(base.Steps):]
+					if v := firstViolation(t, builtin.Code(), &sc); !v.Safety {
+						t.Errorf("with the added faults %q: got %s, want no violation of safety", added, summary(v))
+					} else if v.Progress != check.No {
+						t.Errorf("with the added faults %q: got %s, want a violation of progress, as without them", added, summary(v))
+					}
+					sc.Config.For = min(sc.Config.For, base.Config.For+4*time.Second)
+					if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
+						t.Errorf("with all rules on and the added faults %q: got %s, want no violation", added, summary(v))
+					}
+				})
 			}
 		})
 	}
@@ -186,7 +190,7 @@ func harmlessFaults(t *testing.T, r *rand.Rand, sc *script.Scenario, b *bystande
 	sc.Config.Bandwidth = pick[netsim.Bandwidth](r, 0, 0, 50_000, 1_000_000)
 }
 
-func TestHarmlessFaultsDoNotTurnAStallIntoYes(t *testing.T) {
+func TestHarmlessFaultsDoNotTurnAStallIntoConfirmedProgress(t *testing.T) {
 	for name, base := range stalls(t) {
 		if !strings.HasSuffix(name, ".txt") {
 			continue // an election ends the stalls of some rules
@@ -194,16 +198,20 @@ func TestHarmlessFaultsDoNotTurnAStallIntoYes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := findBystanders(t, base)
 			for seed := range uint64(slow.Count(1, 20)) {
-				sc := *base
-				sc.Steps, sc.Config.For = slices.Clone(base.Steps), base.Steps[len(base.Steps)-1].At.Duration()+6*time.Second
-				harmlessFaults(t, rand.New(rand.NewPCG(seed, uint64(len(name)))), &sc, &b)
-				added := sc.Steps[len(base.Steps):][:2]
-				if v := firstViolation(t, builtin.Code(), &sc); v.Progress == check.Yes || !v.Safety {
-					t.Errorf("with the faults %v and the bandwidth %v: got %+v, want a safe run with a progress other than Yes", added, sc.Config.Bandwidth, v)
-				}
-				if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
-					t.Errorf("with all rules, the faults %v and the bandwidth %v: got %+v, want no violation", added, sc.Config.Bandwidth, v)
-				}
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+					sc := *base
+					sc.Steps, sc.Config.For = slices.Clone(base.Steps), base.Steps[len(base.Steps)-1].At.Duration()+6*time.Second
+					harmlessFaults(t, rand.New(rand.NewPCG(seed, uint64(len(name)))), &sc, &b)
+					added := sc.Steps[len(base.Steps):][:2]
+					if v := firstViolation(t, builtin.Code(), &sc); !v.Safety {
+						t.Errorf("with the repeated faults %q and the bandwidth %v: got %s, want no violation of safety", added, sc.Config.Bandwidth, summary(v))
+					} else if v.Progress == check.Yes {
+						t.Errorf("with the repeated faults %q and the bandwidth %v: got progress yes, want no or unknown", added, sc.Config.Bandwidth)
+					}
+					if v := play(t, builtin.Code(), withAllRules(&sc)).Final(); !v.OK() {
+						t.Errorf("with all rules on, the repeated faults %q and the bandwidth %v: got %s, want no violation", added, sc.Config.Bandwidth, summary(v))
+					}
+				})
 			}
 		})
 	}
@@ -254,11 +262,13 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 	for name, code := range implementations() {
 		t.Run(name, func(t *testing.T) {
 			for seed := range uint64(slow.Count(3, 300)) {
-				text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
-				v := play(t, code, parse(t, text)).Final()
-				if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-					t.Errorf("%sgot %v, want no violation, or one that suggests longer timeouts", text, v.Violations[0])
-				}
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+					text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
+					v := play(t, code, parse(t, text)).Final()
+					if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
+						t.Errorf("%sgot %s, want no violation, or one that suggests longer timeouts", text, summary(v))
+					}
+				})
 			}
 		})
 	}
@@ -266,12 +276,14 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 
 func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
 	for seed := range uint64(slow.Count(1, 300)) {
-		r := rand.New(rand.NewPCG(seed, 1))
-		text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)
-		v := play(t, builtin.Code(), parse(t, text)).Final()
-		if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-			t.Errorf("%sgot %v, want no violation, or one that suggests longer timeouts", text, v.Violations[0])
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 1))
+			text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)
+			v := play(t, builtin.Code(), parse(t, text)).Final()
+			if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
+				t.Errorf("%sgot %s, want no violation, or one that suggests longer timeouts", text, summary(v))
+			}
+		})
 	}
 }
 
@@ -281,29 +293,36 @@ func TestOverdueWorkDuringFaultsLeavesProgressUnknown(t *testing.T) {
 	const uncommitted = "servers 3\nclients 1\nworkload none\nwithout leader-noop\nat 0s timeout s1\nat 100ms put c1 x a\n" +
 		"at 500ms cut s2 -> s1\nat 500ms cut s3 -> s1\nat 500ms put c1 x b via s1\nat 600ms crash s1\n"
 	const faults = "at 4.5s heal\nat 6s heal\nat 7.5s heal\n"
-	for scenario, want := range map[string]string{
-		"for 9s\n" + behind + "at 3s loss 1%":                              "S3 did not catch up from 3",
-		"for 9s\n" + behind + faults:                                       "restarted the time limit",
-		"for 9s\n" + behind + faults + "at 8s with send-snapshot":          "S3 did not catch up from 3",
-		"for 6s\n" + joint + "at 2.5s loss 1%":                             "the cluster stayed in joint consensus from 2",
-		"for 6s\n" + uncommitted + "at 600ms loss 1%":                      "1% of messages are lost",
-		"for 4.5s\n" + behind:                                              "", // not yet due
-		"for 9s\nservers 3\nclients 1\nat 0s timeout s1\nat 1s disk s3 1h": "", // S3 is the faulty one
+	for name, c := range map[string]struct{ scenario, cause string }{
+		"follower behind during loss":   {"for 9s\n" + behind + "at 3s loss 1%", "S3 did not catch up from 3"},
+		"follower behind during faults": {"for 9s\n" + behind + faults, "restarted the time limit"},
+		"follower catches up late":      {"for 9s\n" + behind + faults + "at 8s with send-snapshot", "S3 did not catch up from 3"},
+		"joint consensus during loss":   {"for 6s\n" + joint + "at 2.5s loss 1%", "the cluster stayed in joint consensus from 2"},
+		"uncommitted entry during loss": {"for 6s\n" + uncommitted + "at 600ms loss 1%", "1% of messages are lost"},
+		"unless the work isn't due yet": {"for 4.5s\n" + behind, ""},
+		"unless the follower is faulty": {"for 9s\nservers 3\nclients 1\nat 0s timeout s1\nat 1s disk s3 1h", ""},
 	} {
-		v := play(t, builtin.Code(), parse(t, scenario)).Final()
-		if want == "" && v.Progress != check.Yes || want != "" && (v.Progress != check.Unknown || !strings.Contains(v.Stall, want)) {
-			t.Errorf("%s\ngot %+v, want the progress Unknown with %q in the stall, or Yes if that is empty", scenario, v, want)
-		}
+		t.Run(name, func(t *testing.T) {
+			want := check.Unknown
+			if c.cause == "" {
+				want = check.Yes
+			}
+			wantProgressWithCause(t, play(t, builtin.Code(), parse(t, c.scenario)).Final(), want, c.cause)
+		})
 	}
 }
 
-func TestStallsAreViolationsOnTwentySeeds(t *testing.T) {
+func TestStallsAreViolationsThatDoNotBlameTheTimeouts(t *testing.T) {
 	for _, name := range []string{"crashed-slow-disk.txt", "follower-behind.txt", "joint-forever.txt", "stalled-transfer.txt"} {
 		sc := load(t, "stalls/"+name)
 		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(1, 20)); sc.Config.Seed++ {
-			if v := firstViolation(t, builtin.Code(), sc); v.Progress != check.No || strings.Contains(v.Violations[0].Text, "timeouts") {
-				t.Errorf("%s, seed %d: got %+v, want a violation of progress that doesn't blame the timeouts", name, sc.Config.Seed, v)
-			}
+			t.Run(fmt.Sprintf("%s, seed %d", name, sc.Config.Seed), func(t *testing.T) {
+				if v := firstViolation(t, builtin.Code(), sc); v.Progress != check.No {
+					t.Errorf("got %s, want a violation of progress", summary(v))
+				} else if got := v.Violations[0].Text; strings.Contains(got, "timeouts") {
+					t.Errorf("got the violation %q, want no mention of timeouts", got)
+				}
+			})
 		}
 	}
 }
@@ -312,10 +331,10 @@ func TestStallsAreViolationsOnTwentySeeds(t *testing.T) {
 func TestWriteInProgressDelaysTheBounds(t *testing.T) {
 	const text = "servers 3\nclients 1\nat 0s timeout s1\nat 100ms crash s3\nat 2s disk s1 8s\nat 3s disk 200us\n"
 	if v := play(t, builtin.Code(), parse(t, "for 12s\n"+text)).Final(); !v.OK() {
-		t.Errorf("with a write of 8s: got %+v, want no violation", v)
+		t.Errorf("while S1 finishes an 8s write on a disk that is fast again: got %s, want no violation", summary(v))
 	}
 	stall := "for 14s\nsnapshot 300\nwithout send-snapshot\n" + text + "at 3s restart s3"
 	if v := play(t, builtin.Code(), parse(t, stall)).Final(); v.Progress != check.No {
-		t.Errorf("a stall after the write: got %+v, want a violation of progress", v)
+		t.Errorf("when S3 gets no snapshot even after S1's 8s write: got %s, want a violation of progress", summary(v))
 	}
 }

@@ -73,26 +73,28 @@ func forEachRaft(t *testing.T, count int, test func(t *testing.T, seed uint64, g
 	for seed := range raftSeeds(count) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { test(t, seed, drawAnyRaft(seed), verdicts) })
 	}
-	t.Log(verdicts)
+	t.Log("runs by outcome:", verdicts)
 }
 
 func TestGeneratedRaftPassesScenariosThatMisleadCheckers(t *testing.T) {
 	files, err := os.ReadDir("testdata/designs")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the scenarios: %v", err)
 	}
 	forEachRaft(t, slow.Count(40, 60), func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
 		if !g.saves {
 			return // the scenarios have crashes or changes of membership
 		}
 		for _, file := range files {
-			sc := load(t, "designs/"+file.Name())
-			sc.Config.Seed += seed
-			v := play(t, g.code(new(defect)), sc).Final()
-			verdicts[string(v.Progress)]++
-			if !v.OK() {
-				t.Errorf("%s: got %+v, want no violation\ndesign %+v", file.Name(), v.Violations[0], g.design)
-			}
+			t.Run(file.Name(), func(t *testing.T) {
+				sc := load(t, "designs/"+file.Name())
+				sc.Config.Seed += seed
+				v := play(t, g.code(new(defect)), sc).Final()
+				verdicts[string(v.Progress)]++
+				if !v.OK() {
+					t.Errorf("a correct Raft got %s, want no violation\ndesign %+v", summary(v), g.design)
+				}
+			})
 		}
 	})
 }
@@ -103,7 +105,8 @@ func TestGeneratedRaftPassesTheHunt(t *testing.T) {
 		verdicts["long runs with the progress "+string(trial.Verdict.Progress)]++
 		verdicts["short runs"] += trial.ShortRuns
 		if first, failed := trial.First(); failed {
-			t.Errorf("got %+v, want no violation\ndesign %+v\n%s", first, g.design, textOf(t, trial.Scenario))
+			t.Errorf("a correct Raft got a violation of %s at %v (%s), want none\ndesign %+v\nscenario:\n%s",
+				first.Property, first.At, first.Text, g.design, textOf(t, trial.Scenario))
 		}
 	})
 }
@@ -128,8 +131,10 @@ func TestHuntFindsTheDefectOfAGeneratedRaft(t *testing.T) {
 				first, _ = trial.First()
 			}
 			verdicts[fmt.Sprintf("%s: %s", d.kind, first.Property)]++
-			if !slices.Contains(d.want, first.Property) {
-				t.Errorf("a Raft that %s: the hunt finds %+v, want a violation of one of %q\ndesign %+v", d.kind, first, d.want, g.design)
+			if first.Property == "" {
+				t.Errorf("a Raft that %s passes %d hunt seeds, want a violation of one of %q\ndesign %+v", d.kind, seeds, d.want, g.design)
+			} else if !slices.Contains(d.want, first.Property) {
+				t.Errorf("a Raft that %s first violates %q (%s), want one of %q\ndesign %+v", d.kind, first.Property, first.Text, d.want, g.design)
 			}
 		}
 	})
