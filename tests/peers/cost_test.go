@@ -50,7 +50,7 @@ func TestCostBesideEtcd(t *testing.T) {
 	}
 	was, err := readRatios(*recorded)
 	if err != nil && !*record {
-		t.Fatal(err)
+		t.Fatalf("reading the recorded ratios: %v", err)
 	}
 	all, controls := map[string]*comparison{}, map[string]*comparison{}
 	reference := func(name string) float64 { return all[name].reference(was[name], controls[name]) }
@@ -88,24 +88,25 @@ func TestCostBesideEtcd(t *testing.T) {
 		_, known := was[name]
 		old := reference(name)
 		fmt.Fprintf(&table, "%-26s %s %s %7.2f %9.3f %9.3f\n", name, us, them, c.ratio(), c.best(), old)
+		label := fmt.Sprintf("%d servers, %d-byte commands, %s", contests[name].size, contests[name].bytes, contests[name].shape.name)
 		if c.ratio() > most(name) {
-			t.Errorf("%s: a commit costs %.2f times etcd's processor time, over the limit of %.2f", name, c.ratio(), most(name))
+			t.Errorf("%s: a commit costs %.2f times etcd's processor time, over the limit of %.2f", label, c.ratio(), most(name))
 		}
 		if us.allocs > mostAllocs && contests[name].shape.each == 1 {
-			t.Errorf("%s: a commit takes %.1f allocations, over the limit of %d", name, us.allocs, mostAllocs)
+			t.Errorf("%s: a commit takes %.1f allocations, over the limit of %d", label, us.allocs, mostAllocs)
 		}
 		switch {
 		case *record, !toldApart:
 		case !known:
-			t.Errorf("%s: no ratio is recorded: go test -run TestCost -record .", name)
+			t.Errorf("%s: no ratio is recorded in %s; run `go test -run TestCost -record .`", label, *recorded)
 		case c.best() > old**slack:
-			t.Errorf("%s: a commit costs %.4f times etcd's processor time, want at most %.2f times the reference %.4f", name, c.best(), *slack, old)
+			t.Errorf("%s: a commit costs %.4f times etcd's processor time, want at most %.4f (%.2f times the reference %.4f)", label, c.best(), old**slack, *slack, old)
 		}
 	}
 	t.Log(table.String())
 	if *record && toldApart {
 		if err := writeRatios(*recorded, is); err != nil {
-			t.Fatal(err)
+			t.Fatalf("recording the ratios: %v", err)
 		}
 	}
 }

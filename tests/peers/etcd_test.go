@@ -2,6 +2,7 @@ package peers
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"log"
 
@@ -30,7 +31,7 @@ func newEtcd(size, bytes int) (cluster, error) {
 		if err := disk.ApplySnapshot(&pb.Snapshot{Metadata: &pb.SnapshotMetadata{
 			Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &pb.ConfState{Voters: ids},
 		}}); err != nil {
-			return nil, err
+			return nil, fmt.Errorf("storing server %d's initial configuration: %w", id, err)
 		}
 		node, err := etcdraft.NewRawNode(&etcdraft.Config{
 			ID:              id,
@@ -45,18 +46,18 @@ func newEtcd(size, bytes int) (cluster, error) {
 			Logger:          &etcdraft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
 		})
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("creating server %d: %w", id, err)
 		}
 		c.nodes, c.disks = append(c.nodes, node), append(c.disks, disk)
 	}
 	if err := c.nodes[0].Campaign(); err != nil {
-		return nil, err
+		return nil, fmt.Errorf("starting the election: %w", err)
 	}
 	if err := errors.Join(c.ready(0), c.drain()); err != nil {
-		return nil, err
+		return nil, fmt.Errorf("running the election: %w", err)
 	}
-	if c.nodes[0].BasicStatus().RaftState != etcdraft.StateLeader {
-		return nil, errors.New("etcd: the first server was not elected")
+	if state := c.nodes[0].BasicStatus().RaftState; state != etcdraft.StateLeader {
+		return nil, fmt.Errorf("server 1 is in %v after its election, want StateLeader", state)
 	}
 	return c, nil
 }
@@ -68,11 +69,11 @@ func (c *etcdCluster) ready(i int) error {
 		rd := node.Ready()
 		if rd.HardState != nil {
 			if err := disk.SetHardState(rd.HardState); err != nil {
-				return err
+				return fmt.Errorf("saving server %d's hard state: %w", i+1, err)
 			}
 		}
 		if err := disk.Append(rd.Entries); err != nil {
-			return err
+			return fmt.Errorf("appending to server %d's log: %w", i+1, err)
 		}
 		c.queue = append(c.queue, rd.Messages...)
 		for _, e := range rd.CommittedEntries {
@@ -90,7 +91,7 @@ func (c *etcdCluster) drain() error {
 		m := c.queue[k]
 		i := int(m.GetTo() - 1)
 		if err := c.nodes[i].Step(m); err != nil {
-			return err
+			return fmt.Errorf("delivering %v to server %d: %w", m.GetType(), i+1, err)
 		}
 		if err := c.ready(i); err != nil {
 			return err

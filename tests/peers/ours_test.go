@@ -1,7 +1,7 @@
 package peers
 
 import (
-	"errors"
+	"fmt"
 
 	"raftarium/raft"
 	"raftarium/raft/core"
@@ -53,7 +53,7 @@ func newOurs(size, bytes int) (cluster, error) {
 	c.step(0, &raft.TimerFired{Key: raft.TimerElection})
 	c.drain()
 	if c.applied[0] != 1 {
-		return nil, errors.New("raftarium: the first server was not elected")
+		return nil, fmt.Errorf("server 1 applied %d entries after its election, want 1, the leader's no-op", c.applied[0])
 	}
 	return c, nil
 }

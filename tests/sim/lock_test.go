@@ -36,41 +36,43 @@ func TestACallDuringAnotherGoroutinesWaitIsAnError(t *testing.T) {
 		"StartGet":  func(_ *Cluster, ck *Client, _ *Call) { ck.StartGet("x") },
 		"Call.Wait": func(_ *Cluster, _ *Client, call *Call) { call.Wait(ctx) },
 	} {
-		c, err := New()
-		if err != nil {
-			t.Fatalf("creating the cluster: %v", err)
-		}
-		ck, err := c.Client()
-		if err != nil {
-			t.Fatalf("creating the first client: %v", err)
-		}
-		started := ck.StartPut("x", "a")
+		t.Run(name, func(t *testing.T) {
+			c, err := New()
+			if err != nil {
+				t.Fatalf("creating the cluster: %v", err)
+			}
+			ck, err := c.Client()
+			if err != nil {
+				t.Fatalf("creating the first client: %v", err)
+			}
+			started := ck.StartPut("x", "a")
 
-		ended := make(chan struct{})
-		intrude := sync.OnceFunc(func() {
-			go func() {
-				defer close(ended)
-				call(c, ck, started)
-			}()
-			for !c.concurrent.Load() {
-				select {
-				case <-ended: // the call has not noticed the wait
-					return
-				default:
-					runtime.Gosched()
+			ended := make(chan struct{})
+			intrude := sync.OnceFunc(func() {
+				go func() {
+					defer close(ended)
+					call(c, ck, started)
+				}()
+				for !c.concurrent.Load() {
+					select {
+					case <-ended: // the call has not noticed the wait
+						return
+					default:
+						runtime.Gosched()
+					}
+				}
+			})
+			err = c.Wait(intruding{ctx, intrude}, time.Second)
+			<-ended
+
+			late, lateErr := c.Client()
+			for i, err := range []error{err, ck.Put(ctx, "y", "b"), lateErr, late.Put(ctx, "y", "c"), c.Check()} {
+				if !errors.Is(err, errConcurrent) {
+					calls := []string{"the wait", "a later Put", "a later Client", "that client's Put", "Check"}
+					t.Errorf("after the concurrent call, %s returns %v, want %v", calls[i], err, errConcurrent)
 				}
 			}
 		})
-		err = c.Wait(intruding{ctx, intrude}, time.Second)
-		<-ended
-
-		late, lateErr := c.Client()
-		for i, err := range []error{err, ck.Put(ctx, "y", "b"), lateErr, late.Put(ctx, "y", "c"), c.Check()} {
-			if !errors.Is(err, errConcurrent) {
-				calls := []string{"the wait", "a later Put", "a later Client", "that client's Put", "Check"}
-				t.Errorf("%s during a wait: %s returns %v, want %v", name, calls[i], err, errConcurrent)
-			}
-		}
 	}
 }
 

@@ -35,28 +35,31 @@ func TestConcurrentAppendsApplyOnceAndRepeat(t *testing.T) {
 		"load and crashes":    {Set("clients", "2"), Set("workload", "mixed"), Set("faults", "crash"), Set("for", "4s")},
 		"other code":          {Raft(secondnode.Implementation()), Service(service.Server(), service.Client())},
 	} {
-		run := func(seed uint64) uint64 {
-			c := Test(t, append(options, Seed(seed))...)
-			a, b, old := c.Client(), c.Client(), c.Leader()
-			var calls []*TestCall
-			for range 5 {
-				calls = append(calls, a.StartAppend("my key", "a\n"), b.StartAppend("my key", "\xff"))
+		t.Run(name, func(t *testing.T) {
+			run := func(seed uint64) uint64 {
+				c := Test(t, append(options, Seed(seed))...)
+				a, b, old := c.Client(), c.Client(), c.Leader()
+				var calls []*TestCall
+				for range 5 {
+					calls = append(calls, a.StartAppend("my key", "a\n"), b.StartAppend("my key", "\xff"))
+				}
+				c.Until(calls[2].Done)
+				c.Partition(old)
+				c.Wait(time.Second)
+				c.Heal()
+				for _, call := range calls {
+					call.Wait()
+				}
+				got := a.Get("my key")
+				what := fmt.Sprintf("seed %d: the value %q after five Appends per client", seed, got)
+				expect.Equal(t, what+": bytes", len(got), 15)
+				expect.Equal(t, what+`: copies of "a\n"`, strings.Count(got, "a\n"), 5)
+				return c.View().Digest
 			}
-			c.Until(calls[2].Done)
-			c.Partition(old)
-			c.Wait(time.Second)
-			c.Heal()
-			for _, call := range calls {
-				call.Wait()
-			}
-			if got := a.Get("my key"); len(got) != 15 || strings.Count(got, "a\n") != 5 {
-				t.Errorf("%s, seed %d: the value is %q, want five Appends of each client in 15 bytes", name, seed, got)
-			}
-			return c.View().Digest
-		}
-		first := run(1)
-		expect.Equal(t, name+": the digest of a second run with seed 1", run(1), first)
-		expect.Equal(t, name+": seed 2 gives the same digest", run(2) == first, false)
+			first := run(1)
+			expect.Equal(t, "the digest of a second run with seed 1, which must equal the first run's", run(1), first)
+			expect.Equal(t, "seeds 1 and 2 give the same digest", run(2) == first, false)
+		})
 	}
 }
 
@@ -67,9 +70,10 @@ func TestErrorsTellWhetherAnOperationMayTakeEffect(t *testing.T) {
 	cancel()
 	wantError := func(step string, err, cause error, maybe bool, text string) {
 		t.Helper()
-		if cause != nil && !errors.Is(err, cause) || errors.Is(err, kv.ErrMaybe) != maybe {
-			t.Errorf("%s: got the error %v, want the cause %v (nil for any), and errors.Is(err, kv.ErrMaybe) = %t", step, err, cause, maybe)
+		if cause != nil && !errors.Is(err, cause) {
+			t.Errorf("%s: got the error %v, want it to wrap %q", step, err, cause)
 		}
+		expect.Equal(t, fmt.Sprintf("%s: the error `%v` wraps kv.ErrMaybe", step, err), errors.Is(err, kv.ErrMaybe), maybe)
 		contains(t, step+": the error", err, text)
 	}
 	wantError("an Append with a canceled context", ck.Client.Append(canceled, "x", "canceled"), context.Canceled, false, "canceled")
@@ -84,9 +88,7 @@ func TestErrorsTellWhetherAnOperationMayTakeEffect(t *testing.T) {
 	wantError("a Get while cut off", err, ErrTimeout, false, "no effect")
 	expect.Equal(t, "the time after four waits of 1s", c.Now(), 4*time.Second)
 	c.Heal()
-	if got := ck.Get("x"); got != "ab" {
-		t.Errorf("after the heal, x is %q, want ab", got)
-	}
+	expect.Equal(t, "x after the heal, without the canceled and the queued Append", ck.Get("x"), "ab")
 	c.Do("cut %v -> %v", c.Leader(), ck)
 	call := ck.Client.StartAppend("x", "c")
 	c.Wait(50 * time.Millisecond)
@@ -142,8 +144,9 @@ func TestFailuresNameTheirCause(t *testing.T) {
 	broken := Raft(raft.Implementation{New: func() raft.Machine { panic("my bug") }})
 	contains(t, "the report on a Raft that panics", failure(t, func(*TestCluster) {}, broken), "machine contract is violated", "my bug", "PROGRAM")
 	out := failure(t, func(c *TestCluster) { c.Client().Put("x", "a") }, Set("without", "majority-to-commit"))
-	if contains(t, "the report on a violation", out, "--at violation", "\nviolation of acknowledged means durable at 0.", "^^^ only 1 of 3", "^ majority-to-commit is off"); strings.Count(out, "is violated") != 1 {
-		t.Errorf("want the violation exactly once in the output, got:\n%s", out)
+	contains(t, "the report on a violation", out, "--at violation", "\nviolation of acknowledged means durable at 0.", "^^^ only 1 of 3", "^ majority-to-commit is off")
+	if n := strings.Count(out, "is violated"); n != 1 {
+		t.Errorf("the report says \"is violated\" %d times, want once:\n%s", n, out)
 	}
 }
 
@@ -171,7 +174,7 @@ func TestFailedTestSavesItsRun(t *testing.T) {
 	}
 	text, err := os.ReadFile(path[1])
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the file that the report names: %v", err)
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), "saved")
 	if err != nil {
@@ -206,8 +209,11 @@ func wantPrintableReports(t *testing.T, key, value string) {
 	} {
 		out := failure(t, steps, Set("without", "session-table"))
 		contains(t, "the report", out, want)
-		if !utf8.ValidString(out) || strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && unicode.IsControl(r) }) {
-			t.Errorf("got the report %q, want valid UTF-8 without control codes", out)
+		if !utf8.ValidString(out) {
+			t.Errorf("got the report %q, want valid UTF-8", out)
+		}
+		if i := strings.IndexFunc(out, func(r rune) bool { return r != '\n' && unicode.IsControl(r) }); i >= 0 {
+			t.Errorf("the report has the control code %.1q, want none: %q", out[i:], out)
 		}
 		for line := range strings.Lines(out) {
 			if strings.HasPrefix(line, "  ") && !strings.Contains(line, ".raft") && len(line) > 72+len("\n") {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"fmt"
 	"strconv"
 	"testing"
 
@@ -12,25 +13,27 @@ import (
 // A wrong result of a retry would make a client count twice, or not at all.
 func TestCounterOfCompareAndSwapsIsExact(t *testing.T) {
 	for seed := range uint64(3) {
-		c := Test(t, Seed(seed), Set("loss", "15%"), Set("duplicate", "20%"), Set("snapshot", "200"))
-		a, b := c.Client(), c.Client()
-		value := ""
-		for round := range 20 {
-			if round%5 == 4 {
-				c.Partition(c.Leader())
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			c := Test(t, Seed(seed), Set("loss", "15%"), Set("duplicate", "20%"), Set("snapshot", "200"))
+			a, b := c.Client(), c.Client()
+			value := ""
+			for round := range 20 {
+				if round%5 == 4 {
+					c.Partition(c.Leader())
+				}
+				next := strconv.Itoa(round)
+				first := a.StartCompareAndSwap("n", value, next)
+				second := b.CompareAndSwap("n", value, next)
+				if first.Wait(); first.Swapped() == second {
+					t.Fatalf("round %d: both clients got swapped = %t, want exactly one successful swap", round, second)
+				}
+				c.Heal()
+				value = next
 			}
-			next := strconv.Itoa(round)
-			first := a.StartCompareAndSwap("n", value, next)
-			second := b.CompareAndSwap("n", value, next)
-			if first.Wait(); first.Swapped() == second {
-				t.Fatalf("seed %d, round %d: both clients got %t, want exactly one successful swap", seed, round, second)
+			if got := a.Get("n"); got != value {
+				t.Errorf("after 20 rounds, the counter is %q, want %q", got, value)
 			}
-			c.Heal()
-			value = next
-		}
-		if got := a.Get("n"); got != value {
-			t.Errorf("seed %d: the value is %q, want %q", seed, got, value)
-		}
+		})
 	}
 }
 

@@ -25,7 +25,9 @@ func TestLogNamesActionsThatNeverTookEffect(t *testing.T) {
 			log.cleanup()
 
 			expect.Equal(t, "the inner test failed", log.failed, false)
-			expect.Equal(t, "the inner test's log `"+log.String()+"` is empty", log.Len() == 0, c.want == "")
+			if c.want == "" {
+				expect.Equal(t, "the inner test's log", log.String(), "")
+			}
 			expect.Contains(t, "the inner test's log", log.String(), c.want)
 		})
 	}

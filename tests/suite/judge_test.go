@@ -27,7 +27,7 @@ func TestTheReplayCommandOmitsSeedFlagsThatThePackageLacks(t *testing.T) {
 	test.Without = []string{"majority-to-commit"}
 	var log namedLog
 	test.Judge(&log, ours, 1)
-	expect.Contains(t, "the failure", log.String(), "-run '^TestMine/one$' -v\n")
+	expect.Contains(t, "the failure, whose replay command must have no -seed", log.String(), "-run '^TestMine/one$' -v\n")
 }
 
 func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {

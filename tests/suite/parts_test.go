@@ -47,7 +47,7 @@ func TestOnePartitionPrintsAPassForEachOfItsParts(t *testing.T) {
 		"Test: Completion after heal ...", "  ... Passed",
 	}
 	if got := printed(passed); !slices.Equal(got, want) {
-		t.Errorf("printed %q, want %q", got, want)
+		t.Errorf("TestOnePartition printed %q, want %q", got, want)
 	}
 	var sum Result
 	for _, p := range passed {
@@ -67,9 +67,10 @@ func TestAFailureNamesItsPart(t *testing.T) {
 	test.Without = []string{"reads-through-log"}
 	_, passed, err := test.run(ours, 1)
 	var failure *Failure
-	if !errors.As(err, &failure) || !strings.Contains(err.Error(), ": No progress in minority: ") {
-		t.Errorf("the error is %v, want a *Failure that names the part \"No progress in minority\"", err)
+	if !errors.As(err, &failure) {
+		t.Fatalf("without reads-through-log: got the error %v (%[1]T), want a *Failure", err)
 	}
+	expect.Contains(t, "the failure without reads-through-log", err.Error(), ": No progress in minority: ")
 	if got, want := printed(passed), []string{"Test: Progress in majority ...", "  ... Passed"}; !slices.Equal(got, want) {
 		t.Errorf("before the failure it printed %q, want %q", got, want)
 	}

@@ -2,10 +2,11 @@ package suite
 
 import (
 	"bytes"
-	"strings"
+	"fmt"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -50,10 +51,14 @@ func TestAWriteMayTakeEffectTwiceButMustTakeEffect(t *testing.T) {
 		"an Append is lost": {func(value []byte) []byte { return bytes.ReplaceAll(value, []byte(appendValue(2, 7)), nil) }, "must all take effect"},
 	} {
 		for seed := range uint64(slow.Count(3, 30)) {
-			_, err := test.Run(repeating(c.edit), seed+1)
-			if (err == nil) != (c.want == "") || (err != nil && !strings.Contains(err.Error(), c.want)) {
-				t.Errorf("%s, seed %d: got the error %v, want %q in it (empty for no error)", name, seed+1, err, c.want)
-			}
+			t.Run(fmt.Sprintf("%s/seed %d", name, seed+1), func(t *testing.T) {
+				_, err := test.Run(repeating(c.edit), seed+1)
+				if c.want == "" {
+					expect.Equal(t, test.Name+"'s error", err, nil)
+				} else {
+					expect.Contains(t, test.Name+"'s error", fmt.Sprint(err), c.want)
+				}
+			})
 		}
 	}
 }
@@ -77,7 +82,6 @@ func TestOnlyARepeatedPutExcusesAnOldValue(t *testing.T) {
 	if _, err := test.Run(repeating(unchanged), 1); err != nil {
 		t.Errorf("with an old value after a repeated Put, got %v, want no error", err)
 	}
-	if _, err := test.Run(repeating(func([]byte) []byte { return nil }), 1); err == nil || !strings.Contains(err.Error(), `read "" from the key k`) {
-		t.Errorf("with a service that returns empty values, got %v, want an error for the empty value", err)
-	}
+	_, err := test.Run(repeating(func([]byte) []byte { return nil }), 1)
+	expect.Contains(t, "the error for a service that returns empty values", fmt.Sprint(err), `read "" from the key k`)
 }

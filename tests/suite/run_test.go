@@ -49,11 +49,13 @@ func TestAStallNamesTheMissingEntryOfTheLeadersTerm(t *testing.T) {
 			says: "was applied by 0 servers",
 		},
 	} {
-		test := Test{Servers: 3, Without: c.without, play: func(r *run) { c.then(r, restartWithAnEntry(r)) }}
-		_, err := test.Run(ours, 1)
-		expect.Contains(t, name+": error", fmt.Sprint(err), c.says)
-		if blames := strings.Contains(fmt.Sprint(err), cause); blames != c.blames {
-			t.Errorf("%s: the error contains %q: got %t, want %t: %v", name, cause, blames, c.blames, err)
-		}
+		t.Run(name, func(t *testing.T) {
+			test := Test{Servers: 3, Without: c.without, play: func(r *run) { c.then(r, restartWithAnEntry(r)) }}
+			_, err := test.Run(ours, 1)
+			expect.Contains(t, "error", fmt.Sprint(err), c.says)
+			if blames := strings.Contains(fmt.Sprint(err), cause); blames != c.blames {
+				t.Errorf("the error blames a missing entry (%q): got %t, want %t; error: %v", cause, blames, c.blames, err)
+			}
+		})
 	}
 }

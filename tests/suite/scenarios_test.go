@@ -21,9 +21,14 @@ func TestEachFunctionRunsItsTestWithTheCodeAndSeed(t *testing.T) {
 	broken := ours
 	broken.Raft.New = func() raft.Machine { panic("my bug") }
 	for i, test := range slices.Concat(RaftTests(), RaftSnapshotTests()) {
-		var log errorLog
-		functions[i](&log, broken, 7)
-		expect.Contains(t, "the failure from the function of "+test.Name, log.String(), "^"+test.Name+"$' -seed 7 ", "my bug")
+		t.Run(test.Name, func(t *testing.T) {
+			if i >= len(functions) {
+				t.Fatal("this test has no exported function in the list, want one for each Raft test")
+			}
+			var log errorLog
+			functions[i](&log, broken, 7)
+			expect.Contains(t, "the failure with seed 7 and a Raft that panics", log.String(), "^"+test.Name+"$' -seed 7 ", "my bug")
+		})
 	}
 	Rejoin(t, ours, 7)
 }

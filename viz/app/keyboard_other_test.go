@@ -18,6 +18,6 @@ func TestCharactersTypedInOneTickBecomeSeparateStrokes(t *testing.T) {
 		{[]ui.Key{{Name: "A"}, {Name: "Enter"}}, []rune("a")},
 	}
 	if got := splitStrokes(keys, []rune("1 1a")); !reflect.DeepEqual(got, want) {
-		t.Errorf("typing '1 1a' with the keys %+v gives the strokes %+v, want %+v", keys, got, want)
+		t.Errorf("typing '1 1a' with the keys %+v gives the strokes (keys, characters)\n got %+v\nwant %+v", keys, got, want)
 	}
 }

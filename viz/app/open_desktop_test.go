@@ -23,16 +23,16 @@ func TestScenarioFilesAreListedNewestFirstAndCanBeRead(t *testing.T) {
 		path := filepath.Join(h.dir, name)
 		if name == "folder.txt" {
 			if err := os.Mkdir(path, 0o700); err != nil {
-				t.Fatal(err)
+				t.Fatalf("creating a folder named like a scenario: %v", err)
 			}
 			continue
 		}
 		if err := os.WriteFile(path, []byte("seed 7\n"), 0o600); err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating a file to list: %v", err)
 		}
 		at := time.Unix(int64(1000*i), 0)
 		if err := os.Chtimes(path, at, at); err != nil {
-			t.Fatal(err)
+			t.Fatalf("setting the modification time: %v", err)
 		}
 	}
 	saved, err := h.Save("run.txt", "seed 8\n")
@@ -41,7 +41,7 @@ func TestScenarioFilesAreListedNewestFirstAndCanBeRead(t *testing.T) {
 	}
 	folder, names, err := h.Scenarios()
 	if want := []string{"run.txt", "new.TXT", "old.raft"}; err != nil || !slices.Equal(names, want) {
-		t.Errorf("Scenarios() = %q, %v, want %q and no error", names, err, want)
+		t.Errorf("Scenarios() = %q, %v, want %q (only scenario files, newest first) and no error", names, err, want)
 	}
 	expect.Equal(t, "the path that Save returns", saved, filepath.Join(folder, "run.txt"))
 	expect.Equal(t, "ReadScenario(run.txt)", h.ReadScenario("run.txt"), shell.File{Name: "run.txt", Text: "seed 8\n"})

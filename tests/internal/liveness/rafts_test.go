@@ -175,7 +175,7 @@ func checkRepair(t *testing.T, design raftDesign, plan repairPlan, kind defectKi
 		got = "neither a stall nor the end of the repair, want the follower to catch up"
 	}
 	if got != "" {
-		t.Errorf("Raft variant %q: got %s\ndesign %+v\nplan %+v\n%s", kind, got, design, r.plan, strings.Join(r.actions, "\n"))
+		t.Errorf("Raft variant %q repairing S3 (%s): got %s\ndesign: %+v\nplan: %+v\nactions:\n%s", kind, plan.damage, got, design, r.plan, strings.Join(r.actions, "\n"))
 	}
 	return v.Progress
 }
@@ -276,7 +276,7 @@ func (r *repairRun) do(format string, args ...any) {
 	line := fmt.Sprintf(format, args...)
 	r.actions = append(r.actions, fmt.Sprintf("at %v %s", r.Now(), line))
 	if _, err := r.Do(line); err != nil {
-		r.t.Fatalf("the last of these actions is refused: %v\n%s", err, strings.Join(r.actions, "\n"))
+		r.t.Fatalf("the action %q is refused: %v\nactions:\n%s", line, err, strings.Join(r.actions, "\n"))
 	}
 }
 
@@ -293,7 +293,7 @@ func (r *repairRun) mustAwait(what string, holds func() bool) {
 	r.t.Helper()
 	r.await(holds)
 	if !holds() && !r.hasViolation() {
-		r.t.Errorf("timed out waiting for %s\nplan %+v\n%s", what, r.plan, strings.Join(r.actions, "\n"))
+		r.t.Errorf("timed out after 10 simulated minutes waiting for %s\nplan: %+v\nactions:\n%s", what, r.plan, strings.Join(r.actions, "\n"))
 	}
 }
 

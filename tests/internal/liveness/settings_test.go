@@ -118,19 +118,21 @@ func TestLegalRunsHaveNoViolation(t *testing.T) {
 	// Many clients on quick links would need minutes, so such a run ends early.
 	const maxEvents = 40_000
 	for seed := range uint64(slow.Count(4, 200)) {
-		text := drawLegalRun(seed)
-		sc := parse(t, text)
-		s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Trace: -1})
-		if err != nil {
-			t.Fatalf("%scannot open this scenario: %v", text, err)
-		}
-		end := netsim.Time(sc.Config.For)
-		for s.Now() < end && s.Events() < maxEvents {
-			s.AdvanceTo(min(end, s.Now().Add(sc.Config.Timing.Heartbeat)))
-		}
-		// Reordering and a low bandwidth can break the timing requirement, and the verdict says so.
-		if v := s.Final(); !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-			t.Errorf("run %d:\n%sgot %v, want no violation, or one that suggests longer timeouts", seed, text, v.Violations[0])
-		}
+		t.Run(fmt.Sprint("generator seed ", seed), func(t *testing.T) {
+			text := drawLegalRun(seed)
+			sc := parse(t, text)
+			s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Trace: -1})
+			if err != nil {
+				t.Fatalf("opening the scenario: %v\n%s", err, text)
+			}
+			end := netsim.Time(sc.Config.For)
+			for s.Now() < end && s.Events() < maxEvents {
+				s.AdvanceTo(min(end, s.Now().Add(sc.Config.Timing.Heartbeat)))
+			}
+			// Reordering and a low bandwidth can break the timing requirement, and the verdict says so.
+			if v := s.Final(); !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
+				t.Errorf("got the violation %q, want none, or one that suggests longer timeouts; scenario:\n%s", v.Violations[0].Text, text)
+			}
+		})
 	}
 }

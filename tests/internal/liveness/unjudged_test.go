@@ -63,10 +63,10 @@ func TestUndecidedRunsNameTheirReason(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			v := play(t, builtin.Code(), parse(t, test.scenario)).Final()
 			if !v.OK() {
-				t.Errorf("got %+v, want no violation", v)
+				t.Errorf("got the violations %+v, want none", v.Violations)
 			}
 			expect.Equal(t, "the verdict on progress", v.Progress, check.Unknown)
-			expect.Contains(t, "the stall", v.Stall, test.want)
+			expect.Contains(t, "the reason given for the stall", v.Stall, test.want)
 		})
 	}
 }
@@ -74,13 +74,12 @@ func TestUndecidedRunsNameTheirReason(t *testing.T) {
 // The time of a crash, a cut or a pause is no delay of the cluster.
 func TestAnAbsentServerDoesNotCountAgainstProgress(t *testing.T) {
 	const start = "servers 3\nclients 1\nfor 9s\nsnapshot 300\nat 0s timeout s1\n"
-	for _, steps := range []string{
-		"at 1s crash s3\nat 8.9s restart s3",
-		"at 1s isolate s3\nat 8.9s heal",
-		"at 1s transfer s2\nat 1s pause s1\nat 8s resume s1",
+	for name, steps := range map[string]string{
+		"crashed follower":            "at 1s crash s3\nat 8.9s restart s3",
+		"isolated follower":           "at 1s isolate s3\nat 8.9s heal",
+		"leader paused in a transfer": "at 1s transfer s2\nat 1s pause s1\nat 8s resume s1",
 	} {
-		t.Logf("with the steps %q", steps)
-		passes(t, builtin.Code(), parse(t, start+steps), check.Yes)
+		t.Run(name, func(t *testing.T) { passes(t, builtin.Code(), parse(t, start+steps), check.Yes) })
 	}
 }
 
@@ -93,16 +92,18 @@ func TestUnfinishedChangeNamesItsReason(t *testing.T) {
 		"for 12s\n" + start + "at 1s disk s2 1h\nat 1.5s remove s3":                                            "it is in the log",
 		"for 12s\nwithout check-quorum yield-when-stalled\n" + start + "at 1s crash s2\nat 1s remove s3 force": "it is in the log, but S1 has not committed it yet; S2 has not acknowledged it",
 	} {
-		left := play(t, builtin.Code(), parse(t, scenario)).Unfinished()
-		if len(left) != 1 || !strings.Contains(left[0].Err.Error(), want) {
-			t.Errorf("%s\ngot the unfinished changes %v, want one with the reason %q", scenario, left, want)
-		}
+		t.Run(want, func(t *testing.T) {
+			t.Log("scenario:\n" + scenario)
+			left := play(t, builtin.Code(), parse(t, scenario)).Unfinished()
+			if expect.Len(t, "unfinished membership changes", left, 1) {
+				expect.Contains(t, "the reason why the change is unfinished", left[0].Err.Error(), want)
+			}
+		})
 	}
 }
 
 func TestReadsThatFillALinkAreNoViolation(t *testing.T) {
 	for _, name := range []string{"reads-fill-a-link.txt", "reads-starve-a-follower.txt"} {
-		t.Log("playing", name)
-		passes(t, builtin.Code(), load(t, "faults/"+name), check.Unknown)
+		t.Run(name, func(t *testing.T) { passes(t, builtin.Code(), load(t, "faults/"+name), check.Unknown) })
 	}
 }

@@ -1,6 +1,8 @@
 package liveness
 
 import (
+	"cmp"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -31,7 +33,7 @@ func load(t *testing.T, name string) *script.Scenario {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("testdata", name))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the scenario: %v", err)
 	}
 	return parse(t, string(text))
 }
@@ -62,11 +64,12 @@ func passes(t *testing.T, code cluster.Code, sc *script.Scenario, progress check
 	t.Helper()
 	s := play(t, code, sc)
 	v := s.Final()
-	if !v.OK() || v.Linearizable != check.Yes {
-		t.Errorf("seed %d: got %+v, want a linearizable run without violations", sc.Config.Seed, v)
+	if !v.OK() {
+		t.Errorf("seed %d: got the violations %+v, want none", sc.Config.Seed, v.Violations)
 	}
+	expect.Equal(t, fmt.Sprintf("seed %d: the verdict on linearizability", sc.Config.Seed), v.Linearizable, check.Yes)
 	if v.Progress != progress {
-		t.Errorf("seed %d: got progress %s with the stall %q, want %s", sc.Config.Seed, v.Progress, v.Stall, progress)
+		t.Errorf("seed %d: the verdict on progress is %q (stall: %q), want %q", sc.Config.Seed, v.Progress, v.Stall, progress)
 	}
 	for _, e := range s.Expectations() {
 		if !e.OK {
@@ -104,7 +107,7 @@ func TestRetriesFasterThanCommitsGetAReply(t *testing.T) {
 func TestKnownLimitationsLeaveProgressUnknown(t *testing.T) {
 	files, err := os.ReadDir("testdata/limits")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("listing the scenarios of known limitations: %v", err)
 	}
 	for _, f := range files {
 		t.Run(f.Name(), func(t *testing.T) {
@@ -138,7 +141,7 @@ func TestProgressIsViolatedOnlyByAStallBeyondItsTimeLimit(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			v := play(t, builtin.Code(), parse(t, test.scenario)).Final()
 			if v.Progress != test.want {
-				t.Errorf("got %+v, want progress %s", v, test.want)
+				t.Errorf("the verdict on progress is %q, want %q; stall: %q, violations: %v", v.Progress, test.want, v.Stall, v.Violations)
 			}
 			for _, x := range v.Violations {
 				if strings.Contains(x.Text, "too short") {
@@ -149,21 +152,26 @@ func TestProgressIsViolatedOnlyByAStallBeyondItsTimeLimit(t *testing.T) {
 	}
 }
 
-// Near the limit of the timing requirement, votes often split for more than 2 s.
+// tightTiming is near the limit of the timing requirement.
+const tightTiming = "servers 4\nclients 1\nlatency 100ms..110ms\nelection 250ms..500ms\n"
+
+// With such timing, votes often split for more than 2 s.
 func TestSplitVotesAreNoViolation(t *testing.T) {
-	const tight = "servers 4\nclients 1\nlatency 100ms..110ms\nelection 250ms..500ms\n"
 	for _, rest := range []string{"for 2.1s", "for 8s", "for 8s\nat 0s timeout s1\nat 2s transfer s2\nat 3s crash leader"} {
-		sc := parse(t, tight+rest)
+		sc := parse(t, tightTiming+rest)
 		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(8, 30)); sc.Config.Seed++ {
 			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
 				t.Errorf("%q, seed %d: got the violations %+v, want none", rest, sc.Config.Seed, v.Violations)
 			}
 		}
 	}
-	passes(t, builtin.Code(), parse(t, tight+"for 5s\nat 0s timeout s1"), check.Yes)
-	endless := parse(t, tight+"for 15s\nwithout retry-election pre-vote\nat 0s timeout all")
+	passes(t, builtin.Code(), parse(t, tightTiming+"for 5s\nat 0s timeout s1"), check.Yes)
+}
+
+func TestAnEndlessSplitVoteViolatesProgress(t *testing.T) {
+	endless := parse(t, tightTiming+"for 15s\nwithout retry-election pre-vote\nat 0s timeout all")
 	if v := play(t, builtin.Code(), endless).Final(); v.Progress != check.No {
-		t.Errorf("an endless split vote: got %+v, want a violation of progress", v)
+		t.Errorf("without retry-election, the verdict on progress is %q (stall: %q), want %q", v.Progress, v.Stall, check.No)
 	}
 }
 
@@ -198,33 +206,40 @@ func TestUnjudgedStallNamesItsCause(t *testing.T) {
 		"uncommitted 1\nclients 30\nfor 5s":                  "limits its uncommitted bytes",
 		"clients 0\nfor 3s":                                  "",
 	} {
-		v := play(t, builtin.Code(), parse(t, scenario)).Final()
-		expect.Equal(t, scenario+"\nprogress", v.Progress, check.Unknown)
-		expect.Equal(t, scenario+"\nthe verdict describes a stall (`"+v.Stall+"`)", v.Stall != "", want != "")
-		expect.Contains(t, scenario+"\nthe stall", v.Stall, want)
+		t.Run(cmp.Or(want, "no stall without clients"), func(t *testing.T) {
+			t.Log("scenario:\n" + scenario)
+			v := play(t, builtin.Code(), parse(t, scenario)).Final()
+			expect.Equal(t, "the verdict on progress", v.Progress, check.Unknown)
+			if want == "" {
+				expect.Equal(t, "the stall's description", v.Stall, "")
+			}
+			expect.Contains(t, "the stall's description", v.Stall, want)
+		})
 	}
 }
 
 func TestSuggestedTimeoutsEndAStall(t *testing.T) {
-	for _, text := range []string{"latency 200ms\nfor 30s", "latency 40ms\nfor 30s\nat 0s clock all +900%"} {
-		sc := parse(t, "clients 1\n"+text)
-		v := play(t, builtin.Code(), sc).Final()
-		if v.Progress != check.No {
-			t.Fatalf("%s: got %+v, want a violation of progress", text, v)
-		}
-		_, timeouts, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: election ")
-		if err := sc.Config.Set("election", timeouts); err != nil {
-			t.Fatalf("%s: want valid timeouts suggested in %q: %v", text, v.Violations[0].Text, err)
-		}
-		passes(t, builtin.Code(), sc, check.Yes)
+	for name, text := range map[string]string{"slow links": "latency 200ms\nfor 30s", "fast clocks": "latency 40ms\nfor 30s\nat 0s clock all +900%"} {
+		t.Run(name, func(t *testing.T) {
+			sc := parse(t, "clients 1\n"+text)
+			v := play(t, builtin.Code(), sc).Final()
+			if v.Progress != check.No {
+				t.Fatalf("with the default timeouts, the verdict on progress is %q (stall: %q), want %q", v.Progress, v.Stall, check.No)
+			}
+			_, timeouts, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: election ")
+			if err := sc.Config.Set("election", timeouts); err != nil {
+				t.Fatalf("applying the timeouts suggested in %q: %v", v.Violations[0].Text, err)
+			}
+			passes(t, builtin.Code(), sc, check.Yes)
+		})
 	}
 }
 
 // S1 reaches a majority too, but that one contains a full disk.
 func TestViolationNamesTheHealthyMajority(t *testing.T) {
 	v := play(t, fullDiskCounts(false), load(t, "faults/follower-cannot-store-snapshot.txt")).Final()
-	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "majority (S3, S4 and S5)") {
-		t.Errorf("got %+v, want one violation that names the majority S3, S4 and S5", v)
+	if expect.Len(t, "violations", v.Violations, 1) {
+		expect.Contains(t, "the violation", v.Violations[0].Text, "majority (S3, S4 and S5)")
 	}
 }
 
@@ -243,10 +258,10 @@ func TestALostWritesViolationNamesTheServerThatAppliedIt(t *testing.T) {
 	for _, v := range play(t, builtin.Code(), load(t, "faults/false-message.txt")).Final().Violations {
 		text += v.Text + "\n"
 	}
-	for _, want := range []string{`put "x" "Y" is done, and S3 applied it`, `S2 holds "Y" for key "x" after applying index 1, but executing each operation in the log once gives "X"`} {
-		if !strings.Contains(text, want) || strings.Contains(text, "no server") {
-			t.Errorf("want %q, and no claim that no server applied it:\n%s", want, text)
-		}
+	expect.Contains(t, "the violations", text, `put "x" "Y" is done, and S3 applied it`,
+		`S2 holds "Y" for key "x" after applying index 1, but executing each operation in the log once gives "X"`)
+	if strings.Contains(text, "no server") {
+		t.Errorf("the violations say \"no server\", although S3 applied the write:\n%s", text)
 	}
 }
 
@@ -258,24 +273,25 @@ func TestAStallAfterLostEntriesNamesTheLoss(t *testing.T) {
 	}
 	violations := play(t, builtin.Code(), parse(t, file.Text)).Final().Violations
 	i := slices.IndexFunc(violations, func(v check.Violation) bool { return v.Property == check.Progress })
-	if i < 0 || !strings.Contains(violations[i].Text, "its leader lacked some of the 5 committed entries") {
-		t.Errorf("the violations are %v, want one of progress that says the leader lacked some of the 5 committed entries", violations)
+	if i < 0 {
+		t.Fatalf("got the violations %v, want one of progress", violations)
 	}
+	expect.Contains(t, "the progress violation", violations[i].Text, "its leader lacked some of the 5 committed entries")
 }
 
 func TestALearnerExcusesAStallOnlyIfItsLogIsAhead(t *testing.T) {
 	ahead, err := os.ReadFile("testdata/limits/learner-ahead.txt")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the scenario: %v", err)
 	}
 	if v := play(t, builtin.Code(), parse(t, string(ahead))).Final(); !strings.Contains(v.Stall, "membership change") {
-		t.Errorf("got the stall %q, want the change of membership as its cause", v.Stall)
+		t.Errorf("with a learner that is ahead: got the stall %q, want \"membership change\" in it", v.Stall)
 	}
 
 	// The no-op no longer reaches the learner, and the servers give up after one failed election.
 	behind := strings.Replace(string(ahead), "cut s2 -> s3", "cut s2 -> s3\nat 312ms cut s2 -> s4", 1)
 	behind += "at 330ms without retry-election pre-vote\nat 330ms isolate s1\nat 900ms heal\n"
 	if v := play(t, builtin.Code(), parse(t, behind)).Final(); v.Progress != check.No {
-		t.Errorf("with a learner that is behind: got %+v, want a violation of progress", v)
+		t.Errorf("with a learner that is behind: the verdict on progress is %q (stall: %q), want %q", v.Progress, v.Stall, check.No)
 	}
 }

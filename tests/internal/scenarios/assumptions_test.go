@@ -59,23 +59,23 @@ func TestViolationsNameTheBrokenAssumption(t *testing.T) {
 		{"corrupt s2 nextIndex 1; put c1 x b", "", ""},
 		{"corrupt s2 matchIndex 0; put c1 x b", "", ""},
 	} {
-		text := twoCopies
-		for i, step := range strings.Split(c.steps, "; ") {
-			text += fmt.Sprintf("at %dms %s\n", 150+10*i, step)
-		}
-		s := playPastViolations(t, text)
-		if safe, _ := s.Holds(script.Fact{Kind: script.FactSafe, N: 2, Term: 1}); safe {
-			t.Errorf("%s: entry 2 is proved safe, want no proof after a broken assumption", c.steps)
-		}
-		var first check.Violation
-		if all := s.Final().Violations; len(all) > 0 {
-			first = all[0]
-		}
-		expect.Equal(t, c.steps+": the first violated property", first.Property, c.property)
-		expect.Contains(t, c.steps+": the first violation", first.Text, c.text)
-		if skipped := s.Skipped(); len(skipped) > 0 {
-			t.Errorf("%s: got the skipped steps %v, want none", c.steps, skipped)
-		}
+		t.Run(c.steps, func(t *testing.T) {
+			text := twoCopies
+			for i, step := range strings.Split(c.steps, "; ") {
+				text += fmt.Sprintf("at %dms %s\n", 150+10*i, step)
+			}
+			s := playPastViolations(t, text)
+			if safe, _ := s.Holds(script.Fact{Kind: script.FactSafe, N: 2, Term: 1}); safe {
+				t.Error("entry 2 is proved safe, want no proof after a broken assumption")
+			}
+			var first check.Violation
+			if all := s.Final().Violations; len(all) > 0 {
+				first = all[0]
+			}
+			expect.Equal(t, "the first violated property (empty if the fault is harmless)", string(first.Property), string(c.property))
+			expect.Contains(t, "the first violation", first.Text, c.text)
+			expect.Len(t, "skipped steps", s.Skipped(), 0)
+		})
 	}
 }
 
@@ -87,7 +87,7 @@ func TestImpossibleDamageIsRefused(t *testing.T) {
 		"corrupt s2 nextIndex 0": "at least 1", "corrupt s2 term 1": "like `corrupt s2 nextIndex 1`",
 	} {
 		if _, err := s.Do(line); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: got the error %v, want one with %q", line, err, want)
+			t.Errorf("Do(%q): got the error %v, want one with %q", line, err, want)
 		}
 	}
 	expect.Equal(t, "broken assumptions after the refused actions", s.Judge().BrokenAssumptions(), "")
@@ -96,29 +96,31 @@ func TestImpossibleDamageIsRefused(t *testing.T) {
 // A wrong nextIndex is always harmless. Other faults may break properties, but not silently.
 func TestRandomDamageIsHarmlessOrNamedInEachViolation(t *testing.T) {
 	for seed := range slow.Count(12, 300) {
-		r, harmless := rand.New(rand.NewPCG(uint64(seed), 0)), seed%3 == 0
-		text := fmt.Sprintf("servers 3\nclients 2\nfor 5s\nseed %d\nsnapshot %s\n", seed, []string{"none", "400"}[seed%2])
-		for at := 400; at < 2000; at += 200 {
-			id, n := 1+r.IntN(3), 1+r.IntN(20)
-			faults := []string{
-				fmt.Sprintf("corrupt s%d nextIndex %d", id, n), fmt.Sprintf("crash s%d", id),
-				fmt.Sprintf("corrupt s%d matchIndex %d", id, n), fmt.Sprintf("forget s%d %d", id, n), fmt.Sprintf("wipe s%d", id),
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r, harmless := rand.New(rand.NewPCG(uint64(seed), 0)), seed%3 == 0
+			text := fmt.Sprintf("servers 3\nclients 2\nfor 5s\nseed %d\nsnapshot %s\n", seed, []string{"none", "400"}[seed%2])
+			for at := 400; at < 2000; at += 200 {
+				id, n := 1+r.IntN(3), 1+r.IntN(20)
+				faults := []string{
+					fmt.Sprintf("corrupt s%d nextIndex %d", id, n), fmt.Sprintf("crash s%d", id),
+					fmt.Sprintf("corrupt s%d matchIndex %d", id, n), fmt.Sprintf("forget s%d %d", id, n), fmt.Sprintf("wipe s%d", id),
+				}
+				if harmless {
+					faults = faults[:2]
+				}
+				text += fmt.Sprintf("at %dms %s\nat %dms restart all\n", at, faults[r.IntN(len(faults))], at+r.IntN(200))
 			}
-			if harmless {
-				faults = faults[:2]
+			for i, v := range playPastViolations(t, text).Final().Violations {
+				switch {
+				case harmless:
+					t.Fatalf("got a violation of %s, want none after harmless faults: %s\n%s", v.Property, v.Text, text)
+				case !strings.Contains(v.Text, "Raft assumes"):
+					t.Fatalf("got the violation %q, want \"Raft assumes\" in it; scenario:\n%s", v.Text, text)
+				case i == 0 && v.Property == check.Contract:
+					t.Fatalf("the first violation blames the machine's contract, want a property of Raft: %s\n%s", v.Text, text)
+				}
 			}
-			text += fmt.Sprintf("at %dms %s\nat %dms restart all\n", at, faults[r.IntN(len(faults))], at+r.IntN(200))
-		}
-		for i, v := range playPastViolations(t, text).Final().Violations {
-			switch {
-			case harmless:
-				t.Fatalf("got a violation of %s, want none after harmless faults: %s\n%s", v.Property, v.Text, text)
-			case !strings.Contains(v.Text, "Raft assumes"):
-				t.Fatalf("got the violation %q, want it to say what Raft assumes\n%s", v.Text, text)
-			case i == 0 && v.Property == check.Contract:
-				t.Fatalf("the first violation blames the machine's contract, want a property of Raft: %s\n%s", v.Text, text)
-			}
-		}
+		})
 	}
 }
 

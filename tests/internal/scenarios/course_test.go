@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -53,14 +54,13 @@ func TestTheLibraryBeginsWithTheCourse(t *testing.T) {
 		t.Errorf("got %d scenarios besides the course, want at least 24", n)
 	}
 	for i, s := range library {
-		want := i < len(course)
-		expect.Equal(t, s.Name+" is a lesson", s.Lesson(), want)
-		if want {
+		if i < len(course) {
 			expect.Equal(t, fmt.Sprintf("file %d after the introduction", i+1), s.Name, fmt.Sprint("lesson-", i+1))
 			if len(s.Hints()) < 2 {
 				t.Errorf("%s has the hints %q, want at least two", s.Name, s.Hints())
 			}
 		}
+		expect.Equal(t, fmt.Sprintf("%s (file %d; the course has %d) is a lesson", s.Name, i+1, len(course)), s.Lesson(), i < len(course))
 	}
 }
 
@@ -81,7 +81,7 @@ func TestEachLessonFailsWithItsRuleSwitched(t *testing.T) {
 				return
 			}
 		}
-		t.Errorf("all expectations hold with %s switched, want one to fail", l.rule)
+		t.Errorf("all expectations hold with the rule %s toggled, want one to fail because the lesson depends on it", l.rule)
 	})
 }
 
@@ -95,8 +95,11 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 					continue
 				}
 				next := slices.IndexFunc(sc.Steps[i:], func(st script.Step) bool { return st.Action.Verb() == "note" })
-				if next < 0 || len(asked) == len(l.otherwise) {
-					t.Fatalf("line %d: want a note after this question, and an action for it in the course table", ask.Line)
+				if next < 0 {
+					t.Fatalf("the question in line %d has no note after it, want one", ask.Line)
+				}
+				if len(asked) == len(l.otherwise) {
+					t.Fatalf("the question in line %d has no action in this test's course table, which lists only %q", ask.Line, l.otherwise)
 				}
 				other := sc
 				other.Steps = slices.Concat(
@@ -110,7 +113,8 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 					other.Steps[len(other.Steps)-next].Action = a
 				}
 				if len(failures(play(t, other))) == 0 {
-					t.Errorf("line %d: the expectations also hold with another answer, want one to fail", ask.Line)
+					t.Errorf("the expectations after the question in line %d still hold after %q, which changes the answer; want one to fail",
+						ask.Line, cmp.Or(l.otherwise[len(asked)], "toggling "+l.rule))
 				}
 				asked = append(asked, ask.Line)
 			}
@@ -217,7 +221,7 @@ func checkAttempt(t *testing.T, name string, p solve.Position) {
 	w := win{moves: p.Names()}
 	p.View(&w.View)
 	if !praises[name](&w) {
-		t.Fatalf("the attempt %v wins, but the cluster's state contradicts the goal's text: %s", p, p.Task.Won(p.Session).Text)
+		t.Fatalf("the attempt %v wins, but the cluster's state contradicts the goal's text %q (see praises)", p, p.Task.Won(p.Session).Text)
 	}
 }
 
@@ -230,10 +234,10 @@ func TestTheSolutionOfEachLessonWins(t *testing.T) {
 		}
 		checkAttempt(t, file.Name, end)
 		if len(task.Solution) < 2 {
-			t.Errorf("the attempt %v wins with one click, want a task that needs the lesson", end)
+			t.Errorf("the attempt %v wins with one click, want a solution of at least 2 moves", end)
 		}
 		if task.IsPuzzle() {
-			t.Errorf("the task has the flaw %q, want none", task.Flaw.Text)
+			t.Errorf("the task has the flaw %q, want none because only puzzles have flaws", task.Flaw.Text)
 		}
 	})
 }
@@ -272,7 +276,8 @@ func TestATaskThatNeedsAWriteInPlaceOfTheNoOpSaysSo(t *testing.T) {
 		needsClient := slices.ContainsFunc(taskIn(t, file).Solution, func(move string) bool { return strings.HasPrefix(move, "C1 ") })
 		task := stops[len(stops)-1].Text
 		if want := lacksNoOp && needsClient; strings.Contains(task, "doesn't add an entry until a client writes") != want {
-			t.Errorf("%s: the task %q mentions the missing no-op: got %t, want %t", file.Name, task, !want, want)
+			t.Errorf("%s: the task %q mentions the missing no-op: got %t, want %t (no-op is off: %t, solution needs a client: %t)",
+				file.Name, task, !want, want, lacksNoOp, needsClient)
 		}
 	}
 }

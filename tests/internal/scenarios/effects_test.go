@@ -25,23 +25,26 @@ func TestNarrationDescribesTheEffectOfAMove(t *testing.T) {
 		{"lesson-10", "Time out S4", "it has 0 of the 3 old voters and 2 of the 5 new voters, but needs"},
 		{"lesson-12", "Restart S1", "a snapshot up to entry 12 and entries 13-"},
 	} {
-		file := mustFind(t, c.file)
-		task := taskIn(t, file)
-		s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, false)
-		var played []*lecture.Move
-		var got string
-		for name := range strings.SplitSeq(c.moves, ", ") {
+		t.Run(c.file+"/"+c.moves, func(t *testing.T) {
+			file := mustFind(t, c.file)
+			task := taskIn(t, file)
+			s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, false)
 			if err != nil {
-				t.Fatalf("%s, %s: before the move %q: %v", c.file, c.moves, name, err)
+				t.Fatalf("starting the task: %v", err)
 			}
-			move := lecture.Find(task.Offered(s, played), name)
-			if move == nil {
-				t.Fatalf("%s, %s: the move %q is not offered", c.file, c.moves, name)
+			var played []*lecture.Move
+			var got string
+			for name := range strings.SplitSeq(c.moves, ", ") {
+				move := lecture.Find(task.Offered(s, played), name)
+				if move == nil {
+					t.Fatalf("the move %q is not offered", name)
+				}
+				played = append(played, move)
+				if got, err = task.Narrate(s, move); err != nil {
+					t.Fatalf("narrating the move %q: %v", name, err)
+				}
 			}
-			played = append(played, move)
-			got, err = task.Narrate(s, move)
-		}
-		expect.Equal(t, c.file+", "+c.moves+": the last move's error", err, nil)
-		expect.Contains(t, c.file+", "+c.moves+": the last move's narration", got, c.want)
+			expect.Contains(t, "the last move's narration", got, c.want)
+		})
 	}
 }

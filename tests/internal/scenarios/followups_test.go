@@ -21,10 +21,10 @@ func (z puzzle) checkFollowUps(t *testing.T, moves []string, m *lecture.Moment) 
 	wantTwoLeaders := z.file.Name == "puzzle-4" || z.file.Name == "puzzle-10"
 	wantOwnTerm := z.file.Name == "puzzle-12"
 	if got := twoLeaders != nil; got != wantTwoLeaders {
-		t.Fatalf("moves %q: has a follow-up with two leaders: got %t, want %t", moves, got, wantTwoLeaders)
+		t.Fatalf("moves %q: has a follow-up with two leaders: got %t, want %t (only puzzles 4 and 10 have one)", moves, got, wantTwoLeaders)
 	}
 	if got := ownTerm != nil; got != wantOwnTerm {
-		t.Fatalf("moves %q: has a follow-up in the leader's own term: got %t, want %t", moves, got, wantOwnTerm)
+		t.Fatalf("moves %q: has a follow-up in the leader's own term: got %t, want %t (only puzzle 12 has one)", moves, got, wantOwnTerm)
 	}
 
 	z.checkRead(t, moves)
@@ -43,7 +43,7 @@ func (z puzzle) checkRead(t *testing.T, moves []string) {
 	read := followup.Read(code, z.Task, moves)
 	if z.file.Name != "puzzle-6" && z.file.Name != "puzzle-7" {
 		if read != nil {
-			t.Fatalf("moves %q: the replay ends with the added turns of %v, want none", moves, read.Turns)
+			t.Fatalf("moves %q: the replay ends with the added turns of %v, want none outside puzzles 6 and 7", moves, read.Turns)
 		}
 		return
 	}
@@ -54,8 +54,11 @@ func (z puzzle) checkRead(t *testing.T, moves []string) {
 	} else {
 		z.replayOnRealRaft(t, moves).View(&end)
 	}
-	if got := string(end.Client(2).Last.Value); got != "paid" || len(end.Verdict.Violations) > 0 {
-		t.Fatalf("moves %q: C2 reads %q on real Raft with the violations %v, want paid and no violation", moves, got, end.Verdict.Violations)
+	if got := string(end.Client(2).Last.Value); got != "paid" {
+		t.Fatalf("moves %q: C2 reads %q on real Raft, want \"paid\"", moves, got)
+	}
+	if len(end.Verdict.Violations) > 0 {
+		t.Fatalf("moves %q: got the violations %v on real Raft, want none", moves, end.Verdict.Violations)
 	}
 }
 

@@ -27,13 +27,13 @@ func figure8Futures(r *run) {
 			logs[i] = append(logs[i], e.Term)
 		}
 		if s.Raft.Role == raft.Leader {
-			leaders = append(leaders, fmt.Sprintf("S%d:%d", s.ID, s.Raft.Term))
+			leaders = append(leaders, fmt.Sprintf("S%d (term %d)", s.ID, s.Raft.Term))
 		}
 	}
-	expect("terms in the logs at 1.755s", logs, "[[1 1 2 2] [1 1 2 2] [1 1 2 2] [1 1 2 3] [1 1 2 3]]")
-	expect("leaders and their terms at 1.755s", leaders, "[S1:4 S5:3]")
+	expect("the entries' terms in the logs of S1 to S5 at 1.755s", logs, "[[1 1 2 2] [1 1 2 2] [1 1 2 2] [1 1 2 3] [1 1 2 3]]")
+	expect("leaders at 1.755s", leaders, "[S1 (term 4) S5 (term 3)]")
 	expect("S1's commit index at 1.755s", r.server(1).Raft.Commit, "0")
-	expect("S3's overwritten entries at 1.755s", len(r.server(3).Overwritten), "1")
+	expect("the number of S3's overwritten entries at 1.755s", len(r.server(3).Overwritten), "1")
 	expect("committed entries at 1.92s, while S3 is down", r.to(1920*ms).Stats.Committed, "3")
 
 	var answered []time.Duration

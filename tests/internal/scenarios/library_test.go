@@ -33,7 +33,7 @@ func futures(t testing.TB, s shipped.Scenario, seed int) (list []script.Scenario
 	// status 7.
 	sc, err := script.Parse(strings.NewReader(strings.ReplaceAll(s.Text, "\n#? ", "\n")), s.File())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %s: %v", s.Name, err)
 	}
 	if seed != 0 {
 		sc.Config.Seed = uint64(seed)
@@ -86,10 +86,11 @@ func TestEveryExpectationHoldsOnTwentySeeds(t *testing.T) {
 				}
 				// A puzzle may start before anything has happened. The test of its solution checks that future.
 				isChecked := len(s.Expectations()) > 0 || slices.ContainsFunc(sc.Steps, isFlaw)
-				expect.Equal(t, where+": has an expectation or a flaw", isChecked, true)
-				if len(s.Skipped())+len(s.Ahead()) > 0 {
-					t.Errorf("%s: want all steps performed; skipped: %v; after the end: %v", where, s.Skipped(), s.Ahead())
+				if !isChecked {
+					t.Errorf("%s: nothing checks this future, want an expect or a flaw step", where)
 				}
+				expect.Len(t, where+": skipped steps", s.Skipped(), 0)
+				expect.Len(t, where+": steps left after the end", s.Ahead(), 0)
 				if promises[file.File()] != nil {
 					continue // the promise checks the verdict
 				}
@@ -119,7 +120,7 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 				s := start(t, sc)
 				for ok, _ := s.Holds(e.Fact); ok; ok, _ = s.Holds(e.Fact) {
 					if s.Events() >= e.Event || !s.Step() {
-						t.Errorf("%s: %q holds from the start to %v, want it false at some earlier point", file.Name, e.Fact, e.At)
+						t.Errorf("%s: %q holds from the start to %v, want it false at some point, or expecting it proves nothing", file.Name, e.Fact, e.At)
 						break
 					}
 				}
@@ -140,8 +141,9 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 		}
 		expect.Equal(t, file.Name+" has a topic", file.Topic() != "", true)
 		expect.Equal(t, file.Name+" has a summary", file.Summary() != "", true)
-		expect.Equal(t, file.Name+" declares a format with facts (needed unless it has #? lines)",
-			hasFacts.MatchString(file.Text), !strings.Contains(file.Text, "\n#? "))
+		if got, want := hasFacts.MatchString(file.Text), !strings.Contains(file.Text, "\n#? "); got != want {
+			t.Errorf("%s matches %#q: got %t, want %t (a file has either that header or #? lines)", file.Name, hasFacts, got, want)
+		}
 		stops := map[int]bool{} // by line
 		for _, sc := range futures(t, file, 0) {
 			if at, _ := file.Picture(); at > sc.Config.For {
@@ -156,7 +158,7 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 					text = a.Question
 				}
 				if n := utf8.RuneCountInString(text); n > longest {
-					t.Errorf("%s:%d has %d characters, want at most %d", file.File(), st.Line, n, longest)
+					t.Errorf("%s:%d: %q has %d characters, want at most %d to fit a slide", file.File(), st.Line, text, n, longest)
 				}
 				if text != "" && st.Action.Verb() != "when" {
 					stops[st.Line] = true

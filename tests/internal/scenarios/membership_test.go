@@ -23,7 +23,7 @@ func standing(v *cluster.View, id raft.ID) (s cluster.Standing, ok bool) {
 func (r *run) wantConfigAt(at time.Duration, want string) {
 	r.t.Helper()
 	if got := r.to(at).Config.String(); got != want {
-		r.t.Errorf("at %v the configuration is %s, want %s", at, got, want)
+		r.t.Errorf("at %v the configuration is %q, want %q (learners follow \"+\"; \"and\" marks joint consensus)", at, got, want)
 	}
 }
 
@@ -64,8 +64,10 @@ func removeLeader(r *run) {
 	}
 	r.wantCommitsBetween(2*time.Second, 4*time.Second)
 	r.wantConfigAt(4*time.Second, "s2 s3 s4 s5")
-	if l := r.view.Leader(); l == nil || l.ID == 1 {
-		r.t.Errorf("at 4s the leader is %+v, want one other than S1", l)
+	if l := r.view.Leader(); l == nil {
+		r.t.Error("at 4s there is no leader, want one of S2 to S5")
+	} else if l.ID == 1 {
+		r.t.Error("at 4s the removed S1 still leads, want one of S2 to S5")
 	}
 	expect.Equal(r.t, "S1's role at 4s", r.view.Servers[0].Raft.Role, raft.Follower)
 	expect.Equal(r.t, "S1's term at 4s", r.view.Servers[0].Raft.Term, 1)
@@ -76,15 +78,15 @@ func disruptive(r *run) {
 	term := func(at time.Duration) raft.Term { return r.to(at).Servers[1].Raft.Term }
 	quiet, deposed := term(2*time.Second), term(5*time.Second)
 	if deposed < quiet+4 {
-		r.t.Errorf("from 2s to 5s the term went from %d to %d, want a rise of at least 4", quiet, deposed)
+		r.t.Errorf("from 2s to 5s S2's term went from %d to %d, want the removed S5 to drive it up by at least 4", quiet, deposed)
 	}
-	if s, ok := standing(&r.view, 5); !ok || s != cluster.Outside {
-		r.t.Errorf("S5's standing is %v (in the view: %t), want %v", s, ok, cluster.Outside)
+	if s, ok := standing(&r.view, 5); expect.Equal(r.t, "the removed S5 is in the view at 5s", ok, true) {
+		expect.Equal(r.t, "the removed S5's standing at 5s", s, cluster.Outside)
 	}
 	settled := term(6 * time.Second)
 	r.wantCommitsBetween(6*time.Second, 8*time.Second)
 	if now := term(8 * time.Second); now != settled {
-		r.t.Errorf("with the rules on, terms went from %d to %d, want no change", settled, now)
+		r.t.Errorf("from 6s to 8s, with the rules on, S2's term went from %d to %d, want no change", settled, now)
 	}
 	r.wantNoViolation()
 }

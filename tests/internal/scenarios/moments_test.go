@@ -118,12 +118,18 @@ func (z puzzle) checkMoment(t *testing.T, moves []string) *lecture.Moment {
 	if err != nil {
 		t.Fatalf("moves %q: cannot find the moment at which the rule matters: %v", moves, err)
 	}
-	if m == nil || m.Server == raft.None {
-		t.Fatalf("the moves %q have the moment %v, want one with a deciding server", moves, m)
+	if m == nil {
+		t.Fatalf("moves %q: got no moment at which the rule matters, want one for each win", moves)
+	}
+	if m.Server == raft.None {
+		t.Fatalf("moves %q: the rule matters in move %d, but no deciding server is named", moves, m.Move+1)
 	}
 	name := strings.ToUpper(m.Server.String())
-	if !strings.Contains(m.Without.Text, name) || !strings.Contains(m.With.Text, name) {
-		t.Fatalf("moves %q: got %q and %q, want two sentences about %s", moves, m.Without.Text, m.With.Text, name)
+	if !strings.Contains(m.Without.Text, name) {
+		t.Fatalf("moves %q: the text without the rule is %q, want it to name the deciding server %s", moves, m.Without.Text, name)
+	}
+	if !strings.Contains(m.With.Text, name) {
+		t.Fatalf("moves %q: the text with the rule is %q, want it to name the deciding server %s", moves, m.With.Text, name)
 	}
 	if !momentClaims[z.file.Name](decision{m, m.Without.View.Server(m.Server), m.With.View.Server(m.Server)}) {
 		t.Fatalf("moves %q: in move %d, the servers' state contradicts %q or %q, want both true (see momentClaims)", moves, m.Move+1, m.Without.Text, m.With.Text)
@@ -133,6 +139,9 @@ func (z puzzle) checkMoment(t *testing.T, moves []string) *lecture.Moment {
 
 func TestTheHintWithASolutionSaysWhereItStarts(t *testing.T) {
 	check := func(t *testing.T, hints []string) {
+		if len(hints) == 0 {
+			t.Fatal("got no hints, want one with the solution")
+		}
 		if last := hints[len(hints)-1]; !strings.HasPrefix(last, "From the start: ") {
 			t.Errorf("the last hint is %q, want it to begin with \"From the start: \"", last)
 		}

@@ -177,8 +177,11 @@ func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 }
 
 func checkRealRaft(t *testing.T, p solve.Position) {
-	if violations := p.Judge().Violations(); p.Won || len(violations) > 0 {
-		t.Fatalf("the attempt %v on real Raft: won is %v, violations: %v; want no win and no violation", p, p.Won, violations)
+	if violations := p.Judge().Violations(); len(violations) > 0 {
+		t.Fatalf("the attempt %v has the violations %v on real Raft, want none", p, violations)
+	}
+	if p.Won {
+		t.Fatalf("the attempt %v wins on real Raft, want a win only with the puzzle's flaw", p)
 	}
 }
 
@@ -197,8 +200,10 @@ func TestEachPuzzleIsCompleteAndItsSolutionWins(t *testing.T) {
 			name, _ := shipped.PuzzleFor(rule)
 			lesson, _ := shipped.LessonFor(rule)
 			expect.Equal(t, "the puzzle for "+rule, name, z.file.Name)
-			if _, found := shipped.Find(lesson); !found || !strings.HasPrefix(lesson, "lesson-") {
-				t.Errorf("the lesson for the rule %s is %q, want an existing lesson", rule, lesson)
+			if _, found := shipped.Find(lesson); !found {
+				t.Errorf("LessonFor(%q) = %q, which isn't in the library", rule, lesson)
+			} else if !strings.HasPrefix(lesson, "lesson-") {
+				t.Errorf("LessonFor(%q) = %q, want the prefix \"lesson-\"", rule, lesson)
 			}
 		}
 	})
@@ -226,9 +231,10 @@ func TestAPuzzleMentionsTheNoOpOnlyIfItChangesTheReplay(t *testing.T) {
 			t.Fatal(`the puzzle lacks "without leader-noop", so this test cannot switch the no-op on`)
 		}
 		withNoOp.Text = expectations.ReplaceAllString(withNoOp.Text, "")
-		want := outcome(z.Task) != outcome(taskIn(t, withNoOp))
-		if got := strings.Contains(z.Flaw.Rule, "no-op"); got != want {
-			t.Errorf("the rule %q mentions the no-op: got %v, want %v", z.Flaw.Rule, got, want)
+		without, with := outcome(z.Task), outcome(taskIn(t, withNoOp))
+		if got, want := strings.Contains(z.Flaw.Rule, "no-op"), with != without; got != want {
+			t.Errorf("the rule %q mentions the no-op: got %v, want %v; the final roles and values are %q with a no-op and %q without",
+				z.Flaw.Rule, got, want, with, without)
 		}
 	})
 }

@@ -1,7 +1,7 @@
 package scenarios
 
 import (
-	"strings"
+	"fmt"
 	"time"
 
 	"raftarium/internal/testutil/expect"
@@ -16,16 +16,16 @@ func init() {
 	promises["lease-broken.txt"] = leaseBroken
 }
 
-// told reports whether the narration contains the words between two times.
-func (r *run) told(words string, from, to time.Duration) bool {
+// wantNote checks that the narration contains the words between two times.
+func (r *run) wantNote(words string, from, to time.Duration) {
+	r.t.Helper()
+	var text string
 	for _, kind := range []cluster.NoteKind{cluster.NoteClient, cluster.NoteOther} {
 		for _, n := range r.notes(kind, from, to) {
-			if strings.Contains(n.Text, words) {
-				return true
-			}
+			text += n.Text + "\n"
 		}
 	}
-	return false
+	expect.Contains(r.t, fmt.Sprintf("the narration from %v to %v", from, to), text, words)
 }
 
 func leaseHolds(r *run) {
@@ -38,13 +38,9 @@ func leaseHolds(r *run) {
 	expect.Equal(r.t, "S1 has a lease at 1.79s", r.server(1).Raft.Lease, false)
 	expect.Equal(r.t, "C1's last read at 1.79s", r.read(1), "old")
 	expect.Equal(r.t, "C1's completed operations at 1.79s", r.client(1).Completed, 5)
-	if !r.told("S1 answers C1's Get as of entry 2 under its lease", 1500*time.Millisecond, 1700*time.Millisecond) {
-		r.t.Error("no note from 1.5s to 1.7s says that the isolated S1 answers under its lease")
-	}
+	r.wantNote("S1 answers C1's Get as of entry 2 under its lease", 1500*time.Millisecond, 1700*time.Millisecond)
 	r.to(2900 * time.Millisecond)
-	if !r.told("S1 asks a majority whether it still leads, before it answers C1's Get of x", 1800*time.Millisecond, 1850*time.Millisecond) {
-		r.t.Error("no note from 1.8s to 1.85s says that S1 asks a majority before it answers")
-	}
+	r.wantNote("S1 asks a majority whether it still leads, before it answers C1's Get of x", 1800*time.Millisecond, 1850*time.Millisecond)
 	expect.Equal(r.t, "C1 waits before the heal", r.client(1).Busy, true)
 	expect.Equal(r.t, "C3's read before the heal", r.read(3), "new")
 	r.wantCleanEnd()
@@ -55,24 +51,24 @@ func leaseBroken(r *run) {
 	r.to(2350 * time.Millisecond)
 	expect.Equal(r.t, "C3's read", r.read(3), "new")
 	expect.Equal(r.t, "C1's later, stale read", r.read(1), "old")
-	if !r.told("S1 answers C1's Get as of entry 2 under its lease", 2300*time.Millisecond, 2350*time.Millisecond) {
-		r.t.Error("no note from 2.3s to 2.35s says that S1 answers under its lease, want one")
-	}
+	r.wantNote("S1 answers C1's Get as of entry 2 under its lease", 2300*time.Millisecond, 2350*time.Millisecond)
 	v := r.end()
 	expect.Equal(r.t, "safety holds despite the stale read", v.Safety, true)
 	expect.Equal(r.t, "exactly once holds despite the stale read", v.ExactlyOnce, true)
 	expect.Equal(r.t, "the history with the stale read is linearizable", v.Linearizable, check.No)
 	r.wantFirstViolation(check.Linearizability, 2300*time.Millisecond, 2350*time.Millisecond)
 	for what, change := range map[string]func(*script.Scenario){
-		"by index": func(sc *script.Scenario) { sc.Config.Reads = kv.ReadsByIndex },
-		"with a true clock": func(sc *script.Scenario) {
+		"with ReadIndex": func(sc *script.Scenario) { sc.Config.Reads = kv.ReadsByIndex },
+		"with an accurate clock": func(sc *script.Scenario) {
 			sc.Steps = append(sc.Steps[:4:4], sc.Steps[5:]...)
 		},
 	} {
 		other := open(r.t, r.name, r.seed, change)
-		if v := other.end(); !v.OK() || v.Linearizable != check.Yes {
-			r.t.Errorf("%s: got %+v, want a linearizable run without violations", what, v)
+		v := other.end()
+		if !v.OK() {
+			r.t.Errorf("%s: got the violations %+v, want none", what, v.Violations)
 		}
+		expect.Equal(r.t, "the verdict on linearizability "+what, v.Linearizable, check.Yes)
 		expect.Equal(r.t, "C1's read "+what, other.read(1), "new")
 	}
 }

@@ -75,14 +75,17 @@ func open(t testing.TB, name string, seed uint64, change ...func(*script.Scenari
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(dir, name))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the scenario: %v", err)
 	}
-	if s := shipped.New(name, string(text)); s.Summary() == "" || strings.Count(string(text), "\n# ") < 5 {
-		t.Errorf("%s has too short a header, want a summary and at least 5 further comment lines", name)
+	if s := shipped.New(name, string(text)); s.Summary() == "" {
+		t.Errorf("%s has no summary in its header, want one", name)
+	}
+	if n := strings.Count(string(text), "\n# "); n < 5 {
+		t.Errorf("%s has %d comment lines after its first line, want at least 5", name, n)
 	}
 	sc, err := script.Parse(strings.NewReader(string(text)), name)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing the scenario: %v", err)
 	}
 	if seed != 0 {
 		sc.Config.Seed = seed
@@ -121,9 +124,11 @@ func (r *run) end() check.Verdict {
 // wantCleanEnd runs the scenario to its end. There must be no violation, and all logs must be equal.
 func (r *run) wantCleanEnd() {
 	r.t.Helper()
-	if v := r.end(); !v.OK() || v.Linearizable != check.Yes {
-		r.t.Errorf("the verdict is %+v, want a linearizable run without violations", v)
+	v := r.end()
+	if !v.OK() {
+		r.t.Errorf("got the violations %+v at the end, want none", v.Violations)
 	}
+	expect.Equal(r.t, "the final verdict on linearizability", v.Linearizable, check.Yes)
 	for _, s := range r.view.Servers {
 		expect.Equal(r.t, s.ID.String()+" is up at the end", s.Up, true)
 		expect.Equal(r.t, s.ID.String()+"'s final commit index, which must equal s1's", s.Raft.Commit, r.view.Servers[0].Raft.Commit)
@@ -175,17 +180,24 @@ func election(r *run) {
 	}
 	r.to(1900 * time.Millisecond)
 	first := r.view.Leader()
-	if first == nil || first.Raft.Term < 2 {
-		r.t.Fatalf("before the crash %v leads, want a leader of term 2 or later", first)
+	if first == nil {
+		r.t.Fatal("there is no leader before the crash, want one")
+	}
+	if first.Raft.Term < 2 {
+		r.t.Fatalf("before the crash %v leads term %d, want term 2 or later after the split vote", first.ID, first.Raft.Term)
 	}
 	crashed, term := first.ID, first.Raft.Term
 	r.wantCleanEnd()
 	won := r.notes(cluster.NoteLeader, 0, r.session.Config().For)
-	if len(won) < 2 || slices.ContainsFunc(won, func(n cluster.Note) bool { return n.Term == 1 }) {
-		r.t.Errorf("got the election wins %v, want at least two, and none in term 1", won)
+	if len(won) < 2 {
+		r.t.Errorf("got the election wins %v, want at least two: before and after the crash", won)
 	}
-	if s := r.server(crashed); s.Raft.Role != raft.Follower || s.Raft.Term <= term {
-		r.t.Errorf("in the end %s is %v in term %d, want a follower in a term after %d", crashed, s.Raft.Role, s.Raft.Term, term)
+	if i := slices.IndexFunc(won, func(n cluster.Note) bool { return n.Term == 1 }); i >= 0 {
+		r.t.Errorf("%v won term 1, want a split vote", won[i].Server)
+	}
+	expect.Equal(r.t, "the crashed leader's final role", r.server(crashed).Raft.Role, raft.Follower)
+	if got := r.server(crashed).Raft.Term; got <= term {
+		r.t.Errorf("%s ends in term %d, want a term after %d, which it led before its crash", crashed, got, term)
 	}
 }
 
@@ -193,19 +205,21 @@ func partition(r *run) {
 	r.to(1850 * time.Millisecond)
 	expect.Equal(r.t, "S1's role at 1.85s", r.server(1).Raft.Role, raft.Leader)
 	expect.Equal(r.t, "S1's term at 1.85s", r.server(1).Raft.Term, 1)
-	if l := r.view.Leader(); l == nil || l.ID < 3 {
-		r.t.Errorf("at 1.85s the newest leader is %v, want one of S3 to S5", l)
+	if l := r.view.Leader(); expect.Equal(r.t, "there is a leader at 1.85s", l != nil, true) && l.ID < 3 {
+		r.t.Errorf("at 1.85s the newest leader is %v, want one of the majority, S3 to S5", l.ID)
 	}
 	r.to(2900 * time.Millisecond)
 	stale := r.server(1)
-	if down := r.notes(cluster.NoteStepDown, 1850*time.Millisecond, 2100*time.Millisecond); len(down) != 1 || down[0].Server != 1 {
-		r.t.Errorf("got the step-downs %v at about 2s, want only that of S1", down)
+	if down := r.notes(cluster.NoteStepDown, 1850*time.Millisecond, 2100*time.Millisecond); expect.Len(r.t, "step-downs at about 2s", down, 1) {
+		expect.Equal(r.t, "the server that steps down at about 2s", down[0].Server, 1)
 	}
 	expect.Equal(r.t, "S1's term before the heal", stale.Raft.Term, 1)
 	expect.Equal(r.t, "S1 still leads before the heal", stale.Raft.Role == raft.Leader, false)
 	at := r.holds(1, 1, "b")
-	if len(at) == 0 || at[0].Index <= stale.Raft.Commit {
-		r.t.Errorf("before the heal S1 has C1's Append in %v, want it after the commit index %d", at, stale.Raft.Commit)
+	if len(at) == 0 {
+		r.t.Error("before the heal S1's log lacks C1's Append, want it there but uncommitted")
+	} else if at[0].Index <= stale.Raft.Commit {
+		r.t.Errorf("before the heal S1 has C1's Append at index %d, want it after the commit index %d", at[0].Index, stale.Raft.Commit)
 	}
 	expect.Equal(r.t, "C1 waits before the heal", r.client(1).Busy, true)
 	leader := raft.None
@@ -271,7 +285,7 @@ func figure8(r *run) {
 		for i, want := range terms {
 			id := raft.ID(i + 1)
 			if got := term(id, 2); got != want {
-				r.t.Errorf("at %s index 2 of S%d is of term %d, want %d", when, id, got, want)
+				r.t.Errorf("at %s index 2 of S%d is of term %d, want %d (0 means no entry)", when, id, got, want)
 			}
 			if got := term(id, 1); got != 1 {
 				r.t.Errorf("at %s index 1 of S%d is of term %d, want 1", when, id, got)
@@ -281,9 +295,9 @@ func figure8(r *run) {
 	at(695*time.Millisecond, 2, 2, 0, 0, 0)
 	at(895*time.Millisecond, 2, 2, 0, 0, 3)
 	at(1295*time.Millisecond, 2, 2, 2, 2, 3)
-	expect.Equal(r.t, "S1's role at (c)", r.server(1).Raft.Role, raft.Leader)
-	expect.Equal(r.t, "S1's term at (c)", r.server(1).Raft.Term, 4)
-	expect.Equal(r.t, "S1's commit index at (c)", r.server(1).Raft.Commit, 0)
+	expect.Equal(r.t, "S1's role in Figure 8(c)", r.server(1).Raft.Role, raft.Leader)
+	expect.Equal(r.t, "S1's term in Figure 8(c)", r.server(1).Raft.Term, 4)
+	expect.Equal(r.t, "S1's commit index in Figure 8(c)", r.server(1).Raft.Commit, 0)
 	at(1600*time.Millisecond, 2, 3, 3, 3, 3)
 	r.wantCleanEnd()
 	expect.Equal(r.t, "the final value of x", r.read(3), "other;old;")
@@ -292,7 +306,7 @@ func figure8(r *run) {
 		sc.Config.Without = []string{"current-term-commit", "leader-noop", "leader-stickiness"}
 	})
 	off.to(1295 * time.Millisecond)
-	expect.Equal(r.t, "S1's commit index at (c) without the rule", off.server(1).Raft.Commit, 2)
+	expect.Equal(r.t, "S1's commit index in Figure 8(c) without current-term-commit", off.server(1).Raft.Commit, 2)
 	off.to(1900 * time.Millisecond)
 	off.wantViolation(check.LeaderCompleteness, 1400*time.Millisecond, 1600*time.Millisecond)
 }
@@ -334,8 +348,12 @@ func (r *run) withTheRule() *run {
 
 func electionRestriction(r *run) {
 	r.to(790 * time.Millisecond)
-	if s := r.server(5); len(s.Raft.Log) >= int(r.server(1).Raft.Commit) || r.server(1).Raft.Commit < 5 {
-		r.t.Errorf("S5 has %d entries, and %d are committed; want at least 5 committed, and fewer on S5", len(s.Raft.Log), r.server(1).Raft.Commit)
+	commit := int(r.server(1).Raft.Commit)
+	if commit < 5 {
+		r.t.Errorf("at 790ms S1's commit index is %d, want at least 5", commit)
+	}
+	if n := len(r.server(5).Raft.Log); n >= commit {
+		r.t.Errorf("at 790ms S5 has %d entries, want fewer than the %d committed ones", n, commit)
 	}
 	r.to(950 * time.Millisecond)
 	r.wantFirstViolation(check.LeaderCompleteness, 800*time.Millisecond, 900*time.Millisecond)

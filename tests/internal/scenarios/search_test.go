@@ -13,7 +13,7 @@ func page(t *testing.T, name string) string {
 	t.Helper()
 	text, err := os.ReadFile("../../../docs/reference/" + name)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the reference page: %v", err)
 	}
 	return string(text)
 }
@@ -22,7 +22,7 @@ func page(t *testing.T, name string) string {
 func TestNoScenarioHasTheNameOfASubcommand(t *testing.T) {
 	rows := regexp.MustCompile("(?m)^\\| `raftarium ([a-z-]+)").FindAllStringSubmatch(page(t, "commands.md")+"\n| `raftarium help", -1)
 	if len(rows) < 10 {
-		t.Fatalf("the reference has only the subcommands %v, want at least 10", rows)
+		t.Fatalf("found %d subcommands in docs/reference/commands.md, want at least 10: %q", len(rows), rows)
 	}
 	for _, row := range rows {
 		if _, ok := shipped.Find(row[1]); ok {
@@ -35,7 +35,7 @@ func TestTheReferenceLinksEveryScenario(t *testing.T) {
 	text := page(t, "scenarios.md")
 	for _, s := range shipped.All() {
 		if !strings.Contains(text, "(../scenarios/"+s.File()+")") {
-			t.Errorf("docs/reference/scenarios.md lacks %s", s.Name)
+			t.Errorf("docs/reference/scenarios.md has no link to ../scenarios/%s", s.File())
 		}
 	}
 }

@@ -17,13 +17,14 @@ func sessionExpired(r *run) {
 	expect.Equal(r.t, "c1's last operation has expired", view.Clients[0].Last.Expired, true)
 	expect.Equal(r.t, "the value of c1's last operation", view.Clients[0].LastOp.Value, "paid;")
 	expect.Equal(r.t, "c1 still waits", view.Clients[0].Busy, false)
-	if s := view.Servers[0].KV.Sessions; len(s) != 1 || s[0].Client != 2 {
-		r.t.Errorf("at 2.9s s1 has the sessions %+v, want that of c2 alone", s)
+	if s := view.Servers[0].KV.Sessions; expect.Len(r.t, "s1's sessions at 2.9s", s, 1) {
+		expect.Equal(r.t, "the client of s1's remaining session", s[0].Client, 2)
 	}
 	v := r.end()
-	if !v.OK() || v.Linearizable != check.Yes {
-		r.t.Errorf("got %+v, want a linearizable run without violations", v)
+	if !v.OK() {
+		r.t.Errorf("got the violations %+v, want none", v.Violations)
 	}
+	expect.Equal(r.t, "the verdict on linearizability", v.Linearizable, check.Yes)
 	expect.Equal(r.t, "c1's final read", r.read(1), "opened;paid;")
 	expect.Equal(r.t, "expired operations", r.view.Stats.Expired, 1)
 }
@@ -32,8 +33,10 @@ func sessionExpired(r *run) {
 // session-expired.txt.
 func TestWithoutGivingUpThePaymentIsMadeTwice(t *testing.T) {
 	for _, seed := range seeds {
-		r := open(t, "session-expired.txt", seed, func(sc *script.Scenario) { sc.Config.Without = []string{"give-up-expired"} })
-		expect.Equal(t, fmt.Sprintf("seed %d: exactly once holds without give-up-expired", seed), r.end().ExactlyOnce, false)
-		expect.Equal(t, fmt.Sprintf("seed %d: c1's final read", seed), r.read(1), "opened;paid;paid;")
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := open(t, "session-expired.txt", seed, func(sc *script.Scenario) { sc.Config.Without = []string{"give-up-expired"} })
+			expect.Equal(t, "exactly once holds without the rule give-up-expired", r.end().ExactlyOnce, false)
+			expect.Equal(t, "c1's final read", r.read(1), "opened;paid;paid;")
+		})
 	}
 }

@@ -21,15 +21,21 @@ func taskIn(t testing.TB, file shipped.Scenario) *lecture.Task {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("parsing %s: %v", file.Name, err)
 	}
 	stops, err := lecture.Stops(code, sc)
 	if err != nil {
 		t.Fatalf("finding the stops of %s: %v", file.Name, err)
 	}
+	if len(stops) == 0 {
+		t.Fatalf("%s has no stops, want one with a task", file.Name)
+	}
 	last := stops[len(stops)-1]
-	if last.Turns == nil || last.Failed != "" {
-		t.Fatalf("%s ends with the stop %q and the failed expectation %q, want a turn-based task and no failure", file.Name, last.Text, last.Failed)
+	if last.Turns == nil {
+		t.Fatalf("%s ends with the stop %q, want a turn-based task", file.Name, last.Text)
+	}
+	if last.Failed != "" {
+		t.Fatalf("%s: an expectation fails at the last stop: %s", file.Name, last.Failed)
 	}
 	return last.Turns
 }

@@ -17,7 +17,7 @@ func courseStops(t *testing.T) (lessons [][]lecture.Stop) {
 	for _, file := range shipped.Library()[1:][:len(course)] {
 		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("parsing %s: %v", file.Name, err)
 		}
 		stops, err := lecture.Stops(code, sc)
 		if err != nil {
@@ -46,7 +46,7 @@ func TestPublishedStopsKeepTheirNumbers(t *testing.T) {
 			}
 		}
 		if got != want {
-			t.Errorf("lesson %d has the stops %s, want %s (n: note, ?: question, !: task)", i+1, got, want)
+			t.Errorf("lesson %d has the stops %s, want %s (n: note, ?: question, !: task); links and stored progress rely on their numbers", i+1, got, want)
 		}
 	}
 }
@@ -84,7 +84,7 @@ func TestTheFormOfAChoiceDoesNotRevealTheAnswer(t *testing.T) {
 			}
 		}
 		if openings["Yes,"] != openings["No,"] {
-			t.Errorf("%q has %d choices with Yes and %d with No, want equal numbers", stop.Text, openings["Yes,"], openings["No,"])
+			t.Errorf("%q has %d choices with Yes and %d with No, want equal numbers so that no choice stands out", stop.Text, openings["Yes,"], openings["No,"])
 		}
 		if right < slices.Min(wrong) {
 			wins["the shortest choice"]++
@@ -95,7 +95,7 @@ func TestTheFormOfAChoiceDoesNotRevealTheAnswer(t *testing.T) {
 	}
 	for strategy, n := range wins {
 		if n*5 > questions*2 {
-			t.Errorf("%s is right in %d of %d questions, want at most two fifths", strategy, n, questions)
+			t.Errorf("always guessing %s is right in %d of %d questions, want at most two fifths", strategy, n, questions)
 		}
 	}
 }

@@ -55,7 +55,7 @@ func wantNativeDigests(t *testing.T, program string, args ...string) {
 	t.Helper()
 	want, err := output(t, build(t, nil))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("computing this platform's digests: %v", err)
 	}
 	if n := strings.Count(want, "digest"); n < 6 {
 		t.Fatalf("this platform prints %d digests, want at least 6:\n%s", n, want)
@@ -63,7 +63,7 @@ func wantNativeDigests(t *testing.T, program string, args ...string) {
 
 	got, err := output(t, program, args...)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("computing the other platform's digests: %v", err)
 	}
 	if got != want {
 		t.Errorf("got the digests:\n%swant, as on %s/%s:\n%s", got, runtime.GOOS, runtime.GOARCH, want)

@@ -14,7 +14,7 @@ func TestWebAssemblyGivesTheSameDigests(t *testing.T) {
 	node := require(t, "node", "RAFTARIUM_REQUIRE_NODE")
 	root, err := output(t, "go", "env", "GOROOT")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("finding GOROOT: %v", err)
 	}
 	starter := filepath.Join(strings.TrimSpace(root), "lib", "wasm", "wasm_exec_node.js")
 

@@ -27,7 +27,7 @@ func encoded(t *testing.T, img image.Image) []byte {
 	t.Helper()
 	var file bytes.Buffer
 	if err := png.Encode(&file, img); err != nil {
-		t.Fatal(err)
+		t.Fatalf("encoding the PNG: %v", err)
 	}
 	data, err := quantizePNG(file.Bytes())
 	if err != nil {
@@ -49,7 +49,7 @@ func TestAPictureWithEdgeNoiseLooksTheSame(t *testing.T) {
 	for _, name := range []string{"burst-wide-light.png", "space-time-wide-dark.png"} {
 		old, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "pictures", name))
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("reading the published picture: %v", err)
 		}
 		decoded, err := png.Decode(bytes.NewReader(old))
 		if err != nil {
@@ -65,8 +65,10 @@ func TestAPictureWithEdgeNoiseLooksTheSame(t *testing.T) {
 			}
 		}
 		fresh := encoded(t, noisy)
-		expect.Equal(t, name+" with noise has the same bytes", bytes.Equal(old, fresh), false)
-		expect.Equal(t, name+" with noise looks the same", looksTheSame(old, fresh), true)
+		if bytes.Equal(old, fresh) {
+			t.Fatalf("the noise leaves %s unchanged, want different bytes to compare", name)
+		}
+		expect.Equal(t, name+" with ±1 of noise at its edges looks the same", looksTheSame(old, fresh), true)
 	}
 }
 
@@ -76,27 +78,29 @@ func TestOnlyAChangedOrNamedPictureIsWritten(t *testing.T) {
 		fresh          image.Image
 		named, written bool
 	}{
-		"an invisible change":     {fresh: label("term 8", 21)},
-		"a named picture":         {fresh: label("term 8", 21), named: true, written: true},
-		"another digit":           {fresh: label("term 9", 20), written: true},
-		"a full stop":             {fresh: label("term 8.", 20), written: true},
-		"another background":      {fresh: label("term 8", 30), written: true},
-		"a picture of less width": {fresh: label("term 8", 20).SubImage(image.Rect(0, 0, 80, 30)), written: true},
+		"an invisible change": {fresh: label("term 8", 21)},
+		"a named picture":     {fresh: label("term 8", 21), named: true, written: true},
+		"another digit":       {fresh: label("term 9", 20), written: true},
+		"a full stop":         {fresh: label("term 8.", 20), written: true},
+		"another background":  {fresh: label("term 8", 30), written: true},
+		"a narrower picture":  {fresh: label("term 8", 20).SubImage(image.Rect(0, 0, 80, 30)), written: true},
 	} {
-		path := filepath.Join(t.TempDir(), "picture.png")
-		if err := save(path, old, false); err != nil {
-			t.Fatalf("%s: saving the old picture: %v", name, err)
-		}
-		if err := save(path, encoded(t, test.fresh), test.named); err != nil {
-			t.Fatalf("%s: saving the new picture: %v", name, err)
-		}
-		now, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if written := !bytes.Equal(now, old); written != test.written {
-			t.Errorf("%s: the file was overwritten: got %v, want %v", name, written, test.written)
-		}
+		t.Run(name, func(t *testing.T) {
+			path := filepath.Join(t.TempDir(), "picture.png")
+			if err := save(path, old, false); err != nil {
+				t.Fatalf("saving the old picture: %v", err)
+			}
+			if err := save(path, encoded(t, test.fresh), test.named); err != nil {
+				t.Fatalf("saving the new picture: %v", err)
+			}
+			now, err := os.ReadFile(path)
+			if err != nil {
+				t.Fatalf("reading the picture back: %v", err)
+			}
+			if written := !bytes.Equal(now, old); written != test.written {
+				t.Errorf("the file was overwritten: got %v, want %v", written, test.written)
+			}
+		})
 	}
 }
 
@@ -108,12 +112,12 @@ func TestAnimationsAreComparedFrameByFrame(t *testing.T) {
 		}
 		var file bytes.Buffer
 		if err := gif.EncodeAll(&file, &gif.GIF{Image: deltaFrames(frames), Delay: make([]int, len(frames))}); err != nil {
-			t.Fatal(err)
+			t.Fatalf("encoding a GIF with the frames %q: %v", texts, err)
 		}
 		return file.Bytes()
 	}
 	old := film(20, "a", "b", "c")
-	expect.Equal(t, "looks the same after an invisible change", looksTheSame(old, film(21, "a", "b", "c")), true)
+	expect.Equal(t, "looks the same after the background changes from grey 20 to 21", looksTheSame(old, film(21, "a", "b", "c")), true)
 	expect.Equal(t, "looks the same with another middle frame", looksTheSame(old, film(20, "a", "x", "c")), false)
 	expect.Equal(t, "looks the same without the last frame", looksTheSame(old, film(20, "a", "b")), false)
 }

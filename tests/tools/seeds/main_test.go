@@ -19,7 +19,7 @@ func TestWriteTableReplacesALaterFailingSeedWithTheFirst(t *testing.T) {
 		}
 	}
 	if len(lines) < 2 {
-		t.Fatalf("%d of %d seeds fail without %s, want two", len(lines), s.limit, rule)
+		t.Fatalf("%d of %d seeds fail without %s, want at least two, an earlier and a later one", len(lines), s.limit, rule)
 	}
 	const other = "retry-elsewhere 3 progress\n"
 	var table strings.Builder

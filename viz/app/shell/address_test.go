@@ -42,7 +42,7 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 	expect.Equal(t, "the restored position", got, want)
 	expect.Equal(t, "the restored futures", other.Futures(), r.Futures())
 	if want.About == "" {
-		t.Errorf("the link is %+v, want it to name the open explanation", want)
+		t.Error("the link's About is empty, want it to name the open explanation")
 	}
 }
 
@@ -51,13 +51,15 @@ func TestABadLinkShowsAnErrorAndKeepsTheRun(t *testing.T) {
 	for cause, fragment := range map[string]string{
 		"cut": good[:len(good)*3/4], "fly": "s=at%201s%20fly",
 	} {
-		r := open(t, wide).lead()
-		before := r.travel
-		r.OpenAddress(fragment, false)
-		r.settle()
-		expect.Equal(t, "the bad link ("+cause+"): the run is kept", r.travel == before, true)
-		expect.Equal(t, "the bad link ("+cause+"): the time", r.view.Now, 1e9)
-		expect.Contains(t, "the bad link ("+cause+"): the dialog's text", r.message.Text, cause)
+		t.Run(cause, func(t *testing.T) {
+			r := open(t, wide).lead()
+			before := r.travel
+			r.OpenAddress(fragment, false)
+			r.settle()
+			expect.Equal(t, "the previous run is still open after the bad link", r.travel == before, true)
+			expect.Equal(t, "the run's time after the bad link", r.view.Now, 1e9)
+			expect.Contains(t, "the error dialog for #"+fragment, r.message.Text, cause)
+		})
 	}
 }
 
@@ -102,7 +104,7 @@ func TestALongJumpToALinksTimeCanBeCancelled(t *testing.T) {
 	r.tick(TicksPerSecond / 6)
 	r.click("seek/cancel")
 	expect.Equal(t, "after Cancel: a jump is under way", r.Arriving(), false)
-	expect.Equal(t, "after Cancel: the digest", r.view.Digest, before)
+	expect.Equal(t, "after Cancel: the digest, which must be the previous run's", r.view.Digest, before)
 }
 
 func TestBackKeepsNewerFutures(t *testing.T) {
@@ -119,7 +121,7 @@ func TestBackKeepsNewerFutures(t *testing.T) {
 	for i, want := range []uint64{end, forked} {
 		r.OpenAddress(history[i].Encode(), false)
 		r.settle()
-		expect.Equal(t, fmt.Sprintf("history entry %v: the digest", i), r.view.Digest, want)
+		expect.Equal(t, fmt.Sprintf("history entry %v: the digest, which must be the %s future's", i, []string{"original", "forked"}[i]), r.view.Digest, want)
 		r.wantFutures(fmt.Sprintf("history entry %v: the futures", i), 2)
 	}
 }
@@ -139,23 +141,25 @@ func TestARunTooLongForALinkIsOfferedAsAFile(t *testing.T) {
 func TestAHundredActionsFitALink(t *testing.T) {
 	slow.Test(t, "plays a hundred actions")
 	for seed := range uint64(3) {
-		r, rng := open(t, wide).lead(), rand.New(rand.NewPCG(seed, 2))
-		for r.userChanges < 100 {
-			r.must(r.Pass(time.Duration(rng.Int64N(2e9))))
-			if rng.IntN(20) == 0 {
-				r.Apply(widget.Scrub(netsim.Time(rng.Int64N(int64(r.view.Now)))))
-				r.settle()
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r, rng := open(t, wide).lead(), rand.New(rand.NewPCG(seed, 2))
+			for r.userChanges < 100 {
+				r.must(r.Pass(time.Duration(rng.Int64N(2e9))))
+				if rng.IntN(20) == 0 {
+					r.Apply(widget.Scrub(netsim.Time(rng.Int64N(int64(r.view.Now)))))
+					r.settle()
+				}
+				r.key(strconv.Itoa(1 + rng.IntN(5)))
+				r.key(string("CCIIBZHHRALUYTD"[rng.IntN(15)]))
 			}
-			r.key(strconv.Itoa(1 + rng.IntN(5)))
-			r.key(string("CCIIBZHHRALUYTD"[rng.IntN(15)]))
-		}
-		if r.copied() == "" {
-			t.Errorf("seed %v: no link was copied: %s", seed, r.message.Text)
-		}
-		if len(r.travel.Futures()) < 3 {
-			t.Errorf("seed %v: the number of futures: got %v, want at least 3", seed, len(r.travel.Futures()))
-		}
-		t.Logf("%d futures, %d characters", len(r.travel.Futures()), len(r.host.copied))
+			if r.copied() == "" {
+				t.Errorf("no link was copied: %s", r.message.Text)
+			}
+			if len(r.travel.Futures()) < 3 {
+				t.Errorf("the number of futures: got %v, want at least 3", len(r.travel.Futures()))
+			}
+			t.Logf("%d futures, %d characters", len(r.travel.Futures()), len(r.host.copied))
+		})
 	}
 }
 
@@ -170,8 +174,11 @@ func TestALinkShowsAViolationThatOnlyTheEndReveals(t *testing.T) {
 	}
 	r := open(t, wide)
 	r.OpenAddress(start.Encode(), true)
-	if r.settle(); r.player.Violations != 0 || len(r.explanation.Job().Lines) == 0 {
-		t.Fatalf("before the violation: %v, with the explanation %v; want no violation yet, and an explanation", r.view.Verdict, r.explanation.Job().Lines)
+	if r.settle(); r.player.Violations != 0 {
+		t.Fatalf("the link opens with the violations %v, want it one event before the first", r.view.Verdict.Violations)
+	}
+	if len(r.explanation.Job().Lines) == 0 {
+		t.Fatal("the link opens no explanation, want one of the coming violation")
 	}
 	r.key("ArrowRight")
 	expect.Equal(t, "one event later: the alarm is on", r.player.Alarm, true)

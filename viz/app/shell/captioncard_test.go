@@ -36,7 +36,14 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 	r.t.Helper()
 	card, said := r.node(cards.ID).Rect, r.node(cards.TextID).Label
 	if after := r.places(); !maps.Equal(after, before) {
-		r.t.Errorf("%s: a click on %s moves things from %v to %v, want nothing to move", r.where(), id, before, after)
+		before = maps.Clone(before)
+		for node, rect := range before {
+			if now, found := after[node]; found && now == rect {
+				delete(before, node)
+				delete(after, node)
+			}
+		}
+		r.t.Errorf("%s: a click on %s moves %+v to %+v, want nothing to move", r.where(), id, before, after)
 	}
 	place := r.areas.Headline
 	if r.areas.Narrow {
@@ -44,7 +51,7 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 		place.H += r.areas.Top.H
 	}
 	if card.Intersect(place) != card {
-		r.t.Errorf("%s: the card of %s at %v sticks out, want it within the caption's area %v", r.where(), id, card, place)
+		r.t.Errorf("%s: the card of %s at %+v sticks out, want it within the caption's area %+v", r.where(), id, card, place)
 	}
 	r.checkCardTextFits(cards.ID)
 	checkLayout(r.t.(*testing.T), r)
@@ -62,9 +69,13 @@ func (r *rig) checkCardTextFits(id string) {
 	r.t.Helper()
 	card, want := r.node(id).Rect, r.node(id+"/text").Label
 	isCard := func(c draw.Cmd) bool { return c.Op == draw.OpRect && c.Rect == card }
+	first := slices.IndexFunc(r.list.Cmds, isCard)
+	if first < 0 {
+		r.t.Fatalf("%s: %s isn't drawn, want its background at %+v", r.where(), id, card)
+	}
 	var runs []string
 	var taken []draw.Rect
-	for _, c := range r.list.Cmds[slices.IndexFunc(r.list.Cmds, isCard):] {
+	for _, c := range r.list.Cmds[first:] {
 		box := draw.Rect{X: c.Center.X, Y: c.Center.Y - c.Size/2, W: text.Width(c.Font, c.Size, c.Text), H: c.Size}
 		if c.Op != draw.OpText || !card.Contains(c.Center) {
 			continue
@@ -73,8 +84,11 @@ func (r *rig) checkCardTextFits(id string) {
 			box.X -= box.W / 2
 		}
 		overlaps := func(other draw.Rect) bool { return !box.Intersect(other).Empty() }
-		if box.Y+box.H > card.Y+card.H || slices.ContainsFunc(taken, overlaps) {
-			r.t.Errorf("%s: %q at %v leaves the card at %v, or covers another text; want it inside and clear of the others", r.where(), c.Text, box, card)
+		if box.Y+box.H > card.Y+card.H {
+			r.t.Errorf("%s: %q ends at y=%v, want it above the card's bottom at y=%v", r.where(), c.Text, box.Y+box.H, card.Y+card.H)
+		}
+		if i := slices.IndexFunc(taken, overlaps); i >= 0 {
+			r.t.Errorf("%s: %q at %+v overlaps %q at %+v, want them apart", r.where(), c.Text, box, runs[i], taken[i])
 		}
 		taken = append(taken, box)
 		runs = append(runs, c.Text)
@@ -113,21 +127,23 @@ func (r *rig) wantCard(start string) {
 
 func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r, cell := afterPartition(t, size)
-		r.click(cell)
-		r.wantCard("F can still be lost. ")
-		r.must(r.Advance("1s"))
-		r.wantCard("F will be overwritten.")
+		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
+			r, cell := afterPartition(t, size)
+			r.click(cell)
+			r.wantCard("F can still be lost. ")
+			r.must(r.Advance("1s"))
+			r.wantCard("F will be overwritten.")
 
-		r.mustDo("heal")
-		r.must(r.Advance("1s"))
-		r.wantCard("F was overwritten at index 7, retried, and applied once at index 12. The no-op of term 3 is committed at index 7.")
-		r.must(r.Seek("1.56s"))
-		r.wantCard("F can still be lost.")
-		r.must(r.Seek("1.2s"))
-		r.settle()
-		expect.Equal(t, fmt.Sprintf("size %v, before the entry exists: a card is open", size), r.card != nil, false)
-		expect.Equal(t, fmt.Sprintf("size %v, before the entry exists: the kind of selection", size), nameOf(r.selected.Kind), nameOf(scene.Nothing))
+			r.mustDo("heal")
+			r.must(r.Advance("1s"))
+			r.wantCard("F was overwritten at index 7, retried, and applied once at index 12. The no-op of term 3 is committed at index 7.")
+			r.must(r.Seek("1.56s"))
+			r.wantCard("F can still be lost.")
+			r.must(r.Seek("1.2s"))
+			r.settle()
+			expect.Equal(t, "before the entry exists: a card is open", r.card != nil, false)
+			expect.Equal(t, "before the entry exists: the kind of selection", nameOf(r.selected.Kind), nameOf(scene.Nothing))
+		})
 	}
 }
 
@@ -150,7 +166,7 @@ func TestThePictureFramesTheCopiesAndTheClientOfACard(t *testing.T) {
 		"cell/1/7": false, "cell/1/11": false, "client/2": false, "server/4": false,
 	} {
 		if got := r.isFramed(id); got != want {
-			t.Errorf("%s has a frame: got %v, want %v", id, got, want)
+			t.Errorf("with the card of S4's overwritten entry 7 open, %s has a frame: got %v, want %v", id, got, want)
 		}
 	}
 }
@@ -168,23 +184,25 @@ func (r *rig) messageNodes() (nodes []ui.Node) {
 func TestAClickOnAMessageOpensItsCardAndMovesNothing(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, details := range []bool{false, true} {
-			r := open(t, size).lead().withoutOffer()
-			if details {
-				r.details()
-			}
-			r.perform("fire 5 x")
-			for range slow.Count(3, 12) {
-				r.perform("7ms")
-				for _, n := range r.messageNodes() {
-					places, drawer := r.places(), r.shownDrawer()
-					r.pressNodes(n.ID)
-					r.tick(1)
-					r.checkEntryCard(n.ID, places)
-					expect.Equal(t, fmt.Sprintf("size %v, Details open %v, after a click on %s: the open drawer", size, details, n.ID), nameOf(r.shownDrawer()), nameOf(drawer))
-					expect.Equal(t, fmt.Sprintf("size %v, Details open %v, after a click on %s: playing", size, details, n.ID), r.player.Playing, false)
-					r.key("Escape")
+			t.Run(fmt.Sprintf("%vx%v/details=%t", size.X, size.Y, details), func(t *testing.T) {
+				r := open(t, size).lead().withoutOffer()
+				if details {
+					r.details()
 				}
-			}
+				r.perform("fire 5 x")
+				for range slow.Count(3, 12) {
+					r.perform("7ms")
+					for _, n := range r.messageNodes() {
+						places, drawer := r.places(), r.shownDrawer()
+						r.pressNodes(n.ID)
+						r.tick(1)
+						r.checkEntryCard(n.ID, places)
+						expect.Equal(t, "the open drawer after a click on "+n.ID, nameOf(r.shownDrawer()), nameOf(drawer))
+						expect.Equal(t, "the run is playing after a click on "+n.ID, r.player.Playing, false)
+						r.key("Escape")
+					}
+				}
+			})
 		}
 	}
 }
@@ -208,8 +226,11 @@ func TestEachLetterOfAMessageRespondsToAClick(t *testing.T) {
 				clicks++
 			}
 			r.clickAt(c.Center)
-			if r.selected.Kind != scene.Message || r.card == nil {
-				t.Fatalf("at %v, a click on the letter %s selects %+v, want the card of a message", r.view.Now, c.Text, r.selected)
+			if r.selected.Kind != scene.Message {
+				t.Fatalf("at %v, a click on the letter %s selects %v, want a message", r.view.Now, c.Text, nameOf(r.selected.Kind))
+			}
+			if r.card == nil {
+				t.Fatalf("at %v, a click on the letter %s opens no card, want its message's card", r.view.Now, c.Text)
 			}
 			r.key("Escape")
 		}
@@ -239,11 +260,13 @@ func TestTheCardOfAMessageDropsIt(t *testing.T) {
 
 func TestTheLongestVerdictFitsEveryWindow(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 664, Y: 340}, {X: 800, Y: 600}, wide} {
-		r, cell := afterPartition(t, size)
-		r.perform("1s", "wipe s5")
-		r.pressNodes(cell)
-		r.wantCard("F conflicts with a commit. Even a committed entry may be lost")
-		checkLayout(t, r)
+		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
+			r, cell := afterPartition(t, size)
+			r.perform("1s", "wipe s5")
+			r.pressNodes(cell)
+			r.wantCard("F conflicts with a commit. Even a committed entry may be lost")
+			checkLayout(t, r)
+		})
 	}
 }
 
@@ -257,29 +280,31 @@ func TestNoEntryIsFinalInLogsThatRaftCannotProduce(t *testing.T) {
 
 func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := lessonStop(t, size, "lesson-6", 3)
-		note := r.node("caption/text").Label
-		r.click("cell/2/1")
-		r.wantCard("v=0 is committed at index 1.")
-		r.click("cell/2/2")
-		r.wantCard("S2 has not marked this entry as committed. A later question may be about this entry")
-		r.click(cards.CloseID)
-		if r.settle(); r.node("caption/text").Label != note {
-			t.Errorf("size %v: after the card, got the note %q, want %q", size, r.node("caption/text").Label, note)
-		}
+		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
+			r := lessonStop(t, size, "lesson-6", 3)
+			note := r.node("caption/text").Label
+			r.click("cell/2/1")
+			r.wantCard("v=0 is committed at index 1.")
+			r.click("cell/2/2")
+			r.wantCard("S2 has not marked this entry as committed. A later question may be about this entry")
+			r.click(cards.CloseID)
+			if r.settle(); r.node("caption/text").Label != note {
+				t.Errorf("after the card, got the note %q, want %q", r.node("caption/text").Label, note)
+			}
 
-		r.click("cell/2/2")
-		r.guide.JumpTo(3)
-		if r.settle(); r.card != nil {
-			t.Errorf("size %v: the entry's card is still open at the next stop, want it closed", size)
-		}
-		r.click("cell/2/2")
-		r.wantCard("Answer the question first.")
+			r.click("cell/2/2")
+			r.guide.JumpTo(3)
+			if r.settle(); r.card != nil {
+				t.Error("the entry's card is still open at the next stop, want it closed")
+			}
+			r.click("cell/2/2")
+			r.wantCard("Answer the question first.")
 
-		r.key("Escape")
-		r.guide.Questions.SkipBefore(4)
-		r.click("cell/2/2")
-		r.wantCard("v=a can still be lost, although 3 of 5 servers have it. S5 lacks it and could win an election")
+			r.key("Escape")
+			r.guide.Questions.SkipBefore(4)
+			r.click("cell/2/2")
+			r.wantCard("v=a can still be lost, although 3 of 5 servers have it. S5 lacks it and could win an election")
+		})
 	}
 }
 
@@ -334,13 +359,13 @@ func TestTheCrashButtonTargetsTheLeaderAgainAfterAServersCardCloses(t *testing.T
 		"other actions":       func(r *rig) { r.click("card/other"); r.key("Escape") },
 	}
 	for name, closeCard := range ways {
-		r := open(t, laptop).lead()
-		r.click("server/1")
-		r.find("button/crash", "Crash S1")
-		closeCard(r)
-		r.tick(2)
-		if got := r.node("button/crash").Label; got != "Crash leader" {
-			t.Errorf("after closing S1's card with %s, the Crash button says %q, want Crash leader", name, got)
-		}
+		t.Run(name, func(t *testing.T) {
+			r := open(t, laptop).lead()
+			r.click("server/1")
+			r.find("button/crash", "Crash S1")
+			closeCard(r)
+			r.tick(2)
+			expect.Equal(t, "the Crash button after S1's card closes", r.node("button/crash").Label, "Crash leader")
+		})
 	}
 }

@@ -40,7 +40,7 @@ func TestASpaceTimeTooltipCoversNoLaneOnAPhone(t *testing.T) {
 	r.move(r.find("space/event/", "S3 gets from S2").Rect.Center())
 	r.written("may be related")
 	if at := r.written(" · S"); at.Y > r.charts.Plot().Area.Y {
-		t.Errorf("the event's tooltip is at %v, want it above the plot at %v", at, r.charts.Plot().Area)
+		t.Errorf("the event's tooltip is at y=%v, want it above the plot's top at y=%v", at.Y, r.charts.Plot().Area.Y)
 	}
 }
 
@@ -87,23 +87,25 @@ func TestTwoFuturesClaimNoEqualityBeforeTheComparison(t *testing.T) {
 
 func TestSpaceTimeLabelsARetryOnTheLaneOfItsClient(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		labels := 0
-		for seed := range slow.Count(3, 20) {
-			r := openChart(t, size, fmt.Sprintf("seed %d\nworkload none\nfor 2s\nat 1s fire 5 x from A", seed), "1.2s", "#")
-			r.Apply(charts.SetWindow{From: 998e6, To: 1030e6})
-			for _, c := range r.shows("Escape").list.Cmds {
-				op, _, isRetry := strings.Cut(c.Text, " · try ")
-				if !isRetry {
-					continue
-				}
-				labels++
-				if bar := r.written(op); max(c.Center.Y-bar.Y, bar.Y-c.Center.Y) > 1 {
-					t.Errorf("size %v, seed %d: %q is at %v, want it in line with its bar at %v", size, seed, c.Text, c.Center, bar)
+		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
+			labels := 0
+			for seed := range slow.Count(3, 20) {
+				r := openChart(t, size, fmt.Sprintf("seed %d\nworkload none\nfor 2s\nat 1s fire 5 x from A", seed), "1.2s", "#")
+				r.Apply(charts.SetWindow{From: 998e6, To: 1030e6})
+				for _, c := range r.shows("Escape").list.Cmds {
+					op, _, isRetry := strings.Cut(c.Text, " · try ")
+					if !isRetry {
+						continue
+					}
+					labels++
+					if bar := r.written(op); max(c.Center.Y-bar.Y, bar.Y-c.Center.Y) > 1 {
+						t.Errorf("seed %d: %q is at y=%v, want it within 1 point of its bar at y=%v", seed, c.Text, c.Center.Y, bar.Y)
+					}
 				}
 			}
-		}
-		if labels == 0 {
-			t.Errorf("size %v: no retry has a label, want at least one", size)
-		}
+			if labels == 0 {
+				t.Error("no retry has a label, want at least one")
+			}
+		})
 	}
 }

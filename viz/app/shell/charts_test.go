@@ -62,7 +62,7 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 	r := figure8Election(t)
 	at := r.find("space/event/", "from S1 to S4 (cut): vote for me in term 4").Rect.Center()
 	if above, below := r.node("server/3").Rect.Center(), r.node("server/4").Rect.Center(); at.Y <= above.Y || at.Y >= below.Y {
-		t.Errorf("the request is lost at %v, want it between S3's lane at %v and S4's at %v", at, above, below)
+		t.Errorf("the request is lost at y=%v, want it between S3's lane at y=%v and S4's at y=%v", at.Y, above.Y, below.Y)
 	}
 	r.move(at)
 	cone := &r.charts.SpaceTime().Cone
@@ -91,8 +91,11 @@ func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
 	r.tick(1)
 	at, before := r.node(charts.PlotID).Rect.Center(), *r.charts.Plot()
 	r.do(Tick{Devices: ui.Devices{Mouse: at, MouseOver: true, Wheel: draw.Point{Y: -160}}})
-	if p := r.charts.Plot(); (p.Length()-before.Length()/2)/100 != 0 || (p.TimeAt(at.X)-before.TimeAt(at.X))/100 != 0 {
-		t.Errorf("the wheel leads from %v to %v, want half the length, and the same time under the pointer", before.Window, p.Window)
+	if got, want := r.charts.Plot().Length(), before.Length()/2; (got-want)/100 != 0 {
+		t.Errorf("after zooming in, the chart spans %v, want %v, half of its previous span", got, want)
+	}
+	if got, want := r.charts.Plot().TimeAt(at.X), before.TimeAt(at.X); (got-want)/100 != 0 {
+		t.Errorf("after zooming in, the time under the pointer is %v, want it to stay at %v", got, want)
 	}
 	text := r.Mirror(1)
 	if strings.Contains(text, "S1 gets from C1") {
@@ -116,6 +119,7 @@ func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
 		expect.Contains(t, "after the key "+key+": the view's link", r.viewLink(), ":")
 	}
 	for _, damaged := range []string{"futures:99", "space-time:2s:1s", "space-time:0s:1ns", "space-time:900h:999h", "histories:::none", "histories:-1s:x"} {
+		t.Logf("opening the damaged view link %q", damaged)
 		r.openView(damaged)
 		r.dirty = true
 		checkLayout(t, r.shows("Escape"))
@@ -137,9 +141,9 @@ func TestLanesMoveOnlyWhenThePlayheadRests(t *testing.T) {
 		}
 	}
 	checkLayout(t, r.shows("Escape"))
-	expect.Equal(t, "at rest: the lowest lane", lowest(), 4)
+	expect.Equal(t, "at rest: the server in the lowest lane", lowest(), 4)
 	if r.node("server/4").Rect.Y < r.node("server/9").Rect.Y {
-		t.Errorf("at rest: the top of S4's lane: got %v, want at least %v", r.node("server/4").Rect.Y, r.node("server/9").Rect.Y)
+		t.Errorf("at rest: the isolated S4's lane is at y=%v, want it below S9's at y=%v", r.node("server/4").Rect.Y, r.node("server/9").Rect.Y)
 	}
 }
 
@@ -154,8 +158,12 @@ func TestAViolationOpensOnItsCauses(t *testing.T) {
 	r.settle()
 	r.find("space/violation", "linearizability")
 	r.find("space/violation", "would have had a different result")
-	if v := r.view.Verdict.Violations[0]; !r.charts.Window().Contains(v.At) || !r.charts.Window().Contains(v.Against.At) {
-		t.Errorf("the chart shows %v, want it to include both events of %+v", r.charts.Window(), v)
+	v := r.view.Verdict.Violations[0]
+	if !r.charts.Window().Contains(v.At) {
+		t.Errorf("the chart shows %+v, want it to include the violation at %v", r.charts.Window(), v.At)
+	}
+	if !r.charts.Window().Contains(v.Against.At) {
+		t.Errorf("the chart shows %+v, want it to include the contradicted event at %v", r.charts.Window(), v.Against.At)
 	}
 	if r.click("space/all"); len(r.charts.SpaceTime().Chain) > 0 {
 		t.Errorf("after a click on space/all, the chart still highlights only %v, want all events shown", r.charts.SpaceTime().Chain)
@@ -174,11 +182,12 @@ future 2 "without the table" from 1 at 1010ms
 at 1010ms without session-table
 `
 	for _, size := range []draw.Point{wide, laptop, handset, phone, {X: 900, Y: 640}} {
-		r := openChart(t, size, scenario, "2s", "%")
-		left, right := r.node("pair/A/cell/5/3").Rect, r.node("pair/B/cell/5/3").Rect
-		if left.Y != right.Y || left.H != right.H {
-			t.Errorf("size %v, the last rows have the cells %v and %v, want them side by side", size, left, right)
-		}
+		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
+			r := openChart(t, size, scenario, "2s", "%")
+			left, right := r.node("pair/A/cell/5/3").Rect, r.node("pair/B/cell/5/3").Rect
+			expect.Equal(t, "the top of future B's last row, which must equal A's", right.Y, left.Y)
+			expect.Equal(t, "the height of future B's last row, which must equal A's", right.H, left.H)
+		})
 	}
 }
 
@@ -219,9 +228,9 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 	for _, key := range []string{"#", "}", "0", "$", "%"} {
 		a, b := rigs[0].shows(key), rigs[1].shows(key)
 		expect.Equal(t, "after the key "+key+": both runs draw the same", sameDrawList(a.list, b.list), true)
-		expect.Equal(t, "after the key "+key+": the mirror", a.Mirror(1), b.Mirror(1))
+		expect.Equal(t, "after the key "+key+": the screen's text, which must be the same in both runs", a.Mirror(1), b.Mirror(1))
 		if strings.Contains(a.Mirror(1), "Secret") {
-			t.Errorf("after the key %s: the mirror: got %q, want no \"Secret\" in it", key, a.Mirror(1))
+			t.Errorf("after the key %s: the screen reveals the question's reply \"Secret\":\n%s", key, a.Mirror(1))
 		}
 	}
 }
@@ -236,7 +245,7 @@ func TestPresentedViewsHaveLargeText(t *testing.T) {
 			for _, c := range r.shows(key).list.Cmds {
 				if c.Op == draw.OpText && r.areas.Stage.Contains(c.Center) {
 					if texts++; c.Size < 20 {
-						t.Errorf("scenario %q: the view with the key %s: %q has %v points, want at least 20", name, key, c.Text, c.Size)
+						t.Errorf("scenario %q: the view with the key %s: %q has the font size %v, want at least 20", name, key, c.Text, c.Size)
 					}
 				}
 			}

@@ -20,33 +20,38 @@ import (
 
 func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := lessonStop(t, size, "lesson-5", 4)
-		r.must(r.Seek("435ms"))
-		r.settle()
-		at := slices.IndexFunc(r.view.InFlight, func(m cluster.MessageView) bool { return m.To.Server == 3 })
-		id := r.view.InFlight[at].ID
-		r.pressNodes(scene.ThingMessage(id).ID())
-		r.settle()
-		r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No answer yet.")
-		place := r.node("card/comparison").Rect
-
-		for i := 0; i < 20 && r.view.Message(id) != nil; i++ {
-			if size == handset {
-				r.tapOn("button/step")
-			} else {
-				r.key("ArrowRight")
+		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
+			r := lessonStop(t, size, "lesson-5", 4)
+			r.must(r.Seek("435ms"))
+			r.settle()
+			at := slices.IndexFunc(r.view.InFlight, func(m cluster.MessageView) bool { return m.To.Server == 3 })
+			if at < 0 {
+				t.Fatal("no message to S3 is in flight at 435ms, want S7's RequestVote")
 			}
-		}
-		after := r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No.")
-		r.wantCard("S7 asks S3 for its vote in a RequestVote. S3 refused. Its log ended in a later term.")
-		expect.Equal(t, fmt.Sprintf("size %v, after the arrival: the comparison's place", size), after.Rect, place)
-		expect.Equal(t, fmt.Sprintf("size %v, after the arrival: Drop is disabled", size), r.node(cards.DropID).Disabled, true)
+			id := r.view.InFlight[at].ID
+			r.pressNodes(scene.ThingMessage(id).ID())
+			r.settle()
+			r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No answer yet.")
+			place := r.node("card/comparison").Rect
 
-		r.must(r.Seek("425ms"))
-		r.settle()
-		if r.card != nil {
-			t.Errorf("size %v: the card is open before its message is sent, want it closed", size)
-		}
+			for i := 0; i < 20 && r.view.Message(id) != nil; i++ {
+				if size == handset {
+					r.tapOn("button/step")
+				} else {
+					r.key("ArrowRight")
+				}
+			}
+			after := r.find("card/comparison", "term 3 is less than term 4. S3 votes for S7? No.")
+			r.wantCard("S7 asks S3 for its vote in a RequestVote. S3 refused. Its log ended in a later term.")
+			expect.Equal(t, "after the arrival: the comparison's place", after.Rect, place)
+			expect.Equal(t, "after the arrival: Drop is disabled", r.node(cards.DropID).Disabled, true)
+
+			r.must(r.Seek("425ms"))
+			r.settle()
+			if r.card != nil {
+				t.Error("the card is open before its message is sent, want it closed")
+			}
+		})
 	}
 }
 
@@ -62,7 +67,7 @@ func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 				checked++
 				r.checkCardTextFits(cards.ID)
 				if got := r.textsIn(r.node("card/comparison").Rect); !slices.Contains(got, cmp.Or(c.Answer, "in flight")) {
-					t.Errorf("seed %v, size %v: the comparison shows %q, want the answer of %q", seed, r.size, got, c)
+					t.Errorf("seed %v, size %v: the comparison shows %q, want the answer %q of %q", seed, r.size, got, cmp.Or(c.Answer, "in flight"), c)
 				}
 			}
 		}
@@ -110,32 +115,37 @@ func TestTheStopsOfLessonsDrawTheirDecisions(t *testing.T) {
 		},
 		"lesson-11": {4: "S3's entry 2", 6: "a majority", 9: "S1 S3"},
 	} {
-		r := lessonStop(t, laptop, lesson, 1)
-		for i := range r.guide.Stops() {
-			r.Apply(navigation.GoToStop(i))
-			r.settle()
-			got, want := "", wants[i+1]
-			if n := r.tree.Find("lesson/comparison"); n != nil && len(r.textsIn(n.Rect)) > 0 {
-				got = n.Value
+		t.Run(lesson, func(t *testing.T) {
+			r := lessonStop(t, laptop, lesson, 1)
+			for i := range r.guide.Stops() {
+				r.Apply(navigation.GoToStop(i))
+				r.settle()
+				got, want := "", wants[i+1]
+				if n := r.tree.Find("lesson/comparison"); n != nil && len(r.textsIn(n.Rect)) > 0 {
+					got = n.Value
+				}
+				if want == "" && got != "" {
+					t.Errorf("stop %d has the comparison %q, want none", i+1, got)
+				}
+				expect.Contains(t, fmt.Sprint("the comparison at stop ", i+1), got, want)
 			}
-			if !strings.Contains(got, want) || (got == "") != (want == "") {
-				t.Errorf("%s, stop %d: the comparison is %q, want %q", lesson, i+1, got, want)
-			}
-		}
+		})
 	}
 }
 
 func TestAutoSpeedShowsEachDecisionAndActionForASecond(t *testing.T) {
 	for _, lesson := range []string{"lesson-4", "lesson-5", "lesson-6"} {
-		r := lessonStop(t, laptop, lesson, 1)
-		for stop := 1; stop < len(r.guide.Stops()); stop++ {
-			r.guide.Questions.SkipBefore(stop)
-			r.guide.PlayTo(stop)
-			for r.Arriving() {
-				r.tick(1)
+		t.Run(lesson, func(t *testing.T) {
+			r := lessonStop(t, laptop, lesson, 1)
+			for stop := 1; stop < len(r.guide.Stops()); stop++ {
+				r.guide.Questions.SkipBefore(stop)
+				r.guide.PlayTo(stop)
+				for r.Arriving() {
+					r.tick(1)
+				}
+				t.Logf("%s, to stop %d: %v", lesson, stop+1, r.checkPace())
 			}
-			t.Logf("%s, to stop %d: %v", lesson, stop+1, r.checkPace())
-		}
+		})
 	}
 }
 
@@ -160,7 +170,7 @@ func (r *rig) checkPace() time.Duration {
 				continue
 			}
 			if got := tick - since[kind]; got < TicksPerSecond {
-				r.t.Errorf("%s: %q is shown for %d ticks, want at least %d", r.where(), shown[kind], got, TicksPerSecond)
+				r.t.Errorf("%s: %q is shown for %d ticks, want at least %d (one second)", r.where(), shown[kind], got, TicksPerSecond)
 			}
 			shown[kind], since[kind] = now, tick
 		}
@@ -171,17 +181,18 @@ func (r *rig) checkPace() time.Duration {
 func TestACutOffSideKeepsALabelDuringAQuestion(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for lesson, step := range map[string]int{"lesson-3": 5, "lesson-6": 4, "lesson-10": 6} {
-			r := lessonStop(t, size, lesson, step)
-			r.endGlide()
-			got := strings.Join(r.textsIn(r.areas.Stage), "|")
-			when := fmt.Sprintf("%s at %v", lesson, size)
-			expect.Contains(t, when+": the labels", got, "cut off")
-			if strings.Contains(got, "ority") {
-				t.Errorf("%s: the labels: got %q, want no majority or minority in them", when, got)
-			}
-			if strings.Contains(got, "C-new") {
-				t.Errorf("%s: the labels: got %q, want no \"C-new\" in it", when, got)
-			}
+			t.Run(fmt.Sprintf("%vx%v/%s", size.X, size.Y, lesson), func(t *testing.T) {
+				r := lessonStop(t, size, lesson, step)
+				r.endGlide()
+				got := strings.Join(r.textsIn(r.areas.Stage), "|")
+				expect.Contains(t, "the labels", got, "cut off")
+				if strings.Contains(got, "ority") {
+					t.Errorf("the labels are %q, want no \"majority\" or \"minority\", which hint at the answer", got)
+				}
+				if strings.Contains(got, "C-new") {
+					t.Errorf("the labels are %q, want no \"C-new\", which hints at the answer", got)
+				}
+			})
 		}
 	}
 }
@@ -189,17 +200,19 @@ func TestACutOffSideKeepsALabelDuringAQuestion(t *testing.T) {
 func TestACountShowsEveryServerThatHasConfirmed(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, servers := range []int{3, 5, 9, 13} {
-			r := openChart(t, size, fmt.Sprintf("servers %d\nlatency 10ms\nworkload none\nfor 2s\nat 0s timeout s1", servers), "1s", "Escape")
-			r.perform("append c1 x A via s1", "20ms")
-			r.Apply(pressCell{cell: scene.ThingCell(1, 2)})
-			r.Layout()
-			r.perform("100ms")
-			got := r.textsIn(r.find("card/comparison", fmt.Sprint(servers, " of ", servers)).Rect)
-			for id := range servers {
-				if want := fmt.Sprint("S", id+1); !slices.Contains(got, want) {
-					t.Errorf("size %v: the count shows %q, want %s too", size, got, want)
+			t.Run(fmt.Sprintf("%vx%v/%d servers", size.X, size.Y, servers), func(t *testing.T) {
+				r := openChart(t, size, fmt.Sprintf("servers %d\nlatency 10ms\nworkload none\nfor 2s\nat 0s timeout s1", servers), "1s", "Escape")
+				r.perform("append c1 x A via s1", "20ms")
+				r.Apply(pressCell{cell: scene.ThingCell(1, 2)})
+				r.Layout()
+				r.perform("100ms")
+				got := r.textsIn(r.find("card/comparison", fmt.Sprint(servers, " of ", servers)).Rect)
+				for id := range servers {
+					if want := fmt.Sprint("S", id+1); !slices.Contains(got, want) {
+						t.Errorf("the count shows %q, want %s too", got, want)
+					}
 				}
-			}
+			})
 		}
 	}
 }

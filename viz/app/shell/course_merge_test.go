@@ -15,6 +15,6 @@ func TestTwoWindowsMergeTheirProgress(t *testing.T) {
 	second.OpenAddress(link.Start{Open: "lesson-2", Step: 3}.Encode(), true)
 	second.tick(addressInterval)
 	got := openWith(t, wide, o).progress.Lessons
-	expect.Equal(t, "the stored step of lesson 1", got["lesson-1"].Step, 2)
-	expect.Equal(t, "the stored step of lesson 2", got["lesson-2"].Step, 3)
+	expect.Equal(t, "the stored step of lesson 1, from the first window", got["lesson-1"].Step, 2)
+	expect.Equal(t, "the stored step of lesson 2, from the second window", got["lesson-2"].Step, 3)
 }

@@ -47,11 +47,11 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 						r.find("caption/more/1", choice.Reply)
 					}
 					if lead := r.node("caption/lead").Label; strings.HasPrefix(lead, "Correct") != choice.Right {
-						t.Errorf("stop %d: the choice %q gets the feedback %q; want it to start with \"Correct\": %v", i+1, choice.Text, lead, choice.Right)
+						t.Errorf("stop %d: the choice %q (right: %t) gets the feedback %q, want \"Correct\" for exactly the right choices", i+1, choice.Text, choice.Right, lead)
 					}
 				}
 			}
-			expect.Equal(t, "the scenario counts as done", r.progress.Lessons[sc.Name].Done, sc.Lesson() || sc.Topic() == scenarios.Puzzles)
+			expect.Equal(t, "the scenario counts as done (only lessons and puzzles do)", r.progress.Lessons[sc.Name].Done, sc.Lesson() || sc.Topic() == scenarios.Puzzles)
 		})
 	}
 }
@@ -94,32 +94,34 @@ func (r *rig) solve(task int) {
 func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 	slow.Test(t, "draws each stop of each lesson")
 	for _, sc := range append(timedLessons(t), scenarios.Library()...) {
-		r := open(t, projector)
-		r.Apply(setPresenting{true})
-		r.Apply(openFromLibrary{Scenario: &sc})
-		for i, stop := range r.guide.Stops() {
-			r.Apply(navigation.GoToStop(i))
-			if r.restsAt(i); r.player.AtQuestion() {
-				r.Apply(navigation.Next{}) // it lists the choices
-				r.restsAt(i)
-			}
-			sentence := ""
-			for _, c := range r.List().Cmds {
-				least := float32(36)
-				if len(c.Text) == len("S1") && c.Text[0] == 'S' { // a chip has a smaller type within its rim
-					least = 30
+		t.Run(sc.Name, func(t *testing.T) {
+			r := open(t, projector)
+			r.Apply(setPresenting{true})
+			r.Apply(openFromLibrary{Scenario: &sc})
+			for i, stop := range r.guide.Stops() {
+				r.Apply(navigation.GoToStop(i))
+				if r.restsAt(i); r.player.AtQuestion() {
+					r.Apply(navigation.Next{}) // it lists the choices
+					r.restsAt(i)
 				}
-				if c.Op == draw.OpText && c.Size >= least && r.areas.Headline.Contains(c.Center) {
-					sentence += c.Text + " "
+				sentence := ""
+				for _, c := range r.List().Cmds {
+					least := float32(36)
+					if len(c.Text) == len("S1") && c.Text[0] == 'S' { // a chip has a smaller type within its rim
+						least = 30
+					}
+					if c.Op == draw.OpText && c.Size >= least && r.areas.Headline.Contains(c.Center) {
+						sentence += c.Text + " "
+					}
+					if c.Op == draw.OpText && c.Size < 20 && c.Text != r.node("clock").Label {
+						t.Errorf("stop %d: %q has the font size %v, want at least 20", i+1, c.Text, c.Size)
+					}
 				}
-				if c.Op == draw.OpText && c.Size < 20 && c.Text != r.node("clock").Label {
-					t.Errorf("%s, step %d: %q has the size %v, want at least 20", sc.Name, i+1, c.Text, c.Size)
+				if !strings.HasPrefix(strings.ReplaceAll(sentence, " ", ""), strings.ReplaceAll(stop.Text, " ", "")) {
+					t.Errorf("stop %d: the caption's text in large type is %q, want it to start with %q", i+1, sentence, stop.Text)
 				}
 			}
-			if !strings.HasPrefix(strings.ReplaceAll(sentence, " ", ""), strings.ReplaceAll(stop.Text, " ", "")) {
-				t.Errorf("%s, step %d: the caption is %q, want %q in large type", sc.Name, i+1, sentence, stop.Text)
-			}
-		}
+		})
 	}
 }
 
@@ -170,7 +172,9 @@ func TestTheTimelineHasBothPanelsOfFigure8(t *testing.T) {
 	r := open(t, wide)
 	r.OpenAddress("open=figure-8", true)
 	r.settle()
-	if all := r.travel.Futures(); all[1].End().At != all[0].End().At {
-		t.Errorf("panel (d) ends at %v, and panel (e) at %v, want the same time", all[0].End(), all[1].End())
+	if all := r.travel.Futures(); len(all) < 2 {
+		t.Errorf("got %d futures, want one each for panels (d) and (e)", len(all))
+	} else if all[1].End().At != all[0].End().At {
+		t.Errorf("panel (d) ends at %v, and panel (e) at %v, want the same time", all[0].End().At, all[1].End().At)
 	}
 }

@@ -36,26 +36,28 @@ func TestAClosedTopicSaysThatARuleIsOff(t *testing.T) {
 	r := open(t, laptop)
 	r.mustDo("without session-table")
 	r.key("M")
-	expect.Equal(t, "the session table's topic", r.node("rules/topic/Exactly once").Value, "1 of 6 off")
-	expect.Equal(t, "another topic", r.node(votesTopic).Value, "6 rules")
+	expect.Equal(t, "the topic Exactly once, with session-table off", r.node("rules/topic/Exactly once").Value, "1 of 6 off")
+	expect.Equal(t, "the votes topic, with all its rules on", r.node(votesTopic).Value, "6 rules")
 }
 
 func TestTheDownArrowReachesEveryRuleOfATopic(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := openWith(t, size, Options{Lesson: lesson.For})
-		for _, topic := range rulelist.ByTopic(r.rules) {
-			r.Apply(showRule{topic.Rules[0].Name})
-			r.tick(1)
-			r.focus = "rules/topic/" + topic.Name
-			seen := map[string]bool{}
-			for range 2 * len(topic.Rules) {
-				r.key("ArrowDown")
-				seen[r.focus] = true
+		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
+			r := openWith(t, size, Options{Lesson: lesson.For})
+			for _, topic := range rulelist.ByTopic(r.rules) {
+				r.Apply(showRule{topic.Rules[0].Name})
+				r.tick(1)
+				r.focus = "rules/topic/" + topic.Name
+				seen := map[string]bool{}
+				for range 2 * len(topic.Rules) {
+					r.key("ArrowDown")
+					seen[r.focus] = true
+				}
+				for _, rule := range topic.Rules {
+					expect.Equal(t, "ArrowDown focuses "+rule.Name+" in the topic "+topic.Name, seen["rule/"+rule.Name], true)
+				}
 			}
-			for _, rule := range topic.Rules {
-				expect.Equal(t, fmt.Sprint(rule.Name, " got the focus at the size ", size), seen["rule/"+rule.Name], true)
-			}
-		}
+		})
 	}
 }
 
@@ -106,7 +108,7 @@ func TestKeysScrollADialogFromEndToEnd(t *testing.T) {
 			for presses := 0; presses < 300 && r.dialogFrame.ScrollY != c.want; presses++ {
 				r.strokeKey(c.key)
 			}
-			expect.Equal(t, "the position after holding "+c.key, r.dialogFrame.ScrollY, c.want)
+			expect.Equal(t, "the scroll position in points after holding "+c.key, r.dialogFrame.ScrollY, c.want)
 		}
 	})
 }
@@ -123,7 +125,7 @@ func TestNoKeyScrollsADialogTheWrongWay(t *testing.T) {
 			key, before := keys[random.IntN(len(keys))], r.dialogFrame.ScrollY
 			r.strokeKey(key)
 			if moved := r.dialogFrame.ScrollY - before; moved != 0 && (moved > 0) != strings.HasSuffix(key, "Down") {
-				t.Fatalf("press %d: %s scrolls by %v points, want it to scroll in the key's direction", press, key, moved)
+				t.Fatalf("press %d: %s scrolls from y=%v to y=%v, want it to scroll in the key's direction", press, key, before, r.dialogFrame.ScrollY)
 			}
 		}
 	})

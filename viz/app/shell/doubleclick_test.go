@@ -17,22 +17,24 @@ func (r *rig) doubleClick(id string) {
 
 func TestADoubleClickDoesNotUndoItself(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := open(t, size).lead()
-		for _, id := range []string{"server/1", "server/2", "client/1"} {
-			r.doubleClick(id)
-			if r.card == nil || r.card.node != id {
-				t.Errorf("size %v: after a double click on %s, the card is %+v, want its card", size, id, r.card)
+		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
+			r := open(t, size).lead()
+			for _, id := range []string{"server/1", "server/2", "client/1"} {
+				r.doubleClick(id)
+				if expect.Equal(t, "a card is open after a double click on "+id, r.card != nil, true) {
+					expect.Equal(t, "the card's subject after a double click", r.card.node, id)
+				}
+				r.key("Escape")
 			}
-			r.key("Escape")
-		}
-		r.wantActions()
-		r.doubleClick("button/partition")
-		if len(r.lines()) != 1 {
-			t.Fatalf("size %v: the actions are %q, want one for a double click on Partition", size, r.lines())
-		}
-		r.tick(doubleClickTicks)
-		r.clickAgain(r.node("button/heal").Rect.Center())
-		expect.Equal(t, fmt.Sprintf("size %v: the action of a later click", size), r.lastActionLine(), "heal")
+			r.wantActions()
+			r.doubleClick("button/partition")
+			if len(r.lines()) != 1 {
+				t.Fatalf("the actions are %q, want one for a double click on Partition", r.lines())
+			}
+			r.tick(doubleClickTicks)
+			r.clickAgain(r.node("button/heal").Rect.Center())
+			expect.Equal(t, "the action of a later click on Heal", r.lastActionLine(), "heal")
+		})
 	}
 }
 
@@ -44,9 +46,10 @@ func TestQuickClicksOnAnUnchangedControlCount(t *testing.T) {
 			quick.clickAgain(quick.node(id).Rect.Center())
 			single.click(id)
 		}
-		if quick.view.Events == before || quick.view.Events != single.view.Events {
-			t.Errorf("%s: quick clicks lead from event %d to %d, single ones to %d; want the same later event", id, before, quick.view.Events, single.view.Events)
+		if quick.view.Events == before {
+			t.Errorf("three quick clicks on %s leave the run at event %d, want it to advance", id, before)
 		}
+		expect.Equal(t, "events after three quick clicks on "+id+", compared with slow clicks", quick.view.Events, single.view.Events)
 	}
 }
 

@@ -95,7 +95,7 @@ func TestRestartKeepsTheCommittedConfiguration(t *testing.T) {
 		at 1s crash all
 		at 1.1s restart s1`)
 	if got := all[0].Config.String(); !slices.Equal(all[0].Config.Learners, []raft.ID{5}) {
-		t.Errorf("S1 restarts with the configuration %s, want the learner S5", got)
+		t.Errorf("S1 restarts with the configuration %s, want S5 as its only learner", got)
 	}
 }
 
@@ -123,7 +123,7 @@ func TestOnlyASingleVoterWaitsForItsNoOp(t *testing.T) {
 		n := node{lead: &leadership{first: 7}}
 		n.store.load(&raft.Start{Servers: script.FirstServers(voters)})
 		if got := n.readIndex(etcd.ReadState{Index: 3}); got != want {
-			t.Errorf("%d voters: got the read index %d, want %d", voters, got, want)
+			t.Errorf("with %d voters, etcd's read index 3 and the no-op at 7: got the read index %d, want %d", voters, got, want)
 		}
 	}
 }
@@ -136,9 +136,9 @@ func TestReadsNeedAMajorityAndNoEntry(t *testing.T) {
 		at 100ms get c1 x via s1
 		at 200ms isolate s1
 		at 201ms get c2 x via s1`)
-	expect.Equal(t, "completed Gets", stats.Gets, 1)
+	expect.Equal(t, "completed Gets (only the one before S1's isolation)", stats.Gets, 1)
 	expect.Equal(t, "a read waits at the isolated S1", all[0].Reads != 0, true)
-	expect.Equal(t, "S1's last index", all[0].Last(), 1)
+	expect.Equal(t, "S1's last index (reads add no entry)", all[0].Last(), 1)
 }
 
 func TestSingleVoterReadsAfterRestart(t *testing.T) {
@@ -154,34 +154,34 @@ func TestSingleVoterReadsAfterRestart(t *testing.T) {
 		at 210ms restart s1
 		at 220ms timeout s1
 		at 245ms get c2 x`)
-	if stats.Puts != 1 || stats.Gets != 1 {
-		t.Errorf("%d puts and %d gets are done, want 1 of each", stats.Puts, stats.Gets)
-	}
+	expect.Equal(t, "completed Puts", stats.Puts, 1)
+	expect.Equal(t, "Gets completed after the restart", stats.Gets, 1)
 }
 
 func TestATransferMakesItsTargetTheLeader(t *testing.T) {
 	all, _ := statuses(t, "for 500ms\nat 0s timeout s1\nat 200ms transfer s3")
-	if st := all[2]; st.Role != raft.Leader || st.Term != 2 {
-		t.Errorf("S3 is a %v in term %d, want the leader of term 2", st.Role, st.Term)
-	}
+	expect.Equal(t, "S3's role after the transfer", all[2].Role, raft.Leader)
+	expect.Equal(t, "S3's term after the transfer", all[2].Term, 2)
 }
 
 // With every kind of fault, a second run and its clone equal the first run.
 func TestRandomRunsRepeat(t *testing.T) {
 	for seed := uint64(1); seed <= 3; seed++ {
-		sc := hunt.Scenario(hunt.Default(Code()), seed)
-		first, second := open(t, Code(), sc), open(t, Code(), sc)
-		advance(first, sc.Config.For)
-		advance(second, sc.Config.For/2)
-		for i, s := range []*cluster.Session{second.Clone(), second} {
-			which := []string{"clone", "second run"}[i]
-			advance(s, sc.Config.For)
-			expect.Equal(t, fmt.Sprintf("seed %d: the %s's digest", seed, which), s.Digest(), first.Digest())
-			expect.Equal(t, fmt.Sprintf("seed %d: the %s ends in the first run's state", seed, which), bytes.Equal(s.AppendState(nil), first.AppendState(nil)), true)
-		}
-		if verdict := first.Final(); !verdict.OK() {
-			t.Errorf("seed %d: got the violations %v, want none", seed, verdict.Violations)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			sc := hunt.Scenario(hunt.Default(Code()), seed)
+			first, second := open(t, Code(), sc), open(t, Code(), sc)
+			advance(first, sc.Config.For)
+			advance(second, sc.Config.For/2)
+			for i, s := range []*cluster.Session{second.Clone(), second} {
+				which := []string{"clone", "second run"}[i]
+				advance(s, sc.Config.For)
+				expect.Equal(t, fmt.Sprintf("the %s's digest, which must equal the first run's", which), s.Digest(), first.Digest())
+				expect.Equal(t, fmt.Sprintf("the %s ends in the first run's state", which), bytes.Equal(s.AppendState(nil), first.AppendState(nil)), true)
+			}
+			if verdict := first.Final(); !verdict.OK() {
+				t.Errorf("got the violations %v, want none", verdict.Violations)
+			}
+		})
 	}
 }
 
@@ -190,7 +190,7 @@ func finding(t *testing.T, code cluster.Code, name string) []check.Violation {
 	t.Helper()
 	text, err := os.ReadFile("../findings/" + name + ".raft")
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the scenario: %v", err)
 	}
 	return play(t, code, string(text)).Final().Violations
 }
@@ -202,28 +202,28 @@ func TestOldMajorityCommitsAChange(t *testing.T) {
 	}
 	code.Raft.New = func() raft.Machine { return struct{ raft.Machine }{new(node)} } // hides ConfigOnApply
 	code.Judged = check.Properties()                                                 // leaves out the check of the last configuration
-	if got := finding(t, code, "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
-		t.Errorf("with ConfigOnApply hidden: got the violations %v, want one about a commit by 2 of 4 servers", got)
+	if got := finding(t, code, "old-majority"); expect.Len(t, "violations with ConfigOnApply hidden", got, 1) {
+		expect.Contains(t, "the violation with ConfigOnApply hidden", got[0].Text, "durable on 2 of 4 servers")
 	}
 }
 
 func TestACrashAfterADemotionCanStall(t *testing.T) {
-	if got := finding(t, Code(), "lost-commit"); len(got) != 1 || got[0].Property != check.Progress {
-		t.Errorf("lost-commit.raft: got the violations %v, want one stall", got)
+	if got := finding(t, Code(), "lost-commit"); expect.Len(t, "violations in lost-commit.raft", got, 1) {
+		expect.Equal(t, "the violated property", got[0].Property, check.Progress)
 	}
 }
 
 func TestRemovingOneOfTwoVotersCanStall(t *testing.T) {
 	code := Code()
 	if got := finding(t, code, "two-voters"); len(got) > 0 {
-		t.Errorf("got %v with the wrapper's precaution, want no violation", got)
+		t.Errorf("got %v with a leader that stops proposing while it leaves, want no violation", got)
 	}
 	code.Raft.New = func() raft.Machine { return &node{proposesWhileLeaving: true} }
-	if got := finding(t, code, "two-voters"); len(got) != 1 || got[0].Property != check.Progress {
-		t.Errorf("without the wrapper's precaution: got the violations %v, want one stall", got)
+	if got := finding(t, code, "two-voters"); expect.Len(t, "violations with proposesWhileLeaving", got, 1) {
+		expect.Equal(t, "the violated property with proposesWhileLeaving", got[0].Property, check.Progress)
 	}
 	if got := finding(t, builtin.Code(), "two-voters"); len(got) > 0 {
-		t.Errorf("got %v with the paper's rule, want no violation", got)
+		t.Errorf("got %v with our own Raft, want no violation", got)
 	}
 }
 
@@ -237,7 +237,7 @@ func TestNarrationFollowsEtcd(t *testing.T) {
 		at 510ms promote s4 force`).Notes(0)
 	for _, want := range []string{"S1 commits entry 3 under the previous configuration", "S1 has not heard from a majority and steps down"} {
 		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.Text == want }) {
-			t.Errorf("the narration lacks %q", want)
+			t.Errorf("the narration lacks %q; got the notes %v", want, notes)
 		}
 	}
 }
@@ -326,6 +326,9 @@ func TestRejectionNamesItsReason(t *testing.T) {
 		n.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2}, Timing: script.DefaultConfig().Timing,
 			State: raft.HardState{Term: 4}, Log: []raft.Entry{{Term: 1, Index: 1}, {Term: 3, Index: 2}}}, &out)
 		n.Step(&raft.Deliver{From: 2, Msg: &raft.AppendEntries{Term: 4, PrevIndex: c.prev, PrevTerm: c.prevTerm}}, &out)
+		if len(out.Sends) == 0 {
+			t.Fatalf("PrevIndex %d, PrevTerm %d: got no reply, want a rejection", c.prev, c.prevTerm)
+		}
 		text, m := cluster.DescribeMessage(out.Sends[0].Msg), toMessage(1, n.id, out.Sends[0].Msg)
 		what := fmt.Sprintf("rejection of PrevIndex %d, PrevTerm %d", c.prev, c.prevTerm)
 		expect.Contains(t, what, text, c.want)

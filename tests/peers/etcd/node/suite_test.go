@@ -15,7 +15,7 @@ func TestEtcdPassesTheCourseSuites(t *testing.T) {
 		t.Run(test.Name, func(t *testing.T) {
 			t.Parallel()
 			if _, err := test.Run(Code(), 1); err != nil {
-				t.Error(err)
+				t.Errorf("running on etcd's Raft with seed 1: %v", err)
 			}
 		})
 	}
