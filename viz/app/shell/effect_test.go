@@ -22,20 +22,22 @@ func TestOnlyAnActionWithAnEffectProposesPlay(t *testing.T) {
 			continue
 		}
 		for _, before := range []string{"heal", "crash all", "pause all", "fill all", "fill s2"} {
-			r := open(t, laptop).lead()
-			r.mustDo(before)
-			r.must(r.Pass(time.Millisecond))
-			affectsAServer := slices.ContainsFunc([]string{" s1", " s2"}, func(server string) bool {
-				one := open(t, laptop).lead()
-				one.mustDo(before)
-				return one.Do(verb.Name+server) == nil
+			t.Run(before+", then "+line, func(t *testing.T) {
+				r := open(t, laptop).lead()
+				r.mustDo(before)
+				r.must(r.Pass(time.Millisecond))
+				affectsAServer := slices.ContainsFunc([]string{" s1", " s2"}, func(server string) bool {
+					one := open(t, laptop).lead()
+					one.mustDo(before)
+					return one.Do(verb.Name+server) == nil
+				})
+				if r.Do(line) != nil {
+					return
+				}
+				if got := r.currentCaption(); (got.Next == voice.Play) != affectsAServer {
+					t.Errorf("the caption %q proposes %s; want Play exactly if the action affects a server (it does: %v)", got.Text, nameOf(got.Next), affectsAServer)
+				}
 			})
-			if r.Do(line) != nil {
-				continue
-			}
-			if got := r.currentCaption(); (got.Next == voice.Play) != affectsAServer {
-				t.Errorf("after %q and %q, the caption is %q; want it to propose Play: %v", before, line, got.Text, affectsAServer)
-			}
 		}
 	}
 }
@@ -57,15 +59,17 @@ func TestOnlyAChangedLinkProposesPlay(t *testing.T) {
 	lines := []string{"cut s1 s2", "cut s1 -> s2", "cut s2 -> s1", "mend s1 s2", "mend s1 -> s2", "heal"}
 	for _, first := range lines {
 		for _, second := range lines {
-			r := open(t, laptop).lead()
-			r.mustDo(first)
-			before := len(r.view.Network.Cuts)
-			r.mustDo(second)
-			got, changed := r.currentCaption(), len(r.view.Network.Cuts) != before
-			expect.Equal(t, fmt.Sprintf("after %q and %q: %q proposes Play", first, second, got.Text), got.Next == voice.Play, changed)
-			if !changed && strings.Contains(got.Text, "mended") {
-				t.Errorf("after %q and %q: the caption is %q, but no link was mended", first, second, got.Text)
-			}
+			t.Run(first+", then "+second, func(t *testing.T) {
+				r := open(t, laptop).lead()
+				r.mustDo(first)
+				before := len(r.view.Network.Cuts)
+				r.mustDo(second)
+				got, changed := r.currentCaption(), len(r.view.Network.Cuts) != before
+				expect.Equal(t, fmt.Sprintf("the cut links go from %d to %d: the caption %q proposes Play", before, len(r.view.Network.Cuts), got.Text), got.Next == voice.Play, changed)
+				if !changed && strings.Contains(got.Text, "mended") {
+					t.Errorf("the caption is %q, but no link was mended", got.Text)
+				}
+			})
 		}
 	}
 }
@@ -75,7 +79,7 @@ func TestTheCaptionStillProposesFireAfterANeedlessHeal(t *testing.T) {
 	r.mustDo("heal")
 	r.must(r.Pass(time.Second))
 	if got := r.currentCaption(); got.Next != voice.Fire {
-		t.Errorf("the caption is %q, want it to propose Fire", got.Text)
+		t.Errorf("the caption %q proposes %s, want Fire", got.Text, nameOf(got.Next))
 	}
 }
 

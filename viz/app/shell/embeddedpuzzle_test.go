@@ -16,14 +16,14 @@ func TestAnEmbeddedPuzzleCountsOnlyOnceItIsSolved(t *testing.T) {
 	puzzles := slices.DeleteFunc(scenarios.All(), func(s scenarios.Scenario) bool { return s.Topic() != scenarios.Puzzles })
 	for _, file := range slow.OneIn(4, puzzles) {
 		for _, size := range []draw.Point{{X: 928, Y: 540}, {X: 390, Y: 624}} {
-			t.Run(fmt.Sprint(file.Name, size), func(t *testing.T) {
+			t.Run(fmt.Sprint(file.Name, " at size ", size), func(t *testing.T) {
 				r := open(t, size)
 				r.OpenAddress("embed=1&play=0&step=99&open="+file.Name, true)
 				r.tick(2)
 				solution := r.guide.Turns.Attempt().Task.Solution
 				for _, move := range solution {
 					if got := r.library.LoadProgress(r.host); len(got.Lessons) > 0 {
-						t.Errorf("before %s, the progress is %+v, want none", move, got)
+						t.Errorf("before the move %q, the stored progress is %+v, want none until the puzzle is solved", move, got.Lessons)
 					}
 					r.checkMoveButtons("before " + move)
 					r.playMoves(move)
@@ -32,9 +32,9 @@ func TestAnEmbeddedPuzzleCountsOnlyOnceItIsSolved(t *testing.T) {
 				r.checkText("after the win")
 				got := r.library.LoadProgress(r.host)
 				mark := got.Lessons[file.Name]
-				expect.Equal(t, "the puzzle is done", mark.Done, true)
-				expect.Equal(t, "the stored moves", mark.Moves, len(solution))
-				expect.Equal(t, "the lesson to continue", got.Last, "")
+				expect.Equal(t, "after the win: the puzzle is done", mark.Done, true)
+				expect.Equal(t, "after the win: the stored moves", mark.Moves, len(solution))
+				expect.Equal(t, "after the win: the lesson to continue", got.Last, "")
 			})
 		}
 	}
@@ -46,7 +46,7 @@ func TestAnEmbeddedLessonKeepsNoProgress(t *testing.T) {
 	r.tick(2)
 	r.playMoves(r.guide.Turns.Attempt().Task.Solution...)
 	if got := r.library.LoadProgress(r.host); len(got.Lessons) > 0 {
-		t.Errorf("the progress is %+v, want none", got)
+		t.Errorf("after solving lesson 9's task, the stored progress is %+v, want none", got.Lessons)
 	}
 }
 
@@ -75,15 +75,17 @@ func (r *rig) checkLatestMove() {
 	coversMove := func(c draw.Cmd) bool {
 		return c.Op == draw.OpRect && c.Rect.W > list.W/2 && overlaps(c.Rect, move.Rect.Inset(1))
 	}
-	if !r.drawsWhole(move.Label+" "+move.Value, list) || slices.ContainsFunc(r.list.Cmds[text:], coversMove) {
-		r.t.Errorf("the list of moves at %v clips or covers the latest move, %q at %v; want it fully visible", list, move.Label, move.Rect)
+	if !r.drawsWhole(move.Label+" "+move.Value, list) {
+		r.t.Errorf("the list of moves at %+v clips the latest move, %q at %+v; want it fully visible", list, move.Label, move.Rect)
+	} else if slices.ContainsFunc(r.list.Cmds[text:], coversMove) {
+		r.t.Errorf("a rectangle is painted over the latest move, %q at %+v; want it fully visible", move.Label, move.Rect)
 	}
 }
 
 func TestAnEmbeddedPuzzleShowsItsLatestMoveWhole(t *testing.T) {
 	for puzzle := 12; puzzle > 0; puzzle -= slow.Count(5, 1) {
 		for _, size := range []draw.Point{{X: 928, Y: 540}, {X: 760, Y: 480}, {X: 390, Y: 624}} {
-			t.Run(fmt.Sprint("puzzle-", puzzle, size), func(t *testing.T) {
+			t.Run(fmt.Sprint("puzzle-", puzzle, " at size ", size), func(t *testing.T) {
 				r := open(t, size)
 				r.OpenAddress(fmt.Sprint("embed=1&play=0&step=99&open=puzzle-", puzzle), true)
 				r.tick(2)

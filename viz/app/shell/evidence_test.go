@@ -52,14 +52,14 @@ func TestTheLogsShowAViolationsIndexAndKey(t *testing.T) {
 
 			grid := r.logs.Grid()
 			if column := float32(index) - grid.First; column < 1 || column > grid.Columns {
-				t.Errorf("the logs show %v indexes after %v, want index %d among them", grid.Columns, grid.First, index)
+				t.Errorf("the logs show indexes %v to %v, want the violation's index %d among them", grid.First+1, grid.First+grid.Columns, index)
 			}
-			expect.Equal(t, "the key beside the logs", grid.Key, key)
+			expect.Equal(t, "the key beside the logs, which should be the violating entry's", grid.Key, key)
 
 			r.logs.Move(1e6)
 			r.Layout()
 			r.Layout()
-			expect.Equal(t, "the position after scrolling to the end", r.logs.Grid().First, grid.MaxFirst())
+			expect.Equal(t, "the logs' scroll position, in entries, after scrolling to the end", r.logs.Grid().First, grid.MaxFirst())
 		})
 	}
 }
@@ -91,14 +91,16 @@ func atTutorialVerdict(t *testing.T, size draw.Point) *rig {
 
 func TestTheCaptionNamesAViolationAfterItsCardCloses(t *testing.T) {
 	for _, button := range []string{"violation/why", "violation/close"} {
-		r := atTutorialVerdict(t, laptop)
-		r.click("dialog/ok")
-		r.settle()
-		expect.DeepEqual(t, "the card's second paragraph", r.head.in.More, []string{"Look at that leader's row, and check which servers elected it."})
+		t.Run(button, func(t *testing.T) {
+			r := atTutorialVerdict(t, laptop)
+			r.click("dialog/ok")
+			r.settle()
+			expect.DeepEqual(t, "the card's second paragraph", r.head.in.More, []string{"Look at that leader's row, and check which servers elected it."})
 
-		r.click(button)
-		r.settle()
-		expect.Equal(t, "the caption after "+button, r.head.in.Text, "Violated: leader completeness")
+			r.click(button)
+			r.settle()
+			expect.Equal(t, "the caption after "+button, r.head.in.Text, "Violated: leader completeness")
+		})
 	}
 }
 
@@ -107,6 +109,9 @@ func TestTheVerdictPutsFailuresFirst(t *testing.T) {
 	r.click("verdict")
 
 	findings := r.message.Findings
+	if len(findings) < 3 {
+		t.Fatalf("the verdict's findings are %+v, want at least 3", findings)
+	}
 	expect.Contains(t, "the first heading", findings[0].Heading, "Violated at", "exactly once")
 	expect.Equal(t, "the second heading", findings[1].Heading, "Exactly once: no")
 	expect.Equal(t, "the tone of the violated \"Exactly once\"", findings[1].Tone, widget.Violated)
@@ -116,32 +121,34 @@ func TestTheVerdictPutsFailuresFirst(t *testing.T) {
 
 func TestTheServiceCutsAllValuesAtTheSameWrite(t *testing.T) {
 	for seed, size := range []draw.Point{laptop, handset, wide} {
-		r := openChart(t, size, fmt.Sprintf("seed %d\nworkload none\nat 10ms timeout s1\n", seed), "300ms", "Escape")
-		r.Apply(showTab{onscreen.TabService})
-		compared := 0
-		for step := range 60 {
-			if step%10 == 0 {
-				r.perform("fire 5 x from A")
-			}
-			if step == 15 {
-				r.perform("pause s5")
-			}
-			r.perform("7ms")
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := openChart(t, size, fmt.Sprintf("seed %d\nworkload none\nat 10ms timeout s1\n", seed), "300ms", "Escape")
+			r.Apply(showTab{onscreen.TabService})
+			compared := 0
+			for step := range 60 {
+				if step%10 == 0 {
+					r.perform("fire 5 x from A")
+				}
+				if step == 15 {
+					r.perform("pause s5")
+				}
+				r.perform("7ms")
 
-			columns := map[int]float32{} // by log index
-			for _, n := range r.tree.Nodes {
-				var server, index int
-				if _, err := fmt.Sscanf(n.ID, "piece/%d/%d", &server, &index); err != nil {
-					continue
+				columns := map[int]float32{} // by log index
+				for _, n := range r.tree.Nodes {
+					var server, index int
+					if _, err := fmt.Sscanf(n.ID, "piece/%d/%d", &server, &index); err != nil {
+						continue
+					}
+					if x, drawn := columns[index]; drawn {
+						expect.Equal(t, fmt.Sprintf("step %d: the x of S%d's write at index %d, which should align with the other servers'", step, server, index), n.Rect.X, x)
+						compared++
+					}
+					columns[index] = n.Rect.X
 				}
-				if x, drawn := columns[index]; drawn {
-					expect.Equal(t, fmt.Sprintf("size %v, step %d: the left edge of %s", size, step, n.ID), n.Rect.X, x)
-					compared++
-				}
-				columns[index] = n.Rect.X
 			}
-		}
-		expect.Equal(t, fmt.Sprintf("size %v: some pieces were compared", size), compared > 0, true)
+			expect.Equal(t, "two servers ever show the same write", compared > 0, true)
+		})
 	}
 }
 
@@ -161,7 +168,7 @@ func TestHistoriesMarkARetryButNoRedirect(t *testing.T) {
 	r := openChart(t, laptop, "for 1.5s\n"+oneRetry, "1.4s", "$")
 
 	marked := slices.DeleteFunc(r.textsIn(r.node("history/operations").Rect), func(s string) bool { return !strings.Contains(s, "retried") })
-	expect.DeepEqual(t, "the marked operations", marked, []string{"x+=F · retried"})
+	expect.DeepEqual(t, "the operations marked as retried", marked, []string{"x+=F · retried"})
 }
 
 func TestTheLegendExplainsABareTerm(t *testing.T) {
@@ -169,7 +176,7 @@ func TestTheLegendExplainsABareTerm(t *testing.T) {
 		r := openChart(t, laptop, oneRetry, at, "Escape")
 
 		texts := r.textsIn(r.areas.Logs)
-		expect.Equal(t, "at "+at+", the cells spell out the term", slices.Contains(texts, "term 1"), !bare)
-		expect.Equal(t, "at "+at+", the legend explains the bare term", slices.Contains(texts, "term"), bare)
+		expect.Equal(t, fmt.Sprintf("at %s, the logs' texts %q include a cell's \"term 1\"", at, texts), slices.Contains(texts, "term 1"), !bare)
+		expect.Equal(t, fmt.Sprintf("at %s, the logs' texts %q include the legend's \"term\"", at, texts), slices.Contains(texts, "term"), bare)
 	}
 }

@@ -22,7 +22,7 @@ func TestTheEventLogFoldsRetriesFiltersAndJumpsToAClickedEvent(t *testing.T) {
 	r.click(r.find("note/", fmt.Sprintf("try %d", tries-1)).ID)
 	r.settle()
 	expect.Equal(t, "after a click on the previous try: C1's try", r.client(1).Try, tries-1)
-	expect.Equal(t, "after a click on the previous try: the explanation", r.explanation.About(), (story.Subject{Client: 1, Seq: 1}))
+	expect.Equal(t, "after a click on the previous try: the explanation's subject", r.explanation.About(), (story.Subject{Client: 1, Seq: 1}))
 	r.click("story/close")
 	r.click("feed/filter")
 	checkLayout(t, r)
@@ -40,16 +40,16 @@ func TestOverwrittenEntriesFollowThePlayhead(t *testing.T) {
 	r.must(r.Seek("6s"))
 	s := r.server(1)
 	if len(s.Overwritten) == 0 {
-		t.Fatal("S1 has no overwritten entry, want one")
+		t.Fatal("6s into the partition scenario, S1 has no overwritten entry, want one")
 	}
 	if s.Overwritten[0].Term != 1 {
 		t.Fatalf("the overwritten entry's term: got %v, want 1", s.Overwritten[0].Term)
 	}
 	if s.Raft.Entry(s.Overwritten[0].Index).Term == 1 {
-		t.Fatal("S1's replacement has term 1, want a later one")
+		t.Fatalf("S1's entry %d still has term 1 after it was overwritten, want a later term", s.Overwritten[0].Index)
 	}
 	if r.must(r.Seek("1.8s")); len(r.server(1).Overwritten) != 0 {
-		t.Errorf("before the network heals, S1 has overwritten %+v, want nothing", r.server(1).Overwritten)
+		t.Errorf("after rewinding to 1.8s, before the network heals, S1 has overwritten %+v, want nothing", r.server(1).Overwritten)
 	}
 }
 
@@ -62,6 +62,6 @@ func TestTheEventLogDescribesAnAppendsTriesCommitAndResult(t *testing.T) {
 		r.find("note/", want)
 	}
 	if times := r.find("note/", "C1 tried").Value; !strings.HasPrefix(times, "1.000 to 1.0") {
-		t.Errorf("the folded tries have the time %q, want those of the first and the last", times)
+		t.Errorf("the folded tries have the time %q, want the range from the first to the last, \"1.000 to 1.0…\"", times)
 	}
 }

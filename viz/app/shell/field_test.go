@@ -36,13 +36,13 @@ func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	expect.Equal(t, "the text after the caret", f.After, "")
 	expect.Equal(t, "the keyboard for the field", at("field"), "numeric")
 	if f.Rect.Y > r.size.Y/2 {
-		t.Errorf("the field lies at %v, want it in the upper half, clear of a phone's keyboard", f.Rect)
+		t.Errorf("the field is at y=%v, want at most %v, clear of a phone's keyboard", f.Rect.Y, r.size.Y/2)
 	}
 	r.Leave()
 	r.tick(1)
-	if _, ok := r.Typing(); ok || r.screen.Dialog() != onscreen.NoDialog {
-		t.Errorf("after leaving, the field is open: %v, and the dialog is %v; want neither", ok, nameOf(r.screen.Dialog()))
-	}
+	_, ok = r.Typing()
+	expect.Equal(t, "after Leave: a field is open", ok, false)
+	expect.Equal(t, "after Leave: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 
 	// While a menu is open, a tap beside it closes it and does nothing else.
 	r.Apply(showMenu{menu: popup.Menu{Of: scene.ThingServer(1), At: draw.Point{X: 10, Y: 60}}})
@@ -70,13 +70,13 @@ func TestPhoneKeyboardInputArrives(t *testing.T) {
 	r.tick(1)
 	r.Type(strings.Repeat("\u00e9", maxFieldBytes), strings.Repeat("x", maxFieldBytes))
 	if n := len(r.field.Text); n > maxFieldBytes {
-		t.Errorf("the field takes %d bytes, want at most %d", n, maxFieldBytes)
+		t.Errorf("after overlong input, the field holds %d bytes, want at most %d", n, maxFieldBytes)
 	}
 	// The keyboard types at the caret.
 	r.Type("he", "l")
 	r.typeText("x")
-	expect.Equal(t, "the field's text", r.field.Text, "hexl")
-	expect.Equal(t, "the caret", r.field.Caret(), 3)
+	expect.Equal(t, "after typing x between \"he\" and \"l\": the field's text", r.field.Text, "hexl")
+	expect.Equal(t, "after typing x between \"he\" and \"l\": the caret", r.field.Caret(), 3)
 }
 
 func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
@@ -85,40 +85,44 @@ func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
 			continue
 		}
 		for _, opener := range []string{"", "button/more"} {
-			r := open(t, laptop).lead()
-			r.renamed = r.travel.Current()
-			r.focus = opener
-			r.Apply(showDialog{onscreen.Dialog(d)})
-			r.tick(1)
-			r.Type("crash s1", "")
-			for _, step := range [][2]string{
-				{"Tab", "dialog/ok"}, {"Shift+Tab", fieldID}, {"Shift+Tab", "dialog/close"},
-				{"Tab", fieldID}, {"Tab", "dialog/ok"}, {"Tab", "dialog/close"},
-			} {
-				r.key(step[0])
-				if r.focus != step[1] {
-					t.Errorf("opened from %q, %s: %s leads to %q, want %q", opener, kind.form.prompt.Title, step[0], r.focus, step[1])
+			t.Run(fmt.Sprintf("%s opened from %q", nameOf(onscreen.Dialog(d)), opener), func(t *testing.T) {
+				r := open(t, laptop).lead()
+				r.renamed = r.travel.Current()
+				r.focus = opener
+				r.Apply(showDialog{onscreen.Dialog(d)})
+				r.tick(1)
+				r.Type("crash s1", "")
+				for _, step := range [][2]string{
+					{"Tab", "dialog/ok"}, {"Shift+Tab", fieldID}, {"Shift+Tab", "dialog/close"},
+					{"Tab", fieldID}, {"Tab", "dialog/ok"}, {"Tab", "dialog/close"},
+				} {
+					r.key(step[0])
+					if r.focus != step[1] {
+						t.Errorf("%s moves the focus to %q, want %q", step[0], r.focus, step[1])
+					}
 				}
-			}
-			r.key("Enter")
-			r.wantActions()
-			if r.screen.Dialog() != onscreen.NoDialog {
-				t.Errorf("opened from %q, %s: Enter on Close leaves the dialog open, want it closed", opener, kind.form.prompt.Title)
-			}
+				r.key("Enter")
+				r.wantActions()
+				if r.screen.Dialog() != onscreen.NoDialog {
+					t.Error("Enter on Close leaves the dialog open, want it closed")
+				}
+			})
 		}
 	}
 }
 
 func TestEnterSubmitsTheTextThatWasJustTyped(t *testing.T) {
 	for _, focus := range []string{"button/more", "dialog/close", "dialog/ok"} {
-		r := open(t, laptop).lead()
-		r.Apply(showDialog{onscreen.DialogCommand})
-		r.tick(1)
-		r.focus = focus
-		r.typeText("crash")
-		r.Type("crash s1", "")
-		r.key("Enter")
-		r.wantActions("crash s1")
+		t.Run("focus on "+focus, func(t *testing.T) {
+			r := open(t, laptop).lead()
+			r.Apply(showDialog{onscreen.DialogCommand})
+			r.tick(1)
+			r.focus = focus
+			r.typeText("crash")
+			r.Type("crash s1", "")
+			r.key("Enter")
+			r.wantActions("crash s1")
+		})
 	}
 }
 

@@ -26,7 +26,7 @@ func (r *rig) wantRows(thing scene.Thing, want map[string]any) {
 	}
 	for label, value := range want {
 		if got[label] != fmt.Sprint(value) {
-			r.t.Fatalf("the inspector of %s: the row %s is %q, want %v", thing.ID(), label, got[label], value)
+			r.t.Fatalf("the inspector of %s: the row %q is %q, want \"%v\"", thing.ID(), label, got[label], value)
 		}
 	}
 }
@@ -65,7 +65,7 @@ func TestTheInspectorHasTheNamesOfFigure2(t *testing.T) {
 		}
 	}
 	if len(seen) != 4 {
-		t.Errorf("the run has only %v, want all four messages of Figure 2", seen)
+		t.Errorf("the inspected message types are %v, want RequestVote, AppendEntries and both replies", seen)
 	}
 	l := &r.view.Leader().Raft
 	peer := l.Peers[0]

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -41,7 +42,7 @@ func (r *rig) checkCells(when string) {
 	for _, n := range r.tree.Nodes {
 		isCell := strings.HasPrefix(n.ID, "cell/") || strings.HasPrefix(n.ID, "state/")
 		if isCell && (n.Rect.W < freePlayCell.W || n.Rect.H < freePlayCell.H) {
-			r.t.Errorf("%s: %s has the place %v, want at least the size of %v", when, n.ID, n.Rect, freePlayCell)
+			r.t.Errorf("%s: %s is %v×%v points, want at least %v×%v like a cell in free play", when, n.ID, n.Rect.W, n.Rect.H, freePlayCell.W, freePlayCell.H)
 		}
 	}
 }
@@ -59,26 +60,27 @@ func (r *rig) checkFollowUp() {
 	r.wantTaskTitle(run.Title)
 	r.checkText("in the follow-up")
 	r.checkCells("in the follow-up")
-	if got := r.progress.Lessons[r.origin.file.Name]; !slices.Equal(r.lines(), lines) || got != progress {
-		r.t.Errorf("after the follow-up, the run is %q with the progress %+v; want %q and %+v", r.lines(), got, lines, progress)
-	}
+	expect.DeepEqual(r.t, "the attempt's actions, which the follow-up must not change", r.lines(), lines)
+	expect.Equal(r.t, "the progress, which the follow-up must not change", r.progress.Lessons[r.origin.file.Name], progress)
 }
 
 func TestTwoLeadersCommitDifferentWritesAtTheTouchOfAButton(t *testing.T) {
 	for _, name := range []string{"puzzle-4", "puzzle-10"} {
-		r := openTurns(t, laptop, name)
-		solution := r.guide.Turns.Attempt().Task.Solution
-		r.playMoves(solution...)
-		r.click("task/followup")
-		r.find("log/1", "x is dog")
-		r.find("log/3", "x is cat")
-		r.find("client/1", "done")
-		r.find("client/2", "done")
+		t.Run(name, func(t *testing.T) {
+			r := openTurns(t, laptop, name)
+			solution := r.guide.Turns.Attempt().Task.Solution
+			r.playMoves(solution...)
+			r.click("task/followup")
+			r.find("log/1", "x is dog")
+			r.find("log/3", "x is cat")
+			r.find("client/1", "done")
+			r.find("client/2", "done")
 
-		r.Shortcut("Z")
-		r.awaitTurn()
-		r.playMoves(solution[len(solution)-1])
-		r.wantTaskTitle(fmt.Sprintf("You broke it in %d moves", len(solution)))
+			r.Shortcut("Z")
+			r.awaitTurn()
+			r.playMoves(solution[len(solution)-1])
+			r.wantTaskTitle(fmt.Sprintf("You broke it in %d moves", len(solution)))
+		})
 	}
 }
 
@@ -113,40 +115,51 @@ func TestAReplaySkipsAMoveThatIsNotPossible(t *testing.T) {
 
 // Whatever names a replay has, its list has each of them in order, and it plays exactly the possible ones.
 func TestAReplayPlaysEachPossibleMove(t *testing.T) {
+	labels := func(moves []*lecture.Move) (list []string) {
+		for _, m := range moves {
+			list = append(list, m.Label)
+		}
+		return list
+	}
 	names := []string{"Crash S1", "Restart S1", "Restart S3", "Time out S1", "Time out S2", "C1 pays at S1", "C1 pays at S2", "Dance"}
 	for seed := range uint64(slow.Count(5, 40)) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		r := openTurns(t, laptop, "puzzle-7")
-		task := r.guide.Turns.Attempt().Task
-		s, err := task.Start(code, cluster.Options{}, false)
-		if err != nil {
-			t.Fatalf("seed %d: starting the task outside the shell: %v", seed, err)
-		}
-
-		var replay []string
-		var played []*lecture.Move
-		reasons := []string{}
-		for range 8 {
-			name := names[random.IntN(len(names))]
-			replay = append(replay, name)
-			if m := lecture.Find(task.Offered(s, played), name); m != nil {
-				played = append(played, m)
-				r.must(task.Play(s, m))
-			} else {
-				reasons = append(reasons, task.Impossible(s, name))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			r := openTurns(t, laptop, "puzzle-7")
+			task := r.guide.Turns.Attempt().Task
+			s, err := task.Start(code, cluster.Options{}, false)
+			if err != nil {
+				t.Fatalf("starting the task outside the shell: %v", err)
 			}
-		}
 
-		task.Solution = replay
-		r.guide.TurnPlayer.PlaySolution()
-		r.settle()
-		for r.guide.Turns.Attempt().Running() {
-			r.guide.TurnPlayer.FinishTurn()
-			r.tick(1)
-		}
-		if got := r.guide.Turns.Attempt().Moves; !slices.Equal(got, played) || !slices.Equal(r.guide.Turns.Effects().SkipReasons, reasons) {
-			t.Errorf("seed %v: replaying %q plays %d moves and skips others with the reasons %q, want %d and %q", seed, replay, len(got), r.guide.Turns.Effects().SkipReasons, len(played), reasons)
-		}
+			var replay []string
+			var played []*lecture.Move
+			reasons := []string{}
+			for range 8 {
+				name := names[random.IntN(len(names))]
+				replay = append(replay, name)
+				if m := lecture.Find(task.Offered(s, played), name); m != nil {
+					played = append(played, m)
+					r.must(task.Play(s, m))
+				} else {
+					reasons = append(reasons, task.Impossible(s, name))
+				}
+			}
+
+			task.Solution = replay
+			r.guide.TurnPlayer.PlaySolution()
+			r.settle()
+			for r.guide.Turns.Attempt().Running() {
+				r.guide.TurnPlayer.FinishTurn()
+				r.tick(1)
+			}
+			if got := r.guide.Turns.Attempt().Moves; !slices.Equal(got, played) {
+				t.Errorf("replaying %q plays the moves %q, want %q", replay, labels(got), labels(played))
+			}
+			if got := r.guide.Turns.Effects().SkipReasons; !slices.Equal(got, reasons) {
+				t.Errorf("replaying %q skips moves for the reasons %q, want %q", replay, got, reasons)
+			}
+		})
 	}
 }
 
@@ -155,7 +168,7 @@ func TestATaskHidesItsMinimumMoveCountIfThatWouldGiveItAway(t *testing.T) {
 		r := openTurns(t, laptop, name)
 		for _, move := range r.guide.Turns.Attempt().Task.Solution {
 			if got := r.tree.Find("task/fewest") != nil; got != want {
-				t.Errorf("%s shows the fewest moves before %s: %v, want %v", name, move, got, want)
+				t.Errorf("%s, before %q: the minimum move count is shown: got %v, want %v", name, move, got, want)
 			}
 			r.playMoves(move)
 		}
@@ -183,36 +196,40 @@ func TestAnOpeningScreenShowsItsSubject(t *testing.T) {
 		{"open=puzzle-12&step=2", "cell/3/1", "term 1"},
 	} {
 		for _, size := range []draw.Point{laptop, handset} {
-			r := open(t, size)
-			r.OpenAddress(c.address, true)
-			r.settle()
-			r.find(c.node, c.want)
-			r.checkText(c.address)
+			t.Run(fmt.Sprint(c.address, " at size ", size), func(t *testing.T) {
+				r := open(t, size)
+				r.OpenAddress(c.address, true)
+				r.settle()
+				r.find(c.node, c.want)
+				r.checkText(c.address)
+			})
 		}
 	}
 }
 
 func TestTheLostPaymentStaysVisibleAndRealRaftReadsIt(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := openTurns(t, size, "puzzle-7")
-		r.playMoves("C1 pays at S1", "Crash S1")
-		r.find("state/1", "in memory: erased; on disk: unpaid; lost: paid")
-		r.find("state/2", "in memory: unpaid, paid; on disk: unpaid")
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := openTurns(t, size, "puzzle-7")
+			r.playMoves("C1 pays at S1", "Crash S1")
+			r.find("state/1", "in memory: erased; on disk: unpaid; lost: paid")
+			r.find("state/2", "in memory: unpaid, paid; on disk: unpaid")
 
-		r.playMoves("Restart S1", "Restart S3", "Time out S3", "C2 reads at S3")
-		r.find("state/1", "in memory: unpaid, read; on disk: unpaid; lost: paid")
-		r.find("state/2", "in memory: unpaid, read; on disk: unpaid; lost: paid")
-		r.find("state/3", "in memory: unpaid, read;") // it never had the payment
-		r.checkText("after the win")
+			r.playMoves("Restart S1", "Restart S3", "Time out S3", "C2 reads at S3")
+			r.find("state/1", "in memory: unpaid, read; on disk: unpaid; lost: paid")
+			r.find("state/2", "in memory: unpaid, read; on disk: unpaid; lost: paid")
+			r.find("state/3", "in memory: unpaid, read;") // it never had the payment
+			r.checkText("after the win")
 
-		r.click("task/real")
-		r.awaitTurn()
-		r.click("task/finish")
-		r.awaitTurn()
-		r.wantTaskTitle("Real Raft stays safe")
-		r.find("task/added/2", `C2 reads "paid"`)
-		r.find("state/3", "in memory: unpaid, paid, read;")
-		r.checkText("after the replay")
+			r.click("task/real")
+			r.awaitTurn()
+			r.click("task/finish")
+			r.awaitTurn()
+			r.wantTaskTitle("Real Raft stays safe")
+			r.find("task/added/2", `C2 reads "paid"`)
+			r.find("state/3", "in memory: unpaid, paid, read;")
+			r.checkText("after the replay")
+		})
 	}
 }
 
@@ -229,17 +246,20 @@ func TestPuzzle7DoesNotCallACommittedEntryUncommitted(t *testing.T) {
 	r.OpenAddress("open=puzzle-7&step=1", true)
 	r.settle()
 	if texts := r.textsIn(r.areas.Logs); slices.Contains(texts, "not yet") || slices.Contains(texts, "not committed") {
-		t.Errorf("all entries are committed, and the logs say %q, want no claim that one isn't", texts)
+		t.Errorf("all entries are committed, and the logs say %q, want neither \"not yet\" nor \"not committed\"", texts)
 	}
 
 	r = openTurns(t, laptop, "puzzle-7")
 	r.playMoves("C1 pays at S1")
-	if leader := r.view.Server(1).Raft; leader.Role != raft.Leader || leader.Commit != 2 {
-		t.Fatalf("S1 is a %v with the commit index %d, want a leader with 2", leader.Role, leader.Commit)
+	if role := r.view.Server(1).Raft.Role; role != raft.Leader {
+		t.Fatalf("after the payment, S1 is a %v, want a leader", role)
+	}
+	if commit := r.view.Server(1).Raft.Commit; commit != 2 {
+		t.Fatalf("after the payment, S1's commit index is %d, want 2", commit)
 	}
 	for _, c := range r.list.Cmds {
 		if c.Dash > 0 && r.areas.Logs.Contains(c.Rect.Center()) {
-			t.Errorf("all entries are committed, but the one at %v is dashed, want it solid", c.Rect)
+			t.Errorf("all entries are committed, but the cell at %+v is dashed, want it solid", c.Rect)
 		}
 	}
 }

@@ -104,7 +104,9 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 			}
 			wait, action, _ := strings.Cut(strings.TrimSpace(line), " ")
 			d, err := time.ParseDuration(wait)
-			r.must(err)
+			if err != nil {
+				t.Fatalf("%s.solution: parsing the delay in %q: %v", sc.Name, line, err)
+			}
 			r.must(r.Pass(d))
 			missing = slices.DeleteFunc(missing, r.canFollow)
 			r.mustDo(action)
@@ -115,32 +117,34 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 		}
 	}
 	if checked < 6 {
-		t.Errorf("the test found only %d instructions, want at least 6", checked)
+		t.Errorf("the lessons' hints have only %d sentences that quote a label, want at least 6", checked)
 	}
 }
 
 func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 	for _, sc := range timedLessons(t) {
-		r := open(t, handset)
-		r.Apply(openFromLibrary{Scenario: &sc})
-		r.Apply(navigation.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
-		r.settle()
-		r.mustDo("isolate s1")
-		for _, hint := range sc.Hints() {
-			r.pressNodes("stops/hint")
-			r.tick(1)
-			r.find("caption/more/1", strings.ReplaceAll(hint, "Click ", "Tap "))
-			for _, id := range []string{"caption/lead", "caption/text", "caption/more/1"} {
-				r.headline.ScrollTo(0)
-				r.Layout()
-				atTop := r.node(id).Rect
-				r.headline.ScrollTo(widget.ScrollEnd)
-				r.Layout()
-				if atEnd := r.node(id).Rect; atEnd != atTop {
-					t.Errorf("%s: with the hint %q, %s scrolls from %v to %v, want it to fit without scrolling", sc.Name, hint, id, atTop, atEnd)
+		t.Run(sc.Name, func(t *testing.T) {
+			r := open(t, handset)
+			r.Apply(openFromLibrary{Scenario: &sc})
+			r.Apply(navigation.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
+			r.settle()
+			r.mustDo("isolate s1")
+			for _, hint := range sc.Hints() {
+				r.pressNodes("stops/hint")
+				r.tick(1)
+				r.find("caption/more/1", strings.ReplaceAll(hint, "Click ", "Tap "))
+				for _, id := range []string{"caption/lead", "caption/text", "caption/more/1"} {
+					r.headline.ScrollTo(0)
+					r.Layout()
+					atTop := r.node(id).Rect
+					r.headline.ScrollTo(widget.ScrollEnd)
+					r.Layout()
+					if atEnd := r.node(id).Rect; atEnd != atTop {
+						t.Errorf("with the hint %q, %s scrolls from %+v to %+v, want it to fit without scrolling", hint, id, atTop, atEnd)
+					}
 				}
 			}
-		}
+		})
 	}
 }
 
@@ -181,33 +185,35 @@ func (r *rig) textSize() float32 {
 			return c.Size
 		}
 	}
-	r.t.Fatal("the caption has no text")
+	r.t.Fatalf("%s: no text is drawn in the caption at %+v, want some to measure", r.where(), area)
 	return 0
 }
 
 func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
 	for _, sc := range timedLessons(t) {
-		r := openTask(t, handset, "open="+sc.Name)
-		size := r.textSize()
-		for i := range sc.Hints() {
-			r.pressNodes("stops/hint")
-			r.endGlide()
-			r.tick(1)
-			if got := r.textSize(); got != size {
-				t.Errorf("%s: hint %d changes the size of the task from %v to %v, want it unchanged", sc.Name, i+1, size, got)
-			}
-			for _, id := range r.cardSubjects() {
-				r.tapOn(id)
+		t.Run(sc.Name, func(t *testing.T) {
+			r := openTask(t, handset, "open="+sc.Name)
+			size := r.textSize()
+			for i := range sc.Hints() {
+				r.pressNodes("stops/hint")
+				r.endGlide()
 				r.tick(1)
-				card := r.node(cards.ID).Rect
-				for _, part := range []string{"caption/text", content.HintID} {
-					if !card.Intersect(r.node(part).Rect).Empty() {
-						t.Errorf("%s: with hint %d, the card of %s covers %s, want no overlap", sc.Name, i+1, id, part)
-					}
+				if got := r.textSize(); got != size {
+					t.Errorf("hint %d changes the task's font size from %v to %v, want it unchanged", i+1, size, got)
 				}
-				r.tapOn(cards.CloseID)
+				for _, id := range r.cardSubjects() {
+					r.tapOn(id)
+					r.tick(1)
+					card := r.node(cards.ID).Rect
+					for _, part := range []string{"caption/text", content.HintID} {
+						if !card.Intersect(r.node(part).Rect).Empty() {
+							t.Errorf("with hint %d, the card of %s at %+v covers %s at %+v, want no overlap", i+1, id, card, part, r.node(part).Rect)
+						}
+					}
+					r.tapOn(cards.CloseID)
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -230,7 +236,7 @@ func TestEachLabelInAHintOfTheCourseIsAMoveOfItsSolution(t *testing.T) {
 		r.solveInTurns()
 		for _, quoted := range quotedLabel.FindAllStringSubmatch(strings.Join(lesson.Hints(), " "), -1) {
 			if !slices.ContainsFunc(r.guide.Turns.Attempt().Moves, func(m *lecture.Move) bool { return m.Label == quoted[1] }) {
-				t.Errorf("%s: a hint quotes %s, want only labels of the solution's moves", lesson.Name, quoted[0])
+				t.Errorf("%s: a hint quotes %s, want only labels of the solution's moves, %q", lesson.Name, quoted[0], r.guide.Turns.Attempt().Task.Solution)
 			}
 		}
 	}

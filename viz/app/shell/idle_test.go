@@ -25,7 +25,9 @@ func (r *rig) becomesIdle(pointer draw.Point) bool {
 // expectNoChange checks that the ticks which an idle shell may lose have no effect.
 func (r *rig) expectNoChange(pointer draw.Point, situation string) {
 	r.t.Helper()
-	outside := func() string { return fmt.Sprint(r.Mirror(1), r.host.values, r.host.history, r.travel.End()) }
+	outside := func() string {
+		return fmt.Sprintf("mirror: %v\nstored values: %v\naddress history: %+v\nend of the run: %v", r.Mirror(1), r.host.values, r.host.history, r.travel.End())
+	}
 	before := outside()
 	tick := mouse(pointer, false, false, false)
 	tick.Size = r.size
@@ -43,27 +45,29 @@ func TestNothingChangesInAnIdleShell(t *testing.T) {
 	slow.Test(t, "plays a long run frame by frame")
 	const steps, places = 15, 4
 	for seed, address := range []string{"", "lesson-3", "puzzle-4", "lost-answer"} {
-		r := openWith(t, laptop, Options{Budget: 20}) // with a small budget, computations take long
-		r.OpenAddress(address, false)
-		rng := rand.New(rand.NewPCG(uint64(seed), 2))
-		idle := 0
-		for step := range steps {
-			monkey(r, rng)
-			r.player.Playing = false
-			if r.openField() != nil { // its caret blinks
-				r.key("Escape")
-			}
-			for range places { // the later moves find an idle shell
-				pointer := r.tree.Nodes[rng.IntN(len(r.tree.Nodes))].Rect.Center()
-				if r.becomesIdle(pointer) {
-					idle++
-					r.expectNoChange(pointer, fmt.Sprintf("%q, step %d", address, step))
+		t.Run("#"+address, func(t *testing.T) {
+			r := openWith(t, laptop, Options{Budget: 20}) // with a small budget, computations take long
+			r.OpenAddress(address, false)
+			rng := rand.New(rand.NewPCG(uint64(seed), 2))
+			idle := 0
+			for step := range steps {
+				monkey(r, rng)
+				r.player.Playing = false
+				if r.openField() != nil { // its caret blinks
+					r.key("Escape")
+				}
+				for range places { // the later moves find an idle shell
+					pointer := r.tree.Nodes[rng.IntN(len(r.tree.Nodes))].Rect.Center()
+					if r.becomesIdle(pointer) {
+						idle++
+						r.expectNoChange(pointer, fmt.Sprintf("after %d random inputs, with the pointer at %+v", step+1, pointer))
+					}
 				}
 			}
-		}
-		if idle < steps*places/2 {
-			t.Errorf("seed %v: %q: the shell became idle after %d of %d moves, want most", seed, address, idle, steps*places)
-		}
+			if idle < steps*places/2 {
+				t.Errorf("the shell became idle after %d of %d pointer moves, want at least half", idle, steps*places)
+			}
+		})
 	}
 }
 
@@ -89,7 +93,7 @@ func TestAPlayingRunIsIdleOnlyBehindTheLibrary(t *testing.T) {
 	if !r.becomesIdle(draw.Point{}) {
 		t.Fatal("with the library open, the shell is still awake after 30s, want it idle")
 	}
-	r.expectNoChange(draw.Point{}, "the library")
+	r.expectNoChange(draw.Point{}, "with the library open")
 }
 
 // A slow device has few ticks with input, and lets the others elapse.

@@ -64,13 +64,16 @@ func (r *rig) checkHidden(when string) {
 func (r *rig) checkCue(when string) {
 	r.t.Helper()
 	cue := r.node(cueID).Rect
-	if cue.H < ui.TouchLeast || cue.Intersect(r.areas.Stage).W*cue.Intersect(r.areas.Stage).H < 0.99*cue.W*cue.H {
-		r.t.Errorf("%s: the button is at %v in %v, want it inside and at least %v high", when, cue, r.areas.Stage, ui.TouchLeast)
+	if cue.H < ui.TouchLeast {
+		r.t.Errorf("%s: the cue button is %v points high, want at least %v for a finger", when, cue.H, ui.TouchLeast)
+	}
+	if inside := cue.Intersect(r.areas.Stage); inside.W*inside.H < 0.99*cue.W*cue.H {
+		r.t.Errorf("%s: the cue button is at %+v, want it inside the stage at %+v", when, cue, r.areas.Stage)
 	}
 	for _, n := range r.tree.Nodes {
 		isThing := strings.HasPrefix(n.ID, "server/") || strings.HasPrefix(n.ID, "client/")
 		if isThing && !n.Rect.Inset(n.Rect.H*0.15).Intersect(cue).Empty() {
-			r.t.Errorf("%s: the button covers %s, want no overlap", when, n.ID)
+			r.t.Errorf("%s: the cue button at %+v covers %s at %+v, want no overlap", when, cue, n.ID, n.Rect)
 		}
 	}
 }
@@ -89,8 +92,11 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 			when := fmt.Sprintf("size %v, stop %d", size, i+1)
 			for r.guide.PlaysToStop() || r.Arriving() {
 				r.checkHidden(when)
-				if text := r.node("caption/text").Label; text == "" || !r.hidesTools() {
-					t.Fatalf("on the way to %s, the headline is %q and %v are hidden; want a headline, and the tools hidden", when, text, r.hiddenParts())
+				if r.node("caption/text").Label == "" {
+					t.Fatalf("%s: on the way there, the caption is empty, want some text", when)
+				}
+				if !r.hidesTools() {
+					t.Fatalf("%s: on the way there, the hidden parts are %v, want the tools among them", when, r.hiddenParts())
 				}
 				r.tick(1)
 			}
@@ -156,12 +162,14 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 		"crash leader":   {13, func(r *rig) { r.mustDo("crash leader") }},
 		"a Get, any way": {17, func(r *rig) { r.mustDo("get c1 x") }},
 	} {
-		r := introAt(t, laptop, c.step)
-		futures := len(r.travel.Futures())
-		c.do(r)
-		expect.Equal(t, name+": playing to the next stop", r.guide.PlaysToStop(), true)
-		r.wantFutures(name+": the futures", futures)
-		expect.Equal(t, name+": the user's changes", r.userChanges, 0)
+		t.Run(name, func(t *testing.T) {
+			r := introAt(t, laptop, c.step)
+			futures := len(r.travel.Futures())
+			c.do(r)
+			expect.Equal(t, "after the cued action: playing to the next stop", r.guide.PlaysToStop(), true)
+			r.wantFutures("after the cued action: the futures", futures)
+			expect.Equal(t, "after the cued action: the count of the user's own changes", r.userChanges, 0)
+		})
 	}
 }
 
@@ -184,7 +192,7 @@ func TestTheIntroductionIgnoresActionsWhileRolesAreHidden(t *testing.T) {
 		if r.toolArmed() {
 			t.Fatalf("after %s: a tool is active, want the input ignored", input)
 		}
-		r.checkHidden(input)
+		r.checkHidden("after " + input)
 	}
 	for _, c := range commands {
 		movesOn := slices.Contains([]string{"play", "step", "stepback", "actions"}, c.ID)
@@ -259,8 +267,8 @@ func TestClosingOrAcceptingTheWelcomeOfferHidesItForGood(t *testing.T) {
 			r.Apply(library.FreePlay{})
 			r.settle()
 			nextVisit := openWith(t, size, Options{Host: r.host})
-			expect.Equal(t, fmt.Sprintf("size %v, after %s: the offer is shown", size, end), r.tree.Find(introID) != nil, false)
-			expect.Equal(t, fmt.Sprintf("size %v, after %s: the next visit has the offer", size, end), nextVisit.tree.Find(introID) != nil, false)
+			expect.Equal(t, fmt.Sprintf("size %v, after %s: the welcome offer is shown", size, end), r.tree.Find(introID) != nil, false)
+			expect.Equal(t, fmt.Sprintf("size %v, after %s: the next visit has the welcome offer", size, end), nextVisit.tree.Find(introID) != nil, false)
 		}
 	}
 }
@@ -291,7 +299,7 @@ func TestTheLogsGrowSmoothlyWhenTheWelcomeOfferCloses(t *testing.T) {
 		top := r.areas.Logs.Y
 		r.afterTick = func() {
 			if step := top - r.areas.Logs.Y; step < 0 || step > longestStep {
-				t.Fatalf("%s: the logs rise by %v in one tick, want 0 to %v", id, step, longestStep)
+				t.Fatalf("after a click on %s: the logs rise by %v points in one tick, want 0 to %v", id, step, longestStep)
 			}
 			top = r.areas.Logs.Y
 		}
@@ -299,9 +307,8 @@ func TestTheLogsGrowSmoothlyWhenTheWelcomeOfferCloses(t *testing.T) {
 		for range TicksPerSecond / 2 {
 			r.tick(1)
 		}
-		if r.areas.Logs.H != wantHeight || !r.areas.Welcome.Empty() {
-			t.Errorf("%s: got the logs %v and the offer %v, want the height %v and no offer", id, r.areas.Logs, r.areas.Welcome, wantHeight)
-		}
+		expect.Equal(t, "0.5s after a click on "+id+": the logs' height, in points", r.areas.Logs.H, wantHeight)
+		expect.Equal(t, "0.5s after a click on "+id+": the welcome offer is gone", r.areas.Welcome.Empty(), true)
 	}
 }
 
@@ -332,7 +339,7 @@ func TestTheKeyJOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
 	r.key(">")
 	first := r.find("course/", "")
 	expect.Equal(t, "the library's first tile", first.Label, "Introduction")
-	expect.Equal(t, "the number of lesson 1", r.node(r.scrollToTile("course/lesson-1")).Label[:2], "1.")
+	expect.Equal(t, "the start of lesson 1's tile label", r.node(r.scrollToTile("course/lesson-1")).Label[:2], "1.")
 }
 
 func TestALecturersFileNamedIntroKeepsItsNumber(t *testing.T) {
@@ -347,16 +354,15 @@ func TestALecturersFileNamedIntroKeepsItsNumber(t *testing.T) {
 }
 
 func TestTheCourseContinuesWithOnePressAfterWatchItBreak(t *testing.T) {
-	for _, closes := range []bool{false, true} {
+	for when, closes := range map[string]bool{"continuing from an open demonstration": false, "continuing from a closed demonstration": true} {
 		r := watch(t, wide, "election-restriction")
 		if closes {
 			r.click("stops/leave")
 		}
 		r.pressNodes("button/tour")
 		r.tick(1)
-		when := fmt.Sprintf("demonstration closed %v", closes)
 		expect.Equal(t, when+": the guide is active", r.guide.Active(), true)
 		expect.Equal(t, when+": a demonstration is open", r.demonstratedRule() != nil, false)
-		expect.Equal(t, when+": the card", r.head.in.ID, "caption")
+		expect.Equal(t, when+": the headline card's ID", r.head.in.ID, "caption")
 	}
 }

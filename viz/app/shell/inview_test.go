@@ -119,7 +119,7 @@ func TestNoTooltipAppearsBelowARestingMouse(t *testing.T) {
 	}
 	emptySlot.X++
 	if r.restAt(emptySlot); !strings.HasPrefix(r.tipText(), "Entry 3") {
-		t.Errorf("after a movement, got the tooltip %q, want that of entry 3", r.tipText())
+		t.Errorf("after a movement, got the tooltip %q, want one that starts with \"Entry 3\"", r.tipText())
 	}
 }
 
@@ -128,7 +128,7 @@ func (r *rig) barButtons() map[string]string {
 	buttons := map[string]string{}
 	for _, n := range r.tree.Nodes {
 		if n.Role == ui.RoleButton && r.areas.Bar.Contains(n.Rect.Center()) {
-			buttons[n.ID] = fmt.Sprint(n.Label, n.Value, n.Disabled, n.Rect)
+			buttons[n.ID] = fmt.Sprintf("%q %q (disabled: %v) at %+v", n.Label, n.Value, n.Disabled, n.Rect)
 		}
 	}
 	return buttons
@@ -149,21 +149,27 @@ func (r *rig) checkClickOnCell(id string) {
 	cell := r.node(id).Rect
 	n := r.tree.At(cell.Center())
 	if n == nil || n.ID != id {
-		r.t.Errorf("%s: a click on %s now reaches %+v, want the cell", r.where(), id, n)
+		r.t.Errorf("%s: with the explanation open, a click on %s reaches %+v, want the cell uncovered", r.where(), id, n)
 	}
 	expect.Equal(r.t, fmt.Sprintf("%s: %s is outside the logs", r.where(), id), cell.Intersect(r.areas.Logs).Empty(), false)
 	if after := r.barButtons(); !maps.Equal(after, before) {
-		r.t.Errorf("%s: a click on %s changes the buttons from %v to %v, want them unchanged", r.where(), id, before, after)
+		r.t.Errorf("%s: a click on %s changes the buttons:\n got %v\nwant %v", r.where(), id, after, before)
 	}
-	if first := r.node("story/0").Rect; first.Y < r.node("steps").Rect.Y || r.tree.Find("steps/up") != nil {
-		r.t.Errorf("%s: the explanation of %s opens scrolled down, want its first line in view", r.where(), id)
+	if first, top := r.node("story/0").Rect.Y, r.node("steps").Rect.Y; first < top {
+		r.t.Errorf("%s: the explanation of %s starts at y=%v, above its panel at y=%v; want its first line in view", r.where(), id, first, top)
+	}
+	if r.tree.Find("steps/up") != nil {
+		r.t.Errorf("%s: the explanation of %s offers to scroll up, want it to open at its top", r.where(), id)
 	}
 	checkLayout(r.t.(*testing.T), r)
 
 	r.click("story/close")
 	r.tick(1)
-	if !detailsOpen && (r.shownDrawer() != onscreen.NoDrawer || r.card != nil || r.selected.Kind != scene.Nothing) {
-		r.t.Errorf("%s: closing the explanation of %s leaves drawer %v, card %v and selection %v; want none of them", r.where(), id, nameOf(r.shownDrawer()), r.card, r.selected)
+	if !detailsOpen {
+		when := r.where() + ", after closing the explanation of " + id
+		expect.Equal(r.t, when+": the open drawer", nameOf(r.shownDrawer()), nameOf(onscreen.NoDrawer))
+		expect.Equal(r.t, when+": a card is open", r.card != nil, false)
+		expect.Equal(r.t, when+": the selection", nameOf(r.selected.Kind), nameOf(scene.Nothing))
 	}
 }
 
@@ -209,7 +215,7 @@ func TestOnAPhoneTheExplanationOfAnEntryLeavesTheLogsInPlace(t *testing.T) {
 	r.tapOn(cards.ExplanationID)
 	r.settle()
 	if after := r.node("cell/2/3").Rect; after != before {
-		t.Errorf("the entry moves from %v to %v, want it to stay in place", before, after)
+		t.Errorf("opening its explanation moves S2's entry 3 from %+v to %+v, want it to stay in place", before, after)
 	}
 
 	r.tapOn("story/close")
@@ -242,10 +248,10 @@ func TestOnlyAnActionThatAddsEntriesScrollsToThem(t *testing.T) {
 				r.perform(line, "1s")
 				last := fmt.Sprintf("cell/%d/%d", r.leader(), r.view.Leader().Raft.Last())
 				if adds && r.tree.Find(last) == nil {
-					t.Errorf("size %v, after %s: %q leaves %s out of view, want the logs to scroll to it", size, way, line, last)
+					t.Errorf("size %v, after %s: %q leaves the leader's last entry, %s, out of view, want the logs to scroll to it", size, way, line, last)
 				}
 				if after := r.logs.Grid().First; !adds && after != before {
-					t.Errorf("size %v, after %s: %q scrolls the logs from %v to %v, want no scrolling", size, way, line, before, after)
+					t.Errorf("size %v, after %s: %q scrolls the logs from %v to %v, want no scrolling, as it adds no entry", size, way, line, before, after)
 				}
 			}
 		}
@@ -272,8 +278,11 @@ func (r *rig) checkHiddenEntries() {
 			}
 		}
 		wantLeft := len(s.Raft.Log) > 0 && s.Raft.FirstIndex() < from
-		if wantRight := s.Raft.Last() > to; left != wantLeft || right != wantRight {
-			r.t.Errorf("%s: %v has a left arrow: %v, and a right arrow: %v, beside entries %d to %d, want %v and %v", r.where(), s.ID, left, right, from, to, wantLeft, wantRight)
+		if left != wantLeft {
+			r.t.Errorf("%s: S%d's log starts at index %d and the view at %d; it has a left arrow: got %v, want %v", r.where(), s.ID, s.Raft.FirstIndex(), from, left, wantLeft)
+		}
+		if wantRight := s.Raft.Last() > to; right != wantRight {
+			r.t.Errorf("%s: S%d's log ends at index %d and the view at %d; it has a right arrow: got %v, want %v", r.where(), s.ID, s.Raft.Last(), to, right, wantRight)
 		}
 	}
 }
@@ -305,7 +314,7 @@ func (r *rig) checkIslandHeadings() (headings int) {
 			id := r.view.Servers[i].ID
 			at, _ := r.stage.Geometry().ServerPos(id)
 			if belongs := slices.Contains(strings.Fields(side.Label), words.Name(id)); side.Rect.Contains(at) != belongs {
-				r.t.Fatalf("%s: %q of the %s is shown while %v is at %v, want the heading only once the island holds exactly its own servers", r.where(), side.Value, side.Label, id, at)
+				r.t.Fatalf("%s: the heading %q is shown on the %s at %+v while S%d is at %+v; want it only once the island holds exactly its own servers", r.where(), side.Value, side.Label, side.Rect, id, at)
 			}
 		}
 	}
@@ -315,15 +324,17 @@ func (r *rig) checkIslandHeadings() (headings int) {
 func TestTheHeadingOfAnIslandWaitsForItsServers(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, line := range []string{"isolate s1", "isolate s2", "isolate s5", "partition s4 s5 c1"} {
-			r := open(t, size).lead()
-			r.perform(line)
-			for range TicksPerSecond / 2 {
-				r.checkIslandHeadings()
-				r.tick(1)
-			}
-			if n := r.checkIslandHeadings(); n != 2 {
-				t.Errorf("size %v: %q ends with %d headings, want 2", size, line, n)
-			}
+			t.Run(fmt.Sprint("width ", size.X, " ", line), func(t *testing.T) {
+				r := open(t, size).lead()
+				r.perform(line)
+				for range TicksPerSecond / 2 {
+					r.checkIslandHeadings()
+					r.tick(1)
+				}
+				if n := r.checkIslandHeadings(); n != 2 {
+					t.Errorf("after half a second, %d islands have a heading, want 2", n)
+				}
+			})
 		}
 
 		eachLesson(t, size, func(r *rig) {
@@ -349,8 +360,10 @@ func TestAnEntryOfThePuzzleTableHasTheSameColumnInEachRow(t *testing.T) {
 				places = append(places, c.Center.X)
 			}
 		}
-		if len(places) != 3 || slices.Min(places) != slices.Max(places) {
-			t.Errorf("size %v: the entry \"read\" is drawn at x = %v, want the same x in three rows", size, places)
+		if len(places) != 3 {
+			t.Errorf("size %v: the entry \"read\" is drawn %d times, want once in each of 3 rows", size, len(places))
+		} else if slices.Min(places) != slices.Max(places) {
+			t.Errorf("size %v: the entry \"read\" is drawn at x = %v, want the same x in each row", size, places)
 		}
 	}
 }

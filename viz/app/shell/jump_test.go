@@ -27,17 +27,21 @@ func TestTimelineShowsSkippedEvents(t *testing.T) {
 		},
 	}
 	for name, jump := range jumps {
-		r := open(t, wide)
-		r.mustDo("load append 1")
-		jump(r)
-		r.tick(1)
-		if _, noted := r.player.World.Notes(0); r.view.Now != end || noted <= 4096 {
-			t.Fatalf("%s ended at %v with %d notes, want %v and more than 4096", name, r.view.Now, noted, end)
-		}
-		n := r.tree.Find("timeline")
-		if n == nil || strings.Contains(n.Value, ", 0 terms") {
-			t.Errorf("after %s the timeline says %+v, want some terms", name, n)
-		}
+		t.Run(name, func(t *testing.T) {
+			r := open(t, wide)
+			r.mustDo("load append 1")
+			jump(r)
+			r.tick(1)
+			if r.view.Now != end {
+				t.Fatalf("the jump ends at %v, want %v", r.view.Now, end)
+			}
+			if _, noted := r.player.World.Notes(0); noted <= 4096 {
+				t.Fatalf("the run has %d notes, want more than 4096, so that the world drops the oldest", noted)
+			}
+			if got := r.node("timeline").Value; strings.Contains(got, ", 0 terms") {
+				t.Errorf("the timeline says %q, want it to count the terms that the jump skipped", got)
+			}
+		})
 	}
 }
 
@@ -66,15 +70,15 @@ func TestAdvancingABusyRunStopsAtTheEventLimit(t *testing.T) {
 	const most = 20_000
 	ended := r.player.AdvanceTo(netsim.Time(24*time.Hour), most)
 	got := r.player.World.Events()
-	expect.Equal(t, "the run reached its target", ended, false)
+	expect.Equal(t, "the run reached 24h despite the limit of 20,000 events", ended, false)
 	if got < most || got > most+most/2 {
 		t.Errorf("the run played %v events, want %v to %v", got, most, most+most/2)
 	}
-	expect.Equal(t, "the picture's time", r.view.Now, r.player.World.Now())
+	expect.Equal(t, "the displayed time, which should be the simulation's", r.view.Now, r.player.World.Now())
 	// A jump to a given time ends exactly there.
 	at := r.player.World.Now().Add(time.Millisecond + 1)
-	expect.Equal(t, "the short jump arrived", r.player.AdvanceTo(at, most), true)
-	expect.Equal(t, "the time after the short jump", r.player.World.Now(), at)
+	expect.Equal(t, "a further 1ms jump arrived", r.player.AdvanceTo(at, most), true)
+	expect.Equal(t, "the time after a further 1ms jump", r.player.World.Now(), at)
 }
 
 func TestOversizedRunReportsTheTimeReached(t *testing.T) {
@@ -98,8 +102,10 @@ func TestAGoToCanBeStopped(t *testing.T) {
 		t.Fatalf("the run is at %v before the first tick, want 0", r.player.World.Now())
 	}
 	r.tick(60)
-	if now := r.player.World.Now(); !r.Arriving() || now == 0 || r.host.run != "" {
-		t.Errorf("after 60 ticks, the time is %v, jumping is %v, and the address has %q; want a jump past 0 and no address", now, r.Arriving(), r.host.run)
+	expect.Equal(t, "60 ticks into a jump to 24h: the jump is under way", r.Arriving(), true)
+	expect.Equal(t, "60 ticks into a jump to 24h: the run in the address", r.host.run, "")
+	if r.player.World.Now() == 0 {
+		t.Error("60 ticks into a jump to 24h: the time is still 0, want it to advance")
 	}
 	expect.Equal(t, "during a long jump: seek/progress is on screen", r.tree.Find("seek/progress") != nil, true)
 	expect.Equal(t, "during a long jump: seek/cancel is on screen", r.tree.Find("seek/cancel") != nil, true)
@@ -124,9 +130,9 @@ func TestInvalidDurationShowsAnExample(t *testing.T) {
 		text := fmt.Sprint(tt.err)
 		expect.Contains(t, "the input "+tt.found+": the error", text, tt.found)
 		expect.Contains(t, "the input "+tt.found+": the error's example", text, `"1.5s"`)
-		expect.Contains(t, "the input "+tt.found+": the error's limit", text, "86400000000000")
+		expect.Contains(t, "the input "+tt.found+": the error's limit of 24h in ns", text, "86400000000000")
 		if len(text) > 200 {
-			t.Errorf("the input %s: the error's length: got %v, want at most 200", tt.found, len(text))
+			t.Errorf("the input %s: the error has %d bytes, want at most 200: %.250s", tt.found, len(text), text)
 		}
 	}
 	expect.Equal(t, "after invalid durations: the time", r.player.World.Now(), 0)

@@ -36,20 +36,22 @@ func TestNamesAreLegibleOnAPhone(t *testing.T) {
 				if s.name == "the keys" || strings.HasPrefix(s.name, "modified") {
 					continue
 				}
-				r := open(t, size)
-				r.Apply(SetServers{c.n})
-				r.lead()
-				s.make(r)
-				r.tick(2)
-				sizes := r.nameSizes()
-				for i := range c.n {
-					if name := fmt.Sprint("S", i+1); sizes[name] < c.least {
-						t.Errorf("size %v, %d servers, %s: %s has %v points, want at least %v", size, c.n, s.name, name, sizes[name], c.least)
+				t.Run(fmt.Sprintf("size %v, %d servers, %s", size, c.n, s.name), func(t *testing.T) {
+					r := open(t, size)
+					r.Apply(SetServers{c.n})
+					r.lead()
+					s.make(r)
+					r.tick(2)
+					sizes := r.nameSizes()
+					for i := range c.n {
+						if name := fmt.Sprint("S", i+1); sizes[name] < c.least {
+							t.Errorf("%s's name has the font size %v (0 if not drawn), want at least %v", name, sizes[name], c.least)
+						}
 					}
-				}
-				if sizes["C1"] < 11 {
-					t.Errorf("size %v, %d servers, %s: C1 has %v points, want at least 11", size, c.n, s.name, sizes["C1"])
-				}
+					if sizes["C1"] < 11 {
+						t.Errorf("C1's name has the font size %v (0 if not drawn), want at least 11", sizes["C1"])
+					}
+				})
 			}
 		}
 	}
@@ -88,35 +90,37 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 	}{{wide, 1.4}, {draw.Point{X: 1280, Y: 800}, 1.2}, {draw.Point{X: 1366, Y: 768}, 1.2}, {draw.Point{X: 1920, Y: 1080}, 1.6}, {draw.Point{X: 1280, Y: 720}, 1.1}, {phone, 1.25}, {draw.Point{X: 360, Y: 640}, 1.15}, {draw.Point{X: 412, Y: 915}, 1.25}, {draw.Point{X: 768, Y: 1024}, 1.5}, {draw.Point{X: 844, Y: 390}, 1.1}} {
 		for _, without := range []bool{false, true} {
 			for d := onscreen.NoDrawer; d <= onscreen.DrawerMore; d++ {
-				r := open(t, c.window).lead()
-				if without {
-					r.perform("without session-table")
-				}
-				if d != onscreen.NoDrawer {
-					if !r.areas.Narrow {
-						continue
+				t.Run(fmt.Sprintf("size %v, %s, session-table on=%v", c.window, nameOf(d), !without), func(t *testing.T) {
+					r := open(t, c.window).lead()
+					if without {
+						r.perform("without session-table")
 					}
-					r.Apply(toggleDrawer{d})
-				}
-				r.tick(4)
-				usual, drawer, name := r.controls(), r.areas.More, r.nameSizes()["S1"]
-				r.large(c.window)
-				if z := r.Zoom(float64(c.window.X), float64(c.window.Y)); z < c.least {
-					t.Errorf("size %v: large type enlarges by %v, want at least %v", c.window, z, c.least)
-				}
-				if after := r.nameSizes()["S1"] * float32(r.Zoom(float64(c.window.X), float64(c.window.Y))); d == onscreen.NoDrawer && after < 0.8*name {
-					t.Errorf("size %v, session-table off %v: the name of a server has %v points with large type and %v without, want at least 80%% of it", c.window, without, after, name)
-				}
-				now := r.controls()
-				for id, was := range usual {
-					if r.areas.Narrow && drawer.Contains(was.Center()) {
-						continue // it can be scrolled into view
+					if d != onscreen.NoDrawer {
+						if !r.areas.Narrow {
+							return
+						}
+						r.Apply(toggleDrawer{d})
 					}
-					if now[id].H < 16 && id != "button/lose" { // a short bar has it under More
-						t.Errorf("size %v, %s, session-table off %v: with large type, %s is at %v, want it at least 16 high", c.window, nameOf(d), without, id, now[id])
+					r.tick(4)
+					usual, drawer, name := r.controls(), r.areas.More, r.nameSizes()["S1"]
+					r.large(c.window)
+					if z := r.Zoom(float64(c.window.X), float64(c.window.Y)); z < c.least {
+						t.Errorf("large type enlarges by a factor of %v, want at least %v", z, c.least)
 					}
-				}
-				checkLayout(t, r)
+					if after := r.nameSizes()["S1"] * float32(r.Zoom(float64(c.window.X), float64(c.window.Y))); d == onscreen.NoDrawer && after < 0.8*name {
+						t.Errorf("with large type, S1's name has the font size %v, want at least 80%% of the usual %v", after, name)
+					}
+					now := r.controls()
+					for id, was := range usual {
+						if r.areas.Narrow && drawer.Contains(was.Center()) {
+							continue // it can be scrolled into view
+						}
+						if now[id].H < 16 && id != "button/lose" { // a short bar has it under More
+							t.Errorf("with large type, %s is %v points high, want at least 16", id, now[id].H)
+						}
+					}
+					checkLayout(t, r)
+				})
 			}
 		}
 	}
@@ -150,6 +154,6 @@ func TestLargeTypeWarnsIfTheWindowIsTooSmall(t *testing.T) {
 	for size, cramped := range map[draw.Point]bool{laptop: true, wide: false, handset: false} {
 		r := open(t, size)
 		r.key("W")
-		expect.Equal(t, fmt.Sprintf("size %v: a toast is shown", size), r.screen.ShowsToastText(), cramped)
+		expect.Equal(t, fmt.Sprintf("size %v: choosing large type shows a warning toast (%q)", size, r.screen.Toast().Text), r.screen.ShowsToastText(), cramped)
 	}
 }

@@ -114,6 +114,6 @@ func TestAFinishedIntroductionOfThirteenStopsStaysFinished(t *testing.T) {
 	r = openWith(t, laptop, Options{Host: host})
 	r.key("J")
 	if r.origin.file.Name != "lesson-1" {
-		t.Errorf("J opens %q, want lesson-1", r.origin.file.Name)
+		t.Errorf("after revisiting a finished introduction, the key J opens %q, want the course to continue with lesson-1", r.origin.file.Name)
 	}
 }

@@ -42,8 +42,8 @@ func TestTheLibraryHasAnEntryInTheHistoryWhileItIsOpen(t *testing.T) {
 	r.ShowLibrary(false) // Back
 	r.tick(1)
 	want := []bool{true, false, true}
-	expect.DeepEqual(t, "the calls of CoverRun", host.calls, want)
-	expect.Equal(t, "the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
+	expect.DeepEqual(t, "CoverRun's arguments after opening, searching, closing and reopening the library, then Back", host.calls, want)
+	expect.Equal(t, "the open dialog after Back", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 }
 
 func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
@@ -56,9 +56,8 @@ func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 	}
 	r.OpenAddress("lesson-3&step=2", false)
 	r.settle()
-	if got := r.currentLink(); got.Open != "lesson-3" || got.Step != 2 {
-		t.Errorf("#lesson-3&step=2 opens %+v, want step 2 of lesson 3", got)
-	}
+	expect.Equal(t, "#lesson-3&step=2: the open file", r.currentLink().Open, "lesson-3")
+	expect.Equal(t, "#lesson-3&step=2: the step", r.currentLink().Step, 2)
 	r.OpenAddress("leson-1", false)
 	r.tick(1)
 	r.find("", "Did you mean lesson-1")
@@ -116,9 +115,9 @@ func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
 	r.tick(addressInterval)
 	r.find("caption", "Lesson 1 of 14")
 	l := r.host.history[len(r.host.history)-1]
-	expect.Equal(t, "the name in the address", l.Open, "")
+	expect.Equal(t, "the address's name for the built-in lesson-1, whose name the teacher's file has taken", l.Open, "")
 	if l.Scenario == "" {
-		t.Error("the address lacks the scenario's text")
+		t.Error("the address lacks the built-in lesson's text, want it there because its name would open the teacher's file")
 	}
 	if r.host.values[progressKey] == "" {
 		t.Error("the built-in course's progress is empty, want lesson 1 in it")
@@ -159,7 +158,7 @@ func TestTheLibraryAndFinishedLessonsLinkToTheBook(t *testing.T) {
 			host.pages = nil
 			r.click(id)
 			if !slices.Equal(host.pages, []string{want}) {
-				t.Errorf("size %v: %s in %q opens %q, want %s", size, id, r.name, host.pages, want)
+				t.Errorf("size %v: a click on %s in %q opens the pages %q, want only %q", size, id, r.name, host.pages, want)
 			}
 		}
 		r.key(">")
@@ -191,7 +190,7 @@ func TestAnEmptySearchInACourseOfLessonsOpensNothing(t *testing.T) {
 	for _, query := range []string{"", "  "} {
 		r := openWith(t, laptop, Options{Library: []scenarios.Scenario{scenarios.New("mine", lesson.Text)}})
 		if problem := searchForm.submit(r.model, query); problem == "" {
-			t.Errorf("the query %q was accepted, want a hint", query)
+			t.Errorf("the blank search query %q is accepted, want an error in the field", query)
 		}
 	}
 }

@@ -28,15 +28,17 @@ func TestLogsThatAreTheSubjectGetMoreRoomThanTheCluster(t *testing.T) {
 		"Figure 8":    func(r *rig) { r.openAt("figure-8", time.Second) },
 		"pasted logs": func(r *rig) { r.paste(figure7Logs) },
 	} {
-		onEachScreen(t, prepare, func(r *rig) {
-			logs, stage := r.areas.Logs, r.areas.Stage
-			if logs.W*logs.H < 1.3*stage.W*stage.H {
-				r.t.Errorf("%s: the logs have %v, and the cluster %v; want the logs 1.3 times as large", name, logs, stage)
-			}
-			for _, s := range r.view.Servers {
-				r.node(fmt.Sprintf("cell/%d/1", s.ID))
-				r.node(fmt.Sprintf("cell/%d/%d", s.ID, s.Raft.Last()))
-			}
+		t.Run(name, func(t *testing.T) {
+			onEachScreen(t, prepare, func(r *rig) {
+				logs, stage := r.areas.Logs, r.areas.Stage
+				if logs.W*logs.H < 1.3*stage.W*stage.H {
+					r.t.Errorf("the logs (%v×%v) have %.2f times the area of the cluster (%v×%v), want at least 1.3", logs.W, logs.H, logs.W*logs.H/(stage.W*stage.H), stage.W, stage.H)
+				}
+				for _, s := range r.view.Servers {
+					r.node(fmt.Sprintf("cell/%d/1", s.ID))
+					r.node(fmt.Sprintf("cell/%d/%d", s.ID, s.Raft.Last()))
+				}
+			})
 		})
 	}
 }
@@ -55,25 +57,28 @@ at 400ms heal
 at 450ms crash s1
 `
 	for _, c := range []struct {
+		name          string
 		prepare       func(*rig)
 		cell, command string
 	}{
-		{func(r *rig) { r.openAt("figure-7", 550*time.Millisecond) }, "cell/7/4", "d"},
-		{func(r *rig) { r.openAt("figure-8", 2*time.Second) }, "cell/2/2", "=a"},
-		{func(r *rig) { r.Apply(Open{"p.txt", partitioned}); r.goTo(600e6) }, "cell/2/3", "F"},
+		{"Figure 7", func(r *rig) { r.openAt("figure-7", 550*time.Millisecond) }, "cell/7/4", "d"},
+		{"Figure 8", func(r *rig) { r.openAt("figure-8", 2*time.Second) }, "cell/2/2", "=a"},
+		{"a healed partition", func(r *rig) { r.Apply(Open{"p.txt", partitioned}); r.goTo(600e6) }, "cell/2/3", "F"},
 	} {
-		onEachScreen(t, c.prepare, func(r *rig) {
-			cell := r.node(c.cell)
-			texts := r.textsIn(r.node(strings.Replace(c.cell, "cell", "overwritten", 1)).Rect)
-			kept := slices.ContainsFunc(texts, func(text string) bool { return strings.HasSuffix(text, c.command) })
-			hasRoom := cell.Rect.W >= 30
-			if hasRoom && !kept {
-				r.t.Errorf("%s: the overwritten entry shows %q, want %s", c.cell, texts, c.command)
-			}
-			if len(texts) == 0 {
-				r.t.Errorf("%s: the overwritten entry is blank, want some text", c.cell)
-			}
-			expect.Contains(r.t, c.cell+": the description", cell.Value, "replaced")
+		t.Run(c.name, func(t *testing.T) {
+			onEachScreen(t, c.prepare, func(r *rig) {
+				cell := r.node(c.cell)
+				texts := r.textsIn(r.node(strings.Replace(c.cell, "cell", "overwritten", 1)).Rect)
+				kept := slices.ContainsFunc(texts, func(text string) bool { return strings.HasSuffix(text, c.command) })
+				hasRoom := cell.Rect.W >= 30
+				if hasRoom && !kept {
+					r.t.Errorf("%s: the overwritten entry shows %q, want a text that ends with its command %q", c.cell, texts, c.command)
+				}
+				if len(texts) == 0 {
+					r.t.Errorf("%s: the overwritten entry is blank, want some text", c.cell)
+				}
+				expect.Contains(r.t, c.cell+": the description", cell.Value, "replaced")
+			})
 		})
 	}
 }
@@ -86,7 +91,7 @@ func TestOnlyTheCellOfANoOpDefinesIt(t *testing.T) {
 	for cell, explained := range map[string]bool{"cell/2/1": true, "cell/2/2": false} {
 		r.restAt(draw.Point{X: r.node(cell).Rect.Center().X, Y: r.node(cell).Rect.Y + 2}) // beside the word "term"
 		if tip := r.tipText(); strings.HasPrefix(tip, "A no-op is") != explained {
-			t.Errorf("%s has the tip %q; want it to define a no-op: %v", cell, tip, explained)
+			t.Errorf("%s has the tooltip %q; it defines a no-op: got %v, want %v (only entry 1 is a no-op)", cell, tip, !explained, explained)
 		}
 	}
 }
@@ -115,7 +120,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 				}
 			}
 			if text := strings.Join(said, " "); strings.Contains(text, "future") {
-				t.Errorf("stop %d of %s answers %q with: %s; want no mention of a future", stop+1, name, line, text)
+				t.Errorf("stop %d of %s: after %q, the screen says %q, want the action's effect without the word \"future\"", stop+1, name, line, text)
 			}
 			if _, task := r.guide.Task(); !task && r.guide.Caption().Text != r.currentCaption().Text {
 				t.Errorf("stop %d of %s: after %q, the caption is %q, want %q", stop+1, name, line, r.guide.Caption().Text, r.currentCaption().Text)

@@ -16,7 +16,7 @@ func (r *rig) chooseInMenu(labels ...string) {
 	r.click("menu/program")
 	for _, label := range labels {
 		if menu := r.node("menu").Rect; menu.Y+menu.H > r.size.Y {
-			r.t.Errorf("size %v: the menu with %q ends at %v, want it on the screen", r.size, label, menu.Y+menu.H)
+			r.t.Errorf("size %v: the menu with %q ends at y=%v, want at most the window's height, %v", r.size, label, menu.Y+menu.H, r.size.Y)
 		}
 		r.click(r.find("menu/", label).ID)
 	}
@@ -39,27 +39,28 @@ func TestTheMenuHasSevenItemsAndThreeMoreOnAPhone(t *testing.T) {
 		ten   = "Read the book, Manual, Lessons, Share, Speed, Present, Appearance, Save, All actions and keys, About"
 	)
 	for _, c := range []struct {
+		name    string
 		size    draw.Point
 		address string
 		path    []string
 		want    string
 	}{
-		{laptop, "", nil, seven},
-		{laptop, "lesson-3", nil, seven},
-		{laptop, "puzzle-1&step=99", nil, seven},
-		{handset, "", nil, ten},
-		{laptop, "", []string{"Appearance"}, "Theme: system, Large type, Motion: system"},
-		{handset, "", []string{"Save"}, "Save this run, Save this view as PNG, Save this view as SVG, Copy for a web page"},
+		{"free play", laptop, "", nil, seven},
+		{"a lesson", laptop, "lesson-3", nil, seven},
+		{"a puzzle", laptop, "puzzle-1&step=99", nil, seven},
+		{"a phone", handset, "", nil, ten},
+		{"the Appearance submenu", laptop, "", []string{"Appearance"}, "Theme: system, Large type, Motion: system"},
+		{"a phone's Save submenu", handset, "", []string{"Save"}, "Save this run, Save this view as PNG, Save this view as SVG, Copy for a web page"},
 	} {
-		r := open(t, c.size)
-		r.model.host = &manualHost{browsingHost{Host: r.host}}
-		r.OpenAddress(c.address, false)
-		r.settle()
-		r.chooseInMenu(c.path...)
-		if got := r.menuLabels(); got != c.want {
-			t.Errorf("size %v, #%s, %v: the menu has %q, want %q", c.size, c.address, c.path, got, c.want)
-		}
-		checkLayout(t, r)
+		t.Run(c.name, func(t *testing.T) {
+			r := open(t, c.size)
+			r.model.host = &manualHost{browsingHost{Host: r.host}}
+			r.OpenAddress(c.address, false)
+			r.settle()
+			r.chooseInMenu(c.path...)
+			expect.Equal(t, "the menu's items", r.menuLabels(), c.want)
+			checkLayout(t, r)
+		})
 	}
 }
 
@@ -70,7 +71,7 @@ func TestTheKeyboardReachesASubmenu(t *testing.T) {
 		r.key(key)
 	}
 	if got, want := r.node(r.focus).Label, "Theme: system"; got != want {
-		t.Fatalf("the focus is on %q, want %q", got, want)
+		t.Fatalf("after Down, Down, Enter and Down in the menu, the focus is on %q, want %q", got, want)
 	}
 	r.key("W")
 	expect.Equal(t, "after W: large type", r.settings.Large, true)
@@ -84,6 +85,6 @@ func TestTheListOfActionsExplainsTheWordsOnTheScreen(t *testing.T) {
 	r.tick(2)
 	definesLeader := func(n ui.Node) bool { return strings.HasPrefix(n.ID, "dialog/") && strings.Contains(n.Label, "leader") }
 	if !slices.ContainsFunc(r.tree.Nodes, definesLeader) {
-		t.Errorf("dialog %v is open, want one that defines the leader", nameOf(r.screen.Dialog()))
+		t.Errorf("pressing do/words opens %s with the text %q, want it to explain the word \"leader\"", nameOf(r.screen.Dialog()), r.message.Text)
 	}
 }

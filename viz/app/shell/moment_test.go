@@ -19,8 +19,11 @@ import (
 func (r *rig) checkMoment() {
 	r.t.Helper()
 	m := r.guide.Turns.DecisiveMoment()
-	if !r.guide.Turns.AtDecisiveMoment() || r.view.Now != m.At {
-		r.t.Fatalf("the replay waits at %v, and its moment is %v; want it paused at that moment", r.view.Now, m)
+	if !r.guide.Turns.AtDecisiveMoment() {
+		r.t.Fatalf("%s: the replay on real Raft isn't paused at its decisive moment, %+v", r.where(), m)
+	}
+	if r.view.Now != m.At {
+		r.t.Fatalf("%s: the replay is paused at the wrong time, want its decisive moment at %v", r.where(), m.At)
 	}
 	for i, title := range []string{"shows real Raft.", "shows your run"} {
 		r.wantTaskTitle(title)
@@ -55,13 +58,15 @@ func TestAPuzzlesDecisiveMomentShowsTheStateWithAndWithoutItsRule(t *testing.T) 
 		{"puzzle-12", "log/1", "needs an entry of term 3 to commit", "x is cat"},
 	} {
 		for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
-			r := openMoment(t, size, c.puzzle)
-			for _, want := range []string{c.with, c.without} {
-				if n := r.node(c.node); !strings.HasSuffix(n.Label+" "+n.Value, want) {
-					t.Errorf("%s at %v: %s says %q %q, want the end %q", c.puzzle, size, c.node, n.Label, n.Value, want)
+			t.Run(fmt.Sprintf("%s at size %v, %s", c.puzzle, size, c.node), func(t *testing.T) {
+				r := openMoment(t, size, c.puzzle)
+				for i, want := range []string{c.with, c.without} {
+					if n := r.node(c.node); !strings.HasSuffix(n.Label+" "+n.Value, want) {
+						t.Errorf("%s the rule, %s says %q, want the suffix %q", []string{"with", "without"}[i], c.node, n.Label+" "+n.Value, want)
+					}
+					r.click("moment/switch")
 				}
-				r.click("moment/switch")
-			}
+			})
 		}
 	}
 }
@@ -130,7 +135,7 @@ func (r *rig) checkTurn(when string) {
 	a := r.guide.Turns.Attempt()
 	for _, m := range a.Offered {
 		if n := r.node(turns.MoveID(m.Name)); r.tree.At(n.Rect.Center()) != n {
-			r.t.Fatalf("%s: the button of %s is covered, want a click to reach it", when, m.Name)
+			r.t.Fatalf("%s: the button of the move %q is covered, want a click to reach it", when, m.Name)
 		}
 	}
 	if len(a.Moves) == 0 {
@@ -140,7 +145,7 @@ func (r *rig) checkTurn(when string) {
 	effects := r.guide.Turns.Effects().Texts
 	effect := effects[len(effects)-1]
 	if sentences := strings.Count(effect+" ", ". "); sentences < 1 || sentences > 2 {
-		r.t.Fatalf("%s: the effect is %q, want one or two sentences", when, effect)
+		r.t.Fatalf("%s: the last move's description is %q, want one or two sentences", when, effect)
 	}
 	id := fmt.Sprint("task/move/", len(a.Moves))
 	if a.DeadEnd != "" {
@@ -182,12 +187,12 @@ func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 				}
 				for _, r.size = range []draw.Point{handset, laptop} {
 					r.tick(1)
-					when := fmt.Sprintf("at %v after %q", r.size, moves)
+					when := fmt.Sprintf("size %v, after the moves %q", r.size, moves)
 					if moves == nil {
 						first[r.size] = r.serverPlaces()
 					}
 					if got := r.serverPlaces(); !maps.Equal(got, first[r.size]) {
-						t.Fatalf("%s: the servers are at %v, want %v", when, got, first[r.size])
+						t.Fatalf("%s: the servers are at %v, want %v as before the first move", when, got, first[r.size])
 					}
 					r.checkTurn(when)
 				}

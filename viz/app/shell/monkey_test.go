@@ -21,28 +21,30 @@ import (
 func TestRandomInputKeepsTheLayoutValidAndTheRunReproducible(t *testing.T) {
 	slow.Test(t, "gives much random input")
 	for seed := range uint64(6) {
-		size := []draw.Point{wide, phone, {X: 1024, Y: 768}}[seed%3]
-		r := openWith(t, size, Options{Budget: 200})
-		rng := rand.New(rand.NewPCG(seed, 1))
-		for range 400 {
-			monkey(r, rng)
-		}
-		r.player.Halt()
-		r.tick(1)
-		checkLayout(t, r)
-		var b writer
-		if _, err := r.travel.Saved().WriteTo(&b); err != nil {
-			t.Fatalf("seed %d: the run cannot be written down: %v", seed, err)
-		}
-		digest, events := r.view.Digest, r.view.Events
-		again := open(t, size)
-		again.do(Tick{Files: []File{{Name: "again", Text: string(b)}}})
-		if again.screen.Dialog() != onscreen.NoDialog {
-			t.Fatalf("seed %d: the run cannot be read back: %s", seed, again.message.Text)
-		}
-		again.guide.Leave() // the monkey may have ended in a lesson, whose questions would limit the seek
-		again.must(again.SeekEvent(float64(events)))
-		expect.Equal(t, fmt.Sprintf("seed %v: the reopened run's digest after %v events", seed, events), again.view.Digest, digest)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			size := []draw.Point{wide, phone, {X: 1024, Y: 768}}[seed%3]
+			r := openWith(t, size, Options{Budget: 200})
+			rng := rand.New(rand.NewPCG(seed, 1))
+			for range 400 {
+				monkey(r, rng)
+			}
+			r.player.Halt()
+			r.tick(1)
+			checkLayout(t, r)
+			var b writer
+			if _, err := r.travel.Saved().WriteTo(&b); err != nil {
+				t.Fatalf("saving the run after 400 random inputs: %v", err)
+			}
+			digest, events := r.view.Digest, r.view.Events
+			again := open(t, size)
+			again.do(Tick{Files: []File{{Name: "again", Text: string(b)}}})
+			if again.screen.Dialog() != onscreen.NoDialog {
+				t.Fatalf("reopening the saved run shows the dialog %q, want none; the file:\n%s", again.message.Text, b)
+			}
+			again.guide.Leave() // the monkey may have ended in a lesson, whose questions would limit the seek
+			again.must(again.SeekEvent(float64(events)))
+			expect.Equal(t, fmt.Sprintf("the reopened run's digest after %v events, which should equal the original's", events), again.view.Digest, digest)
+		})
 	}
 }
 
@@ -94,6 +96,6 @@ func TestALongScenarioOpens(t *testing.T) {
 	r.do(Tick{Files: []File{{Name: "long", Text: string(b)}}})
 	r.goTo(2e9)
 	r.tick(1)
-	expect.Equal(t, "the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
+	expect.Equal(t, fmt.Sprintf("the dialog after opening 2000 notes (its text is %q)", r.message.Text), nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 	expect.Equal(t, "the number of actions", len(r.lines()), 2000)
 }

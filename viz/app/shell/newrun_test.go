@@ -2,12 +2,12 @@ package shell
 
 import (
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/scene"
@@ -27,40 +27,49 @@ func (r *rig) shownSettings() map[string]string {
 	return all
 }
 
+// wantSettings names each setting that differs from want, and stops the test if there is one.
+func (r *rig) wantSettings(when string, want map[string]string) {
+	r.t.Helper()
+	for name, got := range r.shownSettings() {
+		expect.Equal(r.t, when+": the setting "+name, got, want[name])
+	}
+	if r.t.Failed() {
+		r.t.FailNow()
+	}
+}
+
 func TestEachSliderChangesOnlyItsOwnSetting(t *testing.T) {
 	for seed := range uint64(slow.Count(2, 20)) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		r := open(t, laptop)
-		for _, line := range []string{"loss 20%", "clients 2", "without election-restriction", "reads index"} {
-			r.mustDo(line)
-		}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			r := open(t, laptop)
+			for _, line := range []string{"loss 20%", "clients 2", "without election-restriction", "reads index"} {
+				r.mustDo(line)
+			}
 
-		for _, i := range append(random.Perm(len(more.Sliders)), random.Perm(len(more.Sliders))...) {
-			s := more.Sliders[i]
-			value := s.Stops()[random.IntN(len(s.Stops()))]
+			for _, i := range append(random.Perm(len(more.Sliders)), random.Perm(len(more.Sliders))...) {
+				s := more.Sliders[i]
+				value := s.Stops()[random.IntN(len(s.Stops()))]
+				want := r.shownSettings()
+				want[s.ID] = fmt.Sprint(value)
+
+				// A delay can't be negative, so the jitter never exceeds the latency.
+				if s.ID == "latency" && value < more.FindSlider("jitter").Value(r.sliderRun()) {
+					want["jitter"] = want["latency"]
+				}
+				if s.ID == "jitter" && value > more.FindSlider("latency").Value(r.sliderRun()) {
+					want["latency"] = want["jitter"]
+				}
+
+				r.slide(s.ID, value)
+				r.wantSettings(fmt.Sprintf("after moving the slider %s to %d", s.ID, value), want)
+			}
+
 			want := r.shownSettings()
-			want[s.ID] = fmt.Sprint(value)
-
-			// A delay can't be negative, so the jitter never exceeds the latency.
-			if s.ID == "latency" && value < more.FindSlider("jitter").Value(r.sliderRun()) {
-				want["jitter"] = want["latency"]
-			}
-			if s.ID == "jitter" && value > more.FindSlider("latency").Value(r.sliderRun()) {
-				want["latency"] = want["jitter"]
-			}
-
-			r.slide(s.ID, value)
-			if got := r.shownSettings(); !maps.Equal(got, want) {
-				t.Fatalf("seed %d: moving %s to %d gives\n%v, want\n%v", seed, s.ID, value, got, want)
-			}
-		}
-
-		want := r.shownSettings()
-		want["seed"] = "7"
-		r.Apply(newSeed{7})
-		if got := r.shownSettings(); !maps.Equal(got, want) {
-			t.Errorf("seed %d: a new seed gives\n%v, want\n%v", seed, got, want)
-		}
+			want["seed"] = "7"
+			r.Apply(newSeed{7})
+			r.wantSettings("after choosing the seed 7", want)
+		})
 	}
 }
 
@@ -70,7 +79,7 @@ func TestFreePlayAfterALessonElectsALeader(t *testing.T) {
 	r.settle()
 	r.slide("servers", 3)
 	if got := r.screen.Toast().Text; !strings.Contains(got, "normal timeouts") {
-		t.Errorf("got the toast %q, want it to mention the timeouts", got)
+		t.Errorf("after moving the servers slider in figure-8, the toast is %q, want \"normal timeouts\" in it", got)
 	}
 	r.lead()
 }
@@ -82,12 +91,11 @@ func TestOnlyAnEntryWithAKeyOffersAGet(t *testing.T) {
 	r.mustDo("put c1 x a")
 	r.Pass(time.Second)
 
-	// The log holds the no-op, C1's registration and the Put.
 	cell := scene.Thing{Kind: scene.Cell, Server: 1}
-	for _, want := range []string{"Crash S1", "Crash S1", "Get x "} {
+	for _, c := range []struct{ entry, want string }{{"the no-op", "Crash S1"}, {"C1's registration", "Crash S1"}, {"the Put", "Get x "}} {
 		cell.Index++
-		if got := r.choices().Menu(cell, nil)[0].Label; !strings.HasPrefix(got, want) {
-			t.Errorf("entry %d: the menu begins with %q, want %q", cell.Index, got, want)
+		if got := r.choices().Menu(cell, nil)[0].Label; !strings.HasPrefix(got, c.want) {
+			t.Errorf("entry %d (%s): the first menu item is %q, want the prefix %q", cell.Index, c.entry, got, c.want)
 		}
 	}
 }

@@ -41,15 +41,18 @@ func TestAfterAQuestionALessonExplainsOnlyAWrongChoiceBeforeItsNote(t *testing.T
 		}
 		verdicts := slices.DeleteFunc(r.guide.Variants(stop+1), func(v guide.Variant) bool { return !v.Replies })
 		if want := len(stops[stop].Ask.Choices) + 1; len(verdicts) != want { // the user can also skip the question
-			r.t.Fatalf("stop %d has %d verdicts, want %d", stop+2, len(verdicts), want)
+			r.t.Fatalf("stop %d has %d verdicts, want %d: one per choice, and one for skipping the question", stop+2, len(verdicts), want)
 		}
 		for i, v := range verdicts { // the first is for the skipped question
 			var want []string
 			if choices := stops[stop].Ask.Choices; i > 0 && !choices[i-1].Right {
 				want = []string{"You chose “" + choices[i-1].Text + "”. " + choices[i-1].Reply}
 			}
-			if !slices.Equal(v.More, want) || v.Text != stops[stop+1].Text {
-				r.t.Errorf("stop %d: got %q and %q below %q, want %q and the note", stop+2, v.More, v.Text, v.Lead, want)
+			if !slices.Equal(v.More, want) {
+				r.t.Errorf("stop %d, verdict %q: the explanation of the choice is %q, want %q", stop+2, v.Lead, v.More, want)
+			}
+			if v.Text != stops[stop+1].Text {
+				r.t.Errorf("stop %d, verdict %q: the text is %q, want the stop's note %q", stop+2, v.Lead, v.Text, stops[stop+1].Text)
 			}
 		}
 	})
@@ -58,7 +61,7 @@ func TestAfterAQuestionALessonExplainsOnlyAWrongChoiceBeforeItsNote(t *testing.T
 func TestTheReasonForAWrongChoiceFitsAndMovesNothing(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, lesson := range slow.OneIn(4, open(t, size).library.Lessons) {
-			t.Run(fmt.Sprint(lesson.Name, size), func(t *testing.T) {
+			t.Run(fmt.Sprint(lesson.Name, " at size ", size), func(t *testing.T) {
 				r := lessonStop(t, size, lesson.Name, 1)
 				for i, stop := range r.guide.Stops() {
 					if stop.Ask != nil {
@@ -85,10 +88,13 @@ func (r *rig) checkWrongChoices(question int) {
 		reason := r.find("caption/more/1", choice.Reply).Rect
 		note := r.node("caption/text").Rect
 		if r.areas.Headline != room {
-			r.t.Errorf("%q changes the caption's area from %v to %v, want it unchanged", choice.Text, room, r.areas.Headline)
+			r.t.Errorf("choosing %q changes the caption's area from %+v to %+v, want it unchanged", choice.Text, room, r.areas.Headline)
 		}
-		if reason.Y >= note.Y || note.Y+note.H > room.Y+room.H+1 {
-			r.t.Errorf("%q: got the reason at %v and the note at %v, want them in this order within %v", choice.Text, reason, note, room)
+		if reason.Y >= note.Y {
+			r.t.Errorf("after choosing %q, the reason is at y=%v, want it above the note at y=%v", choice.Text, reason.Y, note.Y)
+		}
+		if note.Y+note.H > room.Y+room.H+1 {
+			r.t.Errorf("after choosing %q, the note ends at y=%v, want it within the caption's area, which ends at y=%v", choice.Text, note.Y+note.H, room.Y+room.H)
 		}
 	}
 }
@@ -117,13 +123,13 @@ func TestTheEvidenceAtAStopConcernsItsCaption(t *testing.T) {
 		}
 		isNamed := func(server string) bool { return strings.Contains(caption.Text, server) }
 		if c := r.lessonComparison(); c != nil && !slices.ContainsFunc(parties, isNamed) {
-			r.t.Errorf("stop %d: the comparison is %q, want one about a server that the caption %q names", stop+1, c, caption.Text)
+			r.t.Errorf("stop %d: the comparison %q is about %v, want the caption %q to name one of them", stop+1, c, parties, caption.Text)
 		}
 
 		for _, note := range r.textsIn(r.areas.Logs) {
 			for phrase, topic := range rowTopics {
 				if strings.Contains(note, phrase) && !topic.MatchString(caption.Text) {
-					r.t.Errorf("stop %d: the logs say %q, want only remarks on the topic of the caption %q", stop+1, note, caption.Text)
+					r.t.Errorf("stop %d: the logs say %q, but the caption %q has another topic: want it to match %q", stop+1, note, caption.Text, topic)
 				}
 			}
 			waits := strings.Contains(note, " waits")

@@ -52,40 +52,42 @@ func openOnHost(t *testing.T, size draw.Point, h Host) *rig {
 
 func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 	for _, size := range []draw.Point{wide, phone} {
-		h := &folder{memory: new(memory)}
-		r := openOnHost(t, size, h)
-		press := r.click
-		if size == phone {
-			press = r.tapOn
-		}
-		press(r.more("button/open"))
-		expect.Equal(t, fmt.Sprintf("size %v, an empty folder: the open dialog", size), nameOf(r.screen.Dialog()), nameOf(onscreen.DialogOpen))
-		expect.Contains(t, fmt.Sprintf("size %v, an empty folder: files/help", size), r.node("files/help").Label, "no scenario file in /home/me")
-		checkLayout(t, r)
-		press("dialog/close")
-		h.names = []string{"new.txt", "gone.txt"}
-		for range 200 { // more than the dialog has room for
-			h.names = append(h.names, "old.txt")
-		}
-		h.files = map[string]File{"new.txt": {Name: "new.txt", Text: "servers 3\nseed 7\n"}, "gone.txt": {Name: "gone.txt", Err: errors.New("no such file")}}
-		r.tick(1)
-		press(r.more("button/open"))
-		r.tick(1)
-		checkLayout(t, r)
-		press("file/1")
-		expect.Equal(t, fmt.Sprintf("size %v, a missing file: the open dialog", size), nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
-		expect.Contains(t, fmt.Sprintf("size %v, a missing file: the dialog's title", size), r.message.Title, "gone.txt")
-		expect.Contains(t, fmt.Sprintf("size %v, a missing file: the dialog's text", size), r.message.Text, "no such file")
-		press("dialog/close")
-		r.tick(1)
-		press(r.more("button/open"))
-		r.tick(1)
-		press("file/0")
-		when := fmt.Sprintf("size %v, after opening new.txt", size)
-		expect.Equal(t, when+": the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
-		expect.Equal(t, when+": the run's name", r.name, "new.txt")
-		expect.Equal(t, when+": the number of servers", len(r.view.Servers), 3)
-		expect.Equal(t, when+": the seed", r.view.Seed, 7)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			h := &folder{memory: new(memory)}
+			r := openOnHost(t, size, h)
+			press := r.click
+			if size == phone {
+				press = r.tapOn
+			}
+			press(r.more("button/open"))
+			expect.Equal(t, "an empty folder: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogOpen))
+			expect.Contains(t, "an empty folder: the help text", r.node("files/help").Label, "no scenario file in /home/me")
+			checkLayout(t, r)
+			press("dialog/close")
+			h.names = []string{"new.txt", "gone.txt"}
+			for range 200 { // more than the dialog has room for
+				h.names = append(h.names, "old.txt")
+			}
+			h.files = map[string]File{"new.txt": {Name: "new.txt", Text: "servers 3\nseed 7\n"}, "gone.txt": {Name: "gone.txt", Err: errors.New("no such file")}}
+			r.tick(1)
+			press(r.more("button/open"))
+			r.tick(1)
+			checkLayout(t, r)
+			press("file/1")
+			expect.Equal(t, "a missing file: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
+			expect.Contains(t, "a missing file: the dialog's title", r.message.Title, "gone.txt")
+			expect.Contains(t, "a missing file: the dialog's text", r.message.Text, "no such file")
+			press("dialog/close")
+			r.tick(1)
+			press(r.more("button/open"))
+			r.tick(1)
+			press("file/0")
+			when := "after opening new.txt"
+			expect.Equal(t, when+": the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
+			expect.Equal(t, when+": the run's name", r.name, "new.txt")
+			expect.Equal(t, when+": the number of servers", len(r.view.Servers), 3)
+			expect.Equal(t, when+": the seed", r.view.Seed, 7)
+		})
 	}
 }
 
@@ -103,7 +105,7 @@ func TestOpenAsksTheBrowser(t *testing.T) {
 	r.click(r.more("button/open"))
 	world := r.player.World
 	r.tick(5)
-	expect.Equal(t, "before a file is chosen: requests for the file dialog", h.asked, 1)
+	expect.Equal(t, "before a file is chosen: the number of requests for the browser's file dialog", h.asked, 1)
 	expect.Equal(t, "before a file is chosen: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 	expect.Equal(t, "before a file is chosen: the run is kept", r.player.World == world, true)
 	h.chosen = []File{{Name: "mine.txt", Text: "servers 4\n"}}
@@ -124,10 +126,10 @@ func TestOpenIsBesideSave(t *testing.T) {
 		save, load := r.node(r.more("button/save")).Rect, r.node("button/open").Rect
 		expect.Equal(t, fmt.Sprintf("size %v: the top of Save, compared with Open", size), save.Y, load.Y)
 		if load.X < save.X+save.W || load.X > save.X+save.W+10 {
-			t.Errorf("size %v: Open is at %v, want it just right of Save at %v", size, load, save)
+			t.Errorf("size %v: the gap from Save's right edge to Open is %v points, want 0 to 10", size, load.X-save.X-save.W)
 		}
 		if i := slices.IndexFunc(commands, func(c Command) bool { return c.ID == "open" }); commands[i-1].ID != "save" {
-			t.Errorf("size %v: the command before open is %s, want save", size, commands[i-1].ID)
+			t.Errorf("in the list of commands, \"open\" follows %q, want \"save\"", commands[i-1].ID)
 		}
 	}
 }

@@ -43,7 +43,7 @@ func afterOverwrite(t *testing.T, size draw.Point, bursts int) *rig {
 func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 900, Y: 640}} {
 		for _, bursts := range []int{1, 3, 8} {
-			t.Run(fmt.Sprint(size, " bursts ", bursts), func(t *testing.T) {
+			t.Run(fmt.Sprint("size ", size, ", ", bursts, " bursts of Appends"), func(t *testing.T) {
 				r := afterOverwrite(t, size, bursts)
 				r.player.Playing = true
 				r.tick(TicksPerSecond / 2)
@@ -90,7 +90,7 @@ func TestALessonShowsTheSameOverwritesOnAPhone(t *testing.T) {
 			}
 			want := slices.DeleteFunc(large.overwrittenNodes(), isScrolledAway)
 			if got := small.overwrittenNodes(); !slices.Equal(got, want) {
-				t.Errorf("%s, %s: a phone shows %q, want %q", file.Name, step, got, want)
+				t.Errorf("%s, %s: a phone shows the overwritten entries %q, want %q as on a laptop", file.Name, step, got, want)
 			}
 		}
 		for i := range large.guide.Stops() {
@@ -128,36 +128,40 @@ func TestALostDiskBringsBackNoOverwrittenEntry(t *testing.T) {
 
 func TestAnOverwrittenEntryIsDrawnAtFullSizeBelowTheRepairedLogs(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 900, Y: 640}, {X: 1920, Y: 1080}} {
-		check := func(r *rig, place, equal, label string, want ...string) {
-			old, cell, other := r.node("overwritten/"+place).Rect, r.node("cell/"+place).Rect, r.node("cell/"+equal).Rect
-			got := r.textsIn(old)
-			for i := range got {
-				got[i] = strings.TrimPrefix(got[i], "term ")
-			}
-			slices.Sort(got)
-			if !slices.Equal(got, want) {
-				t.Errorf("size %v: the overwritten entry %s shows %q, want %q", size, place, got, want)
-			}
-			when := fmt.Sprintf("size %v, the overwritten entry %s", size, place)
-			expect.Equal(t, when+": its left edge", old.X, cell.X)
-			expect.Equal(t, when+": its width", old.W, cell.W)
-			expect.Equal(t, when+": its height", old.H, cell.H)
-			if old.Y <= r.node("log/5").Rect.Y {
-				t.Errorf("%s: its top: got %v, want more than %v", when, old.Y, r.node("log/5").Rect.Y)
-			}
-			if got, want := r.textsIn(cell), r.textsIn(other); !slices.Equal(got, want) {
-				t.Errorf("size %v: the cell %s shows %q, want %q", size, place, got, want)
-			}
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			check := func(r *rig, place, equal, label string, want ...string) {
+				t.Helper()
+				old, cell, other := r.node("overwritten/"+place).Rect, r.node("cell/"+place).Rect, r.node("cell/"+equal).Rect
+				got := r.textsIn(old)
+				for i := range got {
+					got[i] = strings.TrimPrefix(got[i], "term ")
+				}
+				slices.Sort(got)
+				if !slices.Equal(got, want) {
+					t.Errorf("the overwritten entry %s (server/index) shows %q, want its term and command %q", place, got, want)
+				}
+				when := fmt.Sprintf("the overwritten entry %s (server/index), compared with its replacement", place)
+				expect.Equal(t, when+": its left edge", old.X, cell.X)
+				expect.Equal(t, when+": its width", old.W, cell.W)
+				expect.Equal(t, when+": its height", old.H, cell.H)
+				if old.Y <= r.node("log/5").Rect.Y {
+					t.Errorf("the overwritten entry %s (server/index) is at y=%v, want it below the last log at y=%v", place, old.Y, r.node("log/5").Rect.Y)
+				}
+				if got, want := r.textsIn(cell), r.textsIn(other); !slices.Equal(got, want) {
+					t.Errorf("the repaired cell %s (server/index) shows %q, want %q like the cell %s", place, got, want, equal)
+				}
 
-			written := strings.Join(r.textsIn(r.areas.Logs), "|")
-			if !regexp.MustCompile(label).MatchString(written) || !strings.Contains(written, "removed here") {
-				t.Errorf("size %v: the logs say %q, want %q and the legend of the corner", size, written, label)
+				written := strings.Join(r.textsIn(r.areas.Logs), "|")
+				if !regexp.MustCompile(label).MatchString(written) {
+					t.Errorf("the logs say %q, want a label for the overwritten entry that matches `%s`", written, label)
+				}
+				expect.Contains(t, "the logs' texts, including the legend", written, "removed here")
 			}
-		}
-		const labelOfF = `S4 and S5 had|S4, S5\|[^|]*C1 retried` // only the retry may shorten it
-		check(afterOverwrite(t, size, 1), "4/7", "1/7", labelOfF, "1", "F")
-		check(afterOverwrite(t, size, 3), "5/7", "1/7", labelOfF, "1", "F")
-		check(lessonStop(t, size, "lesson-6", 5), "2/2", "5/2", "S2 and S3 had", "2", "v=a")
+			const labelOfF = `S4 and S5 had|S4, S5\|[^|]*C1 retried` // only the retry may shorten it
+			check(afterOverwrite(t, size, 1), "4/7", "1/7", labelOfF, "1", "F")
+			check(afterOverwrite(t, size, 3), "5/7", "1/7", labelOfF, "1", "F")
+			check(lessonStop(t, size, "lesson-6", 5), "2/2", "5/2", "S2 and S3 had", "2", "v=a")
+		})
 	}
 }
 
@@ -181,7 +185,7 @@ func TestAnOverwrittenEntryIsStruckSlidesDownAndIsThenReplaced(t *testing.T) {
 	place := r.node("cell/4/7").Rect
 	r.stepToOverwrite()
 	if len(r.server(4).Overwriting) != 1 {
-		t.Fatalf("S4 is overwriting %v, want F", r.server(4).Overwriting)
+		t.Fatalf("S4 is overwriting %+v, want one entry, F", r.server(4).Overwriting)
 	}
 	row := r.node("overwritten/4/7").Rect
 
@@ -189,7 +193,7 @@ func TestAnOverwrittenEntryIsStruckSlidesDownAndIsThenReplaced(t *testing.T) {
 	for r.logMotion.Tick() {
 		r.perform("100us") // the write ends meanwhile, which must not start the animation again
 		if got := r.node("cell/4/7").Rect; got != place {
-			t.Fatalf("the cell has moved from %v to %v, want it to stay in place", place, got)
+			t.Fatalf("S4's cell 7 has moved from %+v to %+v, want it to stay in place", place, got)
 		}
 		inPlace := r.textsIn(place)
 		step := "on its way"
@@ -234,7 +238,7 @@ func TestTheRowsOfAPhoneShrinkSmoothlyForAnOverwrite(t *testing.T) {
 		last = height
 	}
 	if last == first {
-		t.Errorf("the cells keep the height %v, want them to use the room of the empty row until then", first)
+		t.Errorf("the cells keep their height of %v points, want them to shrink to make room for the overwritten entry's row", first)
 	}
 }
 
@@ -257,7 +261,7 @@ func TestALessonReservesTheRowsThatItsOverwritesNeed(t *testing.T) {
 		}
 		r.followLesson(func() {}, countRows)
 		if reserved != needed {
-			t.Errorf("%s reserves %d rows for overwritten entries, want %d", file.Name, reserved, needed)
+			t.Errorf("%s reserves %d rows for overwritten entries, want %d, the most that it shows at once", file.Name, reserved, needed)
 		}
 	}
 }
@@ -279,7 +283,7 @@ at 10ms timeout s1
 	r.endGlide()
 	isInRow := func(id string) bool { return r.node(id).Rect.Y > r.node("cell/5/2").Rect.Y+r.logs.Grid().CellHeight }
 	if isInRow("overwritten/2/2") == isInRow("overwritten/3/2") {
-		t.Fatalf("got the nodes %v and %v, want exactly one in the row", r.node("overwritten/2/2"), r.node("overwritten/3/2"))
+		t.Fatalf("the overwritten entries at index 2 are in the row below the logs: S2's %v, S3's %v; want exactly one there", isInRow("overwritten/2/2"), isInRow("overwritten/3/2"))
 	}
 
 	places := r.places()
@@ -287,16 +291,18 @@ at 10ms timeout s1
 		r.click("cell/" + place)
 		if isInRow("overwritten/" + place) {
 			if r.tree.Find(cards.OverwrittenID) != nil {
-				t.Errorf("the card of %s links to the overwritten entry, want no link when a row shows it", place)
+				t.Errorf("the card of cell/%s links to the overwritten entry, want no link when a row shows it", place)
 			}
 			continue
 		}
 		r.click(cards.OverwrittenID)
-		if _, overwritten := r.card.entry.Find(r.view); !overwritten || !isInRow("overwritten/"+place) {
-			t.Errorf("the link of %s opens %+v, want the overwritten entry, and a row for it", place, r.card.entry)
+		when := "after following the link on the card of cell/" + place
+		if _, overwritten := r.card.entry.Find(r.view); !overwritten {
+			t.Errorf("%s: the card shows %+v, want the overwritten entry", when, r.card.entry)
 		}
-		expect.Equal(t, place+": the overwritten entry has a frame", r.isFramed("overwritten/"+place), true)
-		expect.Equal(t, place+": its successor has a frame", r.isFramed("cell/"+place), false)
+		expect.Equal(t, when+": the overwritten entry is in the row below the logs", isInRow("overwritten/"+place), true)
+		expect.Equal(t, when+": the overwritten entry has a frame", r.isFramed("overwritten/"+place), true)
+		expect.Equal(t, when+": its successor has a frame", r.isFramed("cell/"+place), false)
 		r.checkEntryCard("overwritten/"+place, places)
 	}
 }
@@ -315,37 +321,39 @@ func TestTwoFuturesShowTheEntryThatWillBeOverwritten(t *testing.T) {
 			t.Errorf("%s shows %q, want F", id, got)
 		}
 	}
-	if a, b := r.node("pair/A/cell/5/7").Rect, r.node("pair/B/cell/5/7").Rect; a.Y != b.Y || a.H != b.H {
-		t.Errorf("the rows of S5 are at %v and %v, want them aligned", a, b)
-	}
+	a, b := r.node("pair/A/cell/5/7").Rect, r.node("pair/B/cell/5/7").Rect
+	expect.Equal(t, "the y of S5's row in future B, which should match future A", b.Y, a.Y)
+	expect.Equal(t, "the height of S5's row in future B, which should match future A", b.H, a.H)
 }
 
 func TestTheRowNamesTheRetryAsSoonAsItIsCommitted(t *testing.T) {
 	outcome := regexp.MustCompile(`(C\d retried: )?now entry \d+`)
 	for seed := range uint64(slow.Count(3, 18)) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		r, _ := afterPartition(t, []draw.Point{laptop, handset, {X: 360, Y: 640}}[seed%3])
-		lost := facts.CommandOf(r.server(4).Raft.Entry(7))
-		r.perform(fmt.Sprint(1000+random.IntN(2000), "ms"), "heal")
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 0))
+			r, _ := afterPartition(t, []draw.Point{laptop, handset, {X: 360, Y: 640}}[seed%3])
+			lost := facts.CommandOf(r.server(4).Raft.Entry(7))
+			r.perform(fmt.Sprint(1000+random.IntN(2000), "ms"), "heal")
 
-		var want string
-		for range 40 {
-			r.perform("25ms")
-			r.endGlide()
-			for _, e := range r.view.Leader().Raft.Log {
-				isRetry := facts.CommandOf(&e).Op == lost.Op && r.view.Ledger.CommittedTerm(e.Index) == e.Term
-				if isRetry && want == "" && r.overwrittenNodes() != nil {
-					want = fmt.Sprint("C1 retried: now entry ", e.Index)
+			var want string
+			for range 40 {
+				r.perform("25ms")
+				r.endGlide()
+				for _, e := range r.view.Leader().Raft.Log {
+					isRetry := facts.CommandOf(&e).Op == lost.Op && r.view.Ledger.CommittedTerm(e.Index) == e.Term
+					if isRetry && want == "" && r.overwrittenNodes() != nil {
+						want = fmt.Sprint("C1 retried: now entry ", e.Index)
+					}
+				}
+				if got := outcome.FindString(strings.Join(r.textsIn(r.areas.Logs), "\n")); got != want {
+					t.Fatalf("at %v: the overwritten entry's note about the retry is %q, want %q", r.view.Now, got, want)
 				}
 			}
-			if got := outcome.FindString(strings.Join(r.textsIn(r.areas.Logs), "\n")); got != want {
-				t.Fatalf("seed %d at %v: the row ends with %q, want %q", seed, r.view.Now, got, want)
+			if want == "" {
+				t.Error("a second after Heal, want the retry committed and the overwritten entry shown, but that never happens")
 			}
-		}
-		if want == "" {
-			t.Errorf("seed %d: a second after Heal, want the retry committed and the overwritten entry shown, but that never happens", seed)
-		}
-		r.checkText("after the retry")
+			r.checkText("after the retry")
+		})
 	}
 }
 
