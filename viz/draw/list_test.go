@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -9,28 +10,29 @@ import (
 func TestFadeAndMixInterpolateAndClamp(t *testing.T) {
 	a, b := Color(0x00ff0080), Color(0xff00ffff)
 	for name, c := range map[string]struct{ got, want Color }{
-		"Fade(0.5)":             {RGB(0x102030).Fade(0.5), 0x10203080},
-		"Fade(7)":               {RGB(0x102030).Fade(7), 0x102030ff},
-		"a.Mix(b, 0)":           {a.Mix(b, 0), a},
-		"a.Mix(b, 1)":           {a.Mix(b, 1), b},
-		"a.Mix(b, -3)":          {a.Mix(b, -3), a},
-		"black.Mix(white, 0.5)": {RGB(0).Mix(RGB(0xffffff), 0.5), 0x808080ff},
+		"RGB(0x102030).Fade(0.5)":               {RGB(0x102030).Fade(0.5), 0x10203080},
+		"RGB(0x102030).Fade(7)":                 {RGB(0x102030).Fade(7), 0x102030ff},
+		"Color(0x00ff0080).Mix(0xff00ffff, 0)":  {a.Mix(b, 0), a},
+		"Color(0x00ff0080).Mix(0xff00ffff, 1)":  {a.Mix(b, 1), b},
+		"Color(0x00ff0080).Mix(0xff00ffff, -3)": {a.Mix(b, -3), a},
+		"black.Mix(white, 0.5)":                 {RGB(0).Mix(RGB(0xffffff), 0.5), 0x808080ff},
 	} {
 		if c.got != c.want {
-			t.Errorf("%s = %08x, want %08x", name, uint32(c.got), uint32(c.want))
+			t.Errorf("%s = RGBA %08x, want %08x", name, uint32(c.got), uint32(c.want))
 		}
 	}
 }
 
 func TestRectContainsInsetAndIntersect(t *testing.T) {
 	r := Rect{10, 10, 20, 10}
-	expect.Equal(t, "contains its top left corner", r.Contains(Point{10, 10}), true)
-	expect.Equal(t, "contains its right edge", r.Contains(Point{30, 15}), false)
-	expect.Equal(t, "contains its bottom edge", r.Contains(Point{15, 20}), false)
-	expect.Equal(t, "Inset(6)", r.Inset(6), Rect{16, 16, 8, 0})
-	expect.Equal(t, "Inset(6) is empty", r.Inset(6).Empty(), true)
-	expect.Equal(t, "the intersection with an overlapping rectangle", r.Intersect(Rect{25, 0, 100, 15}), Rect{25, 10, 5, 5})
-	expect.Equal(t, "the intersection with a touching rectangle", r.Intersect(Rect{30, 0, 5, 50}), Rect{})
+	name := fmt.Sprintf("Rect%+v", r)
+	expect.Equal(t, name+" contains its top left corner (10, 10)", r.Contains(Point{10, 10}), true)
+	expect.Equal(t, name+" contains (30, 15) on its right edge", r.Contains(Point{30, 15}), false)
+	expect.Equal(t, name+" contains (15, 20) on its bottom edge", r.Contains(Point{15, 20}), false)
+	expect.Equal(t, name+".Inset(6)", r.Inset(6), Rect{16, 16, 8, 0})
+	expect.Equal(t, name+".Inset(6).Empty()", r.Inset(6).Empty(), true)
+	expect.Equal(t, name+" intersected with the overlapping {X:25 Y:0 W:100 H:15}", r.Intersect(Rect{25, 0, 100, 15}), Rect{25, 10, 5, 5})
+	expect.Equal(t, name+" intersected with the touching {X:30 Y:0 W:5 H:50}", r.Intersect(Rect{30, 0, 5, 50}), Rect{})
 }
 
 func TestEveryIconDrawsWithinItsSquare(t *testing.T) {
@@ -52,14 +54,14 @@ func TestEveryIconDrawsWithinItsSquare(t *testing.T) {
 			}
 			for _, p := range points {
 				if !room.Contains(p) {
-					t.Errorf("icon %d reaches to %v, want it within %v", i, p, room)
+					t.Errorf("icon %d reaches to %+v, want it within %+v", i, p, room)
 				}
 			}
 		}
 	}
 	var l List
 	NoIcon.Draw(&l, Point{}, 20, RGB(1))
-	expect.Equal(t, "commands that NoIcon draws", len(l.Cmds), 0)
+	expect.Len(t, "commands that NoIcon draws", l.Cmds, 0)
 }
 
 func TestListIsReusedWithoutAllocating(t *testing.T) {
@@ -74,7 +76,7 @@ func TestListIsReusedWithoutAllocating(t *testing.T) {
 	}
 	frame()
 	expect.Equal(t, "allocations per frame", testing.AllocsPerRun(50, frame), 0)
-	if got := l.Points(&l.Cmds[1]); len(got) != 10 || got[0] != (Point{5, 1}) {
-		t.Errorf("the star's points are %v, want 10, starting at (5, 1)", got)
+	if got := l.Points(&l.Cmds[1]); expect.Len(t, "the star's points in the reused list", got, 10) {
+		expect.Equal(t, "the star's top point in the reused list", got[0], Point{5, 1})
 	}
 }

@@ -36,7 +36,7 @@ func elements(t *testing.T, s string) (starts []xml.StartElement, text string) {
 			return starts, text
 		}
 		if err != nil {
-			t.Fatalf("not well-formed: %v\n%s", err, s)
+			t.Fatalf("the SVG isn't well-formed XML: %v\n%s", err, s)
 		}
 		switch tok := tok.(type) {
 		case xml.StartElement:
@@ -68,7 +68,7 @@ func TestSVGHoldsEveryCommandInOrder(t *testing.T) {
 	}
 	want := []string{"svg", "rect", "clipPath", "rect", "g", "rect", "circle", "path", "circle", "polyline", "polygon", "text"}
 	if !slices.Equal(names, want) {
-		t.Fatalf("elements %v, want %v", names, want)
+		t.Fatalf("the SVG's elements:\n got %v\nwant %v", names, want)
 	}
 	for _, c := range []struct {
 		i          int
@@ -96,17 +96,19 @@ func TestSVGTextIsAsWideAsInTheEmbeddedFace(t *testing.T) {
 	}
 	es, _ := elements(t, b.String())
 	if len(es) != 2 {
-		t.Fatalf("got the elements %v, want only svg and text on a transparent background", es)
+		t.Fatalf("got %d elements, want only <svg> and <text> on a transparent background:\n%s", len(es), b.String())
 	}
 	w, err := strconv.ParseFloat(attr(es[1], "textLength"), 64)
-	expect.Equal(t, "the error from parsing textLength", err, nil)
-	if w < 59 || w > 61 {
-		t.Errorf("textLength is %v, want 59 to 61", w)
+	if err != nil {
+		t.Errorf("parsing the text's textLength: %v", err)
+	} else if w < 59 || w > 61 {
+		t.Errorf("the textLength of ten digits in 10-point Mono is %v, want 59 to 61", w)
 	}
 	y, err := strconv.ParseFloat(attr(es[1], "y"), 64)
-	expect.Equal(t, "the error from parsing y", err, nil)
-	if y < 23 || y > 24 {
-		t.Errorf("the baseline is at %v, want 23 to 24, half a capital below 20", y)
+	if err != nil {
+		t.Errorf("parsing the text's y: %v", err)
+	} else if y < 23 || y > 24 {
+		t.Errorf("the baseline is at y=%v, want 23 to 24, half a capital's height below the text's middle at y=20", y)
 	}
 }
 
@@ -126,5 +128,5 @@ func TestANearlyFullArcHasTwoParts(t *testing.T) {
 	var b strings.Builder
 	l.Arc(Point{50, 50}, 40, 0, 0.99999, RGB(0), 2)
 	expect.Equal(t, "WriteSVG's error", WriteSVG(&b, &l, 100, 100, 0), nil)
-	expect.Contains(t, "the SVG", b.String(), "M50 10A40 40 0 0 1 84.64 70A40 40 0 1 1 50 10")
+	expect.Contains(t, "the SVG for 99.999% of a circle, which needs two arc (A) commands", b.String(), "M50 10A40 40 0 0 1 84.64 70A40 40 0 1 1 50 10")
 }

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -10,35 +11,37 @@ import (
 	"raftarium/viz/internal/frame/navigation"
 )
 
-func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
+func TestTheTwoFuturesTabAppearsWithTheSecondFuture(t *testing.T) {
 	r := open(t, laptop).lead()
 	cluster := r.node("tab/cluster").Rect
 	expect.Equal(t, "with one future: tab/futures is on screen", r.tree.Find("tab/futures") != nil, false)
 	threeFutures(r)
 	r.node("tab/futures")
-	expect.Equal(t, "the Cluster tab's place with three futures", r.node("tab/cluster").Rect, cluster)
+	expect.Equal(t, "the Cluster tab's rectangle, which new futures must not move", r.node("tab/cluster").Rect, cluster)
 }
 
 // The choices of a question are never under the pointer that has pressed Next.
 func TestNoChoiceAppearsWhereTheNextButtonWas(t *testing.T) {
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
-		r := open(t, size)
-		for i := range slow.OneIn(6, r.library.Lessons) {
-			r.Apply(openFromLibrary{Scenario: &r.library.Lessons[i]})
-			var next draw.Rect
-			for stop := range r.guide.Stops() {
-				r.Apply(navigation.GoToStop(stop))
-				r.settle()
-				for _, n := range r.tree.Nodes {
-					if strings.HasPrefix(n.ID, "choice/") && !n.Rect.Intersect(next).Empty() {
-						t.Errorf("size %v, lesson %v, stop %v: %s at %v overlaps the previous Next at %v, want no overlap", size, i+1, stop+1, n.ID, n.Rect, next)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size)
+			for i := range slow.OneIn(6, r.library.Lessons) {
+				r.Apply(openFromLibrary{Scenario: &r.library.Lessons[i]})
+				var next draw.Rect
+				for stop := range r.guide.Stops() {
+					r.Apply(navigation.GoToStop(stop))
+					r.settle()
+					for _, n := range r.tree.Nodes {
+						if strings.HasPrefix(n.ID, "choice/") && !n.Rect.Intersect(next).Empty() {
+							t.Errorf("lesson %v, stop %v: %s at %+v overlaps the previous Next at %+v, want no overlap, or an extra click would answer the question", i+1, stop+1, n.ID, n.Rect, next)
+						}
+					}
+					if !r.inTurnBasedTask() { // no question follows a task
+						next = r.node("stops/next").Rect
 					}
 				}
-				if !r.inTurnBasedTask() { // no question follows a task
-					next = r.node("stops/next").Rect
-				}
 			}
-		}
+		})
 	}
 }
 
@@ -69,5 +72,5 @@ func TestANewLessonClosesTheDrawer(t *testing.T) {
 	lesson := libraryFile(t, "lesson-6")
 	r.Apply(Open{lesson.File(), lesson.Text})
 	r.settle()
-	r.node("logs")
+	expect.Equal(t, "after opening a lesson from under More: the logs are on screen", r.Tree().Find("logs") != nil, true)
 }

@@ -44,17 +44,21 @@ func TestPartitionFireHealOverwritesAnEntryAndAppliesItOnce(t *testing.T) {
 			if runs++; two {
 				overlaps++
 			}
+			when := fmt.Sprintf("seed %d, Fire also before Partition: %v", seed, firesFirst)
 			s := r.server(old)
 			if s.Raft.Last() != s.Raft.Commit+1 {
-				t.Errorf("Fire before Partition %v, seed %d: the old leader has %d entries, %d committed; want exactly one uncommitted", firesFirst, seed, s.Raft.Last(), s.Raft.Commit)
+				t.Errorf("%s: before Heal, the old leader has %d entries, %d committed; want exactly one uncommitted", when, s.Raft.Last(), s.Raft.Commit)
 			}
 			r.Apply(script.Heal{})
 			r.Pass(time.Second)
 			s = r.server(old)
+			if len(s.KV.Keys) == 0 {
+				t.Fatalf("%s: after Heal, the old leader's store is empty, want the key x", when)
+			}
 			value := strings.Split(string(s.KV.Keys[0].Value), "")
 			slices.Sort(value)
-			expect.Equal(t, fmt.Sprintf("Fire before Partition %v, seed %v: the sorted letters of x", firesFirst, seed), strings.Join(value, ""), letters)
-			expect.Len(t, fmt.Sprintf("Fire before Partition %v, seed %v: overwritten entries", firesFirst, seed), s.Overwritten, 1)
+			expect.Equal(t, when+": after Heal, the sorted letters of the old leader's x", strings.Join(value, ""), letters)
+			expect.Len(t, when+": after Heal, the old leader's overwritten entries", s.Overwritten, 1)
 		}
 	}
 	if overlaps < runs/2 {
@@ -65,31 +69,34 @@ func TestPartitionFireHealOverwritesAnEntryAndAppliesItOnce(t *testing.T) {
 func TestPartitionCutsOffAMinorityOfAnyCluster(t *testing.T) {
 	for _, n := range []int{2, 3, 4, 9, 25} {
 		for _, elected := range []bool{false, true} {
-			r := clusterOf(t, n, 42)
-			if elected {
-				r.lead()
-			}
-			a := partition(r.model).(script.Partition)
-			servers := max((n-1)/2, 1)
-			small := a.Groups[0]
-			if len(small) != servers+1 {
-				t.Fatalf("leader elected %v, %v servers, %v: the minority's servers and clients: got %v, want %v", elected, n, a, len(small), servers+1)
-			}
-			if small[servers].Client == 0 {
-				t.Fatalf("leader elected %v, %v servers, %v: the minority has no client, want one", elected, n, a)
-			}
-			if len(a.Groups[1]) != n-servers+r.view.Active-1 {
-				t.Fatalf("leader elected %v, %v servers, %v: the majority's servers and clients: got %v, want %v", elected, n, a, len(a.Groups[1]), n-servers+r.view.Active-1)
-			}
-			if elected && !slices.Contains(small, script.Endpoint{Server: r.leader()}) {
-				t.Fatalf("leader elected %v, %v servers, %v: the minority lacks the leader, %v", elected, n, a, r.leader())
-			}
-			r.Apply(a)
-			r.wantActions(a.String())
+			t.Run(fmt.Sprintf("%d servers, elected=%v", n, elected), func(t *testing.T) {
+				r := clusterOf(t, n, 42)
+				if elected {
+					r.lead()
+				}
+				a := partition(r.model).(script.Partition)
+				servers := max((n-1)/2, 1)
+				small := a.Groups[0]
+				if len(small) != servers+1 {
+					t.Fatalf("%q: the minority has %d members, want %d servers and one client", a, len(small), servers)
+				}
+				if small[servers].Client == 0 {
+					t.Fatalf("%q: the minority has no client, want one", a)
+				}
+				if len(a.Groups[1]) != n-servers+r.view.Active-1 {
+					t.Fatalf("%q: the majority has %d members, want the other %d servers and clients", a, len(a.Groups[1]), n-servers+r.view.Active-1)
+				}
+				if elected && !slices.Contains(small, script.Endpoint{Server: r.leader()}) {
+					t.Fatalf("%q: the minority lacks the leader, %v", a, r.leader())
+				}
+				r.Apply(a)
+				r.wantActions(a.String())
+			})
 		}
 	}
-	if _, ok := partition(clusterOf(t, 1, 42).model).(widget.Say); !ok {
-		t.Error("Partition with a single server gives no toast, want a widget.Say that refuses it")
+	got := partition(clusterOf(t, 1, 42).model)
+	if _, ok := got.(widget.Say); !ok {
+		t.Errorf("Partition with a single server gives the intent %#v, want a widget.Say that refuses it", got)
 	}
 }
 

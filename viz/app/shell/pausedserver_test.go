@@ -13,7 +13,7 @@ func TestAPausedServerHasAResumeButton(t *testing.T) {
 	r.click("resume/2")
 	r.wantActions("pause s2", "resume s2")
 	if r.tree.Find("resume/2") != nil {
-		t.Error("the button stays after the server has resumed, want it gone")
+		t.Error("the Resume button stays after S2 has resumed, want it gone")
 	}
 }
 
@@ -29,9 +29,9 @@ func TestTheCaptionSuggestsResumeAfterAPause(t *testing.T) {
 
 	want := "Resume " + strings.ToUpper(id.String()) + "."
 	if got := r.currentCaption().Text; !strings.HasSuffix(got, want) {
-		t.Errorf("got the caption %q, want it to end with %q", got, want)
+		t.Errorf("1s after pausing the leader: got the caption %q, want it to end with %q", got, want)
 	}
 	if got := r.proposedNode(r.currentCaption()); got != scene.ResumeID(id) {
-		t.Errorf("got the highlighted button %q, want %q", got, scene.ResumeID(id))
+		t.Errorf("1s after pausing the leader: got the highlighted button %q, want %q", got, scene.ResumeID(id))
 	}
 }

@@ -28,12 +28,12 @@ func TestAPhoneShowsTheTermInTheFirstCellOfEachTerm(t *testing.T) {
 			before := server.Raft.Entry(e.Index - 1)
 			startsRun := before == nil || before.Term != e.Term || float32(before.Index) <= r.logs.Grid().First
 			if startsRun && !slices.Contains(texts, term) && !slices.Contains(texts, "term "+term) {
-				r.t.Errorf("%s begins term %s, but shows only %q, want the term too", cell.ID, term, texts)
+				r.t.Errorf("%s: %s begins term %s, but shows only %q, want the term too", r.where(), cell.ID, term, texts)
 			}
 			isLetter := func(s string) bool { return len(s) == 1 && s >= "A" && s <= "Z" }
 			isLow := cell.Rect.H < 32
 			if isLow && len(texts) == 2 && isLetter(texts[0]) && texts[1] == term {
-				r.t.Errorf("%s reads %q, like the name of a client; want no bare term beside the letter", cell.ID, texts)
+				r.t.Errorf("%s: %s reads %q, like the name of a client; want no bare term beside the letter", r.where(), cell.ID, texts)
 			}
 		}
 	})
@@ -49,31 +49,32 @@ func TestAPhoneSaysWhatADashedCellMeans(t *testing.T) {
 		explained := slices.Contains(texts, "not known to be committed")
 		namesViolation := r.tree.Find("logs/violation") != nil // in the place of the legend
 		if hasDashes && !explained && !namesViolation {
-			r.t.Errorf("at %v, the logs in %v have dashed cells, but no legend", r.view.Now.Duration(), r.areas.Logs)
+			r.t.Errorf("%s: the logs have dashed cells and say %q, want the legend \"not known to be committed\"", r.where(), texts)
 		}
 	})
 }
 
 func TestOnAPhoneTheWelcomeOfferCoversNothingAndMovesNoServer(t *testing.T) {
 	for _, size := range []draw.Point{handset, phone, {X: 360, Y: 640}, {X: 320, Y: 568}, {X: 664, Y: 390}} {
-		r := open(t, size).lead()
-		strip, stage := r.areas.Welcome, r.areas.Stage
-		if size == handset && strip.H < ui.TouchLeast {
-			t.Errorf("size %v: the offer is %v high, want %v", size, strip.H, ui.TouchLeast)
-		}
-		for _, other := range []draw.Rect{r.areas.Headline, stage, r.areas.Logs, r.areas.Bar} {
-			expect.Equal(t, fmt.Sprintf("size %v: the offer of the introduction is missing", size), strip.Empty(), false)
-			if !strip.Intersect(other).Empty() {
-				t.Errorf("size %v: the offer at %v covers %v, want no overlap", size, strip, other)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size).lead()
+			strip, stage := r.areas.Welcome, r.areas.Stage
+			if size == handset && strip.H < ui.TouchLeast {
+				t.Errorf("the offer is %v points high, want at least %v for a finger", strip.H, ui.TouchLeast)
 			}
-		}
-		r.node("logs/5")
-		checkLayout(t, r)
+			expect.Equal(t, "the offer is on screen", !strip.Empty(), true)
+			for name, other := range map[string]draw.Rect{"headline": r.areas.Headline, "cluster": stage, "logs": r.areas.Logs, "bar": r.areas.Bar} {
+				if !strip.Intersect(other).Empty() {
+					t.Errorf("the offer at %+v covers the %s at %+v, want no overlap", strip, name, other)
+				}
+			}
+			r.node("logs/5")
+			checkLayout(t, r)
 
-		r.tapOn("button/fire")
-		if r.areas.Stage != stage || !r.areas.Welcome.Empty() {
-			t.Errorf("size %v: after an action, the cluster is at %v and the offer at %v, want %v and none", size, r.areas.Stage, r.areas.Welcome, stage)
-		}
+			r.tapOn("button/fire")
+			expect.Equal(t, "the cluster's area, which Fire must not change", r.areas.Stage, stage)
+			expect.Equal(t, "after Fire: the offer is on screen", !r.areas.Welcome.Empty(), false)
+		})
 	}
 }
 
@@ -88,9 +89,7 @@ func TestOnAPhoneATickMarksEachFinishedClient(t *testing.T) {
 			marked := slices.Contains(r.textsIn(card), "done") || slices.ContainsFunc(r.list.Cmds, func(c draw.Cmd) bool {
 				return c.Op == draw.OpLine && c.Stroke == r.Theme().OK && card.Contains(r.list.Points(&c)[1])
 			})
-			if marked == client.Busy {
-				t.Errorf("after %s, %v is busy: %v, and marked as finished: %v; want exactly one of the two", id, client.ID, client.Busy, marked)
-			}
+			expect.Equal(t, fmt.Sprintf("1.5s after %s: C%d (busy: %v) is marked as finished", id, client.ID, client.Busy), marked, !client.Busy)
 		}
 	}
 }

@@ -37,23 +37,25 @@ func (r *rig) chipNames() string {
 
 func TestNoFrameBetweenTwoStopsShowsTheEarlierNote(t *testing.T) {
 	for lesson := 1; lesson <= slow.Count(2, 14); lesson++ {
-		r := lessonAt(t, lesson, 1)
-		r.Apply(setSpeed{playback.Fastest})
-		stops := r.guide.Stops()
-		for i, stop := range stops[:len(stops)-1] {
-			if stop.Ask != nil {
-				continue
-			}
-			r.Apply(navigation.GoToStop(i))
-			r.settle()
-			r.Apply(navigation.Next{})
-			for r.guide.PlaysToStop() || r.Arriving() {
-				if c := r.guide.Caption(); r.guide.PlaysToStop() && c.Text == stop.Text {
-					t.Fatalf("lesson %d shows %q at %v, want that note gone after Next", lesson, c.Text, r.view.Now)
+		t.Run(fmt.Sprint("lesson ", lesson), func(t *testing.T) {
+			r := lessonAt(t, lesson, 1)
+			r.Apply(setSpeed{playback.Fastest})
+			stops := r.guide.Stops()
+			for i, stop := range stops[:len(stops)-1] {
+				if stop.Ask != nil {
+					continue
 				}
-				r.Update(Tick{Size: laptop})
+				r.Apply(navigation.GoToStop(i))
+				r.settle()
+				r.Apply(navigation.Next{})
+				for r.guide.PlaysToStop() || r.Arriving() {
+					if c := r.guide.Caption(); r.guide.PlaysToStop() && c.Text == stop.Text {
+						t.Fatalf("at %v, the caption is still step %d's note %q, want it gone after Next", r.view.Now, i+1, c.Text)
+					}
+					r.Update(Tick{Size: laptop})
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -70,7 +72,7 @@ func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
 		r.goTo(netsim.Time(at.after))
 		r.settle()
 		c := r.head.in.Card
-		when := fmt.Sprintf("at %v", at.after)
+		when := fmt.Sprintf("lesson 6 at %v", at.after)
 		expect.Equal(t, when+": the headline", c.Text, at.text)
 		expect.Equal(t, when+": the headline is marked as stale", c.Stale, true)
 		expect.Equal(t, when+": the headline's subject", c.Subject, (scene.Subject{}))
@@ -84,9 +86,9 @@ func TestATaskStaysVisibleWhileTimePasses(t *testing.T) {
 	r.must(r.Pass(100 * time.Millisecond))
 	r.settle()
 	c := r.guide.Caption()
-	expect.Equal(t, "the kind of caption", c.Kind, guide.Task)
-	expect.Equal(t, "the headline", r.head.in.Text, task)
-	expect.Equal(t, "the marked index", r.markedSubject().Index, 12)
+	expect.Equal(t, fmt.Sprintf("100ms into the attempt: the caption %q is a task", c.Text), c.Kind == guide.Task, true)
+	expect.Equal(t, "100ms into the attempt: the headline", r.head.in.Text, task)
+	expect.Equal(t, "100ms into the attempt: the log index that the task marks", r.markedSubject().Index, 12)
 }
 
 func TestALessonsNoteMarksItsServersAndEntry(t *testing.T) {
@@ -102,9 +104,11 @@ func TestALessonsNoteMarksItsServersAndEntry(t *testing.T) {
 		{4, 7, "S1 S4 S5", scene.Subject{Server: 1}},                 // the overwrite is old now
 		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                       // an open question
 	} {
-		r := lessonAt(t, c.lesson, c.step)
-		expect.Equal(t, fmt.Sprintf("lesson %v, step %v: the chips", c.lesson, c.step), r.chipNames(), c.chips)
-		expect.Equal(t, fmt.Sprintf("lesson %v, step %v: the subject", c.lesson, c.step), r.markedSubject(), c.subject)
+		t.Run(fmt.Sprintf("lesson %d step %d", c.lesson, c.step), func(t *testing.T) {
+			r := lessonAt(t, c.lesson, c.step)
+			expect.Equal(t, fmt.Sprintf("the highlighted names in %q", r.head.in.Text), r.chipNames(), c.chips)
+			expect.Equal(t, fmt.Sprintf("the server and entry marked for %q", r.head.in.Text), r.markedSubject(), c.subject)
+		})
 	}
 }
 
@@ -112,7 +116,7 @@ func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
 	for lesson := 1; lesson <= 14; lesson += slow.Count(3, 1) {
 		label := lessonAt(t, lesson, 1).node(rulesID).Label
 		if label != "Raft of the paper" && label != "Basic Raft" {
-			t.Errorf("lesson %d has the label %q, want Raft of the paper or Basic Raft", lesson, label)
+			t.Errorf("lesson %d calls its rules %q, want \"Raft of the paper\" or \"Basic Raft\"", lesson, label)
 		}
 	}
 }
@@ -120,22 +124,24 @@ func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
 func TestAnOverwriteWarningNamesItsEntryIfAnotherIndexIsFramed(t *testing.T) {
 	r := lessonAt(t, 6, 9)
 	texts := strings.Join(r.textsIn(r.areas.Whole), " ")
-	expect.Equal(t, "the framed index", r.markedSubject().Index, 3)
-	expect.Contains(t, "the screen", texts, "entry 2 will be overwritten")
+	expect.Equal(t, "lesson 6, step 9: the framed index", r.markedSubject().Index, 3)
+	expect.Contains(t, "lesson 6, step 9: the screen", texts, "entry 2 will be overwritten")
 }
 
 func TestTheUsersOwnCellKeepsItsLetterAfterTwoBursts(t *testing.T) {
 	for _, size := range []draw.Point{laptop, {X: 1440, Y: 900}, {X: 1920, Y: 1080}} {
-		r := open(t, size).lead()
-		r.perform("put c1 name Alice", "300ms")
-		for range 2 {
-			r.Apply(widget.Command("fire"))
-			r.perform("500ms")
-		}
-		r.settle()
-		cell := r.node("cell/1/2")
-		texts := strings.Join(r.textsIn(cell.Rect), " ")
-		expect.Contains(t, fmt.Sprintf("size %v: the cell's description", size), cell.Value, "Alice")
-		expect.Contains(t, fmt.Sprintf("size %v: the cell's text", size), texts, "A")
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size).lead()
+			r.perform("put c1 name Alice", "300ms")
+			for range 2 {
+				r.Apply(widget.Command("fire"))
+				r.perform("500ms")
+			}
+			r.settle()
+			cell := r.node("cell/1/2")
+			texts := strings.Join(r.textsIn(cell.Rect), " ")
+			expect.Contains(t, "the description of the Put's cell", cell.Value, "Alice")
+			expect.Contains(t, "the text drawn in the Put's cell", texts, "A")
+		})
 	}
 }

@@ -38,7 +38,7 @@ func (r *rig) checkProposal(when string) {
 		}
 	}
 	if r.head.proposedID != "" && !r.presenting && r.tree.Find(r.head.proposedID) == nil {
-		r.t.Errorf("%s: the highlighted control %s for %q does not exist", when, r.head.proposedID, text)
+		r.t.Errorf("%s: the control %s is missing, want it on screen because the caption %q highlights it", when, r.head.proposedID, text)
 	}
 }
 
@@ -47,7 +47,7 @@ func inEachModeAndSize(t *testing.T, test func(t *testing.T, size draw.Point, en
 	modes := map[string]presentation{"stage": {}, "presentation": {presenting: true}, "embed": {presenting: true, embedded: true}}
 	for name, mode := range modes {
 		for _, size := range slow.OneIn(5, []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 320, Y: 568}, {X: 844, Y: 390}}) {
-			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
+			t.Run(fmt.Sprint(name, " at size ", size), func(t *testing.T) {
 				test(t, size, func(r *rig) {
 					r.presentation = mode
 					r.usesTouch = window.Narrow(size)
@@ -78,7 +78,7 @@ func TestEachProposedControlExists(t *testing.T) {
 				r.player.Playing = true
 				r.must(r.actLine(line))
 				for range 3 {
-					r.checkProposal(story)
+					r.checkProposal(fmt.Sprintf("at %v, after %q in %q", r.view.Now, line, story))
 					proposed[r.currentCaption().Next] = true
 					r.must(r.Pass(time.Second))
 				}
@@ -86,7 +86,7 @@ func TestEachProposedControlExists(t *testing.T) {
 		}
 		for _, step := range []voice.Step{voice.Heal, voice.Restart, voice.RepairNetwork, voice.FreeDisks} {
 			if !proposed[step] {
-				t.Errorf("no story's caption proposes %s, want at least one", nameOf(step))
+				t.Errorf("no caption proposes %s, want at least one in the runs %q", nameOf(step), stories)
 			}
 		}
 	})
@@ -97,11 +97,11 @@ func TestTheControlProposedForReturningToALessonExists(t *testing.T) {
 		r := openTask(t, size, "open=timed-4")
 		enter(r)
 		r.mustDo("timeout s2")
-		r.checkProposal("in an attempt")
+		r.checkProposal("after a timeout in the task")
 		r.Apply(navigation.Previous{})
-		r.checkProposal("after an attempt")
+		r.checkProposal("after leaving the task with Previous")
 		r.Apply(navigation.GoToStop(0))
 		r.mustDo("isolate s2")
-		r.checkProposal("in an experiment")
+		r.checkProposal("after isolating S2 at the first stop")
 	})
 }

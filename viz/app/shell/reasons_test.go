@@ -16,7 +16,7 @@ import (
 )
 
 // The menu of a server without a running election timer offers no timeout.
-func TestTimeoutNeedsARunningTimer(t *testing.T) {
+func TestOnlyAFollowersMenuOffersATimeout(t *testing.T) {
 	r := open(t, wide).lead()
 	for i := range r.view.Servers {
 		v := &r.view.Servers[i]
@@ -29,22 +29,22 @@ func TestTimeoutNeedsARunningTimer(t *testing.T) {
 				}
 			}
 		}
-		if offered == (v.ID == r.leader()) {
-			t.Errorf("%s's menu, while %s leads, offers a timeout: %v; want one for followers only", words.Name(v.ID), words.Name(r.leader()), offered)
-		}
+		expect.Equal(t, fmt.Sprintf("%s's menu offers a timeout while %s leads", words.Name(v.ID), words.Name(r.leader())), offered, v.ID != r.leader())
 	}
 }
 
 // The card of a violation shows its meaning and the logs at every window size.
 func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 	for _, size := range append([]draw.Point{wide}, phones...) {
-		r := open(t, size).lead()
-		violated(r)
-		r.tick(2)
-		r.find("violation/more", scene.Defence(r.player.Violation().Property))
-		r.node("logs")
-		r.click("violation/close")
-		expect.Equal(t, fmt.Sprintf("size %v, after Close: the violation's card is on screen", size), r.tree.Find("violation") != nil, false)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size).lead()
+			violated(r)
+			r.tick(2)
+			r.find("violation/more", scene.Defence(r.player.Violation().Property))
+			r.node("logs")
+			r.click("violation/close")
+			expect.Equal(t, "after Close: the violation's card is on screen", r.tree.Find("violation") != nil, false)
+		})
 	}
 }
 
@@ -65,22 +65,23 @@ func TestPointingAtAMessageKeepsTheSpeedWhilePaused(t *testing.T) {
 	r := open(t, wide).lead()
 	r.hover = thingOf(r, scene.Message)
 	r.settings.Speed = playback.Fastest
-	expect.Equal(t, "the speed", r.speed(), playback.Fastest)
+	expect.Equal(t, "the speed with the pointer on a message", r.speed(), playback.Fastest)
 }
 
 // A disabled control shows the reason.
 func TestDisabledControlsGiveAReason(t *testing.T) {
 	for _, size := range []draw.Point{wide, phone} {
-		r := open(t, size).lead()
-		r.mustDo("clients 0")
-		r.tick(1)
-		n := r.node("button/fire")
-		when := fmt.Sprintf("size %v, without clients", size)
-		expect.Equal(t, when+": Fire is disabled", n.Disabled, true)
-		if n.Value == "" {
-			t.Errorf("%s: Fire gives no reason for being disabled, want one", when)
-		}
-		expect.Equal(t, when+": \"No clients\" is drawn", r.drawn("No clients"), true)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size).lead()
+			r.mustDo("clients 0")
+			r.tick(1)
+			n := r.node("button/fire")
+			expect.Equal(t, "without clients: Fire is disabled", n.Disabled, true)
+			if n.Value == "" {
+				t.Error("without clients: Fire gives no reason for being disabled, want one")
+			}
+			expect.Equal(t, "without clients: \"No clients\" is drawn", r.drawn("No clients"), true)
+		})
 	}
 }
 

@@ -35,21 +35,21 @@ func TestARecordingOpensAndRefusesChanges(t *testing.T) {
 	r.click("recording/failure")
 	r.settle()
 	if !r.player.Alarm {
-		t.Fatal("at the failure: the violation alarm is off, want it on")
+		t.Fatal("after jumping to the recorded failure: the violation alarm is off, want it on")
 	}
 	if r.leader() != 1 {
-		t.Fatalf("at the failure: the leader: got %v, want 1", r.leader())
+		t.Fatalf("after jumping to the recorded failure: the leader: got S%d, want S1", r.leader())
 	}
 	if r.view.Now.Duration() != 2*time.Second {
-		t.Fatalf("at the failure: the time: got %v, want %v", r.view.Now.Duration(), 2*time.Second)
+		t.Fatalf("after jumping to the recorded failure: the time: got %v, want %v", r.view.Now.Duration(), 2*time.Second)
 	}
 	r.find("cell/1/1", "101")
 	run := r.travel
 	r.Apply(newSeed{9})
-	expect.Equal(t, "after a new seed: the run is kept", r.travel == run, true)
+	expect.Equal(t, "after a new seed: the recording is still the open run", r.travel == run, true)
 	expect.Contains(t, "after a new seed: the toast", r.screen.Toast().Text, "recording")
 	if text, _ := r.addressRun().Text(); text != recordedText() {
-		t.Errorf("the run is saved as %q, want the recording unchanged", text)
+		t.Errorf("the run is saved as %q, want the recording unchanged, %q", text, recordedText())
 	}
 	r.Apply(Open{"b.txt", "servers 4\n"})
 	expect.Equal(t, "after opening a scenario: the player has a recording", r.player.Recording != nil, false)
@@ -69,14 +69,16 @@ func TestARecordingFromAnAddressStopsAtItsEnd(t *testing.T) {
 // A recording opens Details, except on a phone, where they would hide the logs.
 func TestDetailsDescribeARecording(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := open(t, size)
-		r.Apply(Open{"a.rec.txt", recordedText()})
-		if r.tick(1); size == handset {
-			r.node("logs")
-			r.click("button/details")
-		}
-		r.find("recording/text/", "raft.go:7")
-		expect.Equal(t, fmt.Sprintf("size %v: button/fire is on screen", size), r.Tree().Find("button/fire") != nil, false)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size)
+			r.Apply(Open{"a.rec.txt", recordedText()})
+			if r.tick(1); size == handset {
+				r.node("logs")
+				r.click("button/details")
+			}
+			r.find("recording/text/", "raft.go:7")
+			expect.Equal(t, "the read-only recording has a Fire button", r.Tree().Find("button/fire") != nil, false)
+		})
 	}
 }
 
@@ -90,34 +92,36 @@ func TestJumpingToARecordingsFailureUsesCheckpoints(t *testing.T) {
 	r.Apply(Open{"a.rec.txt", string(recording.Encode(events))})
 	r.travel.Survey(2 * len(events))
 	r.player.Budget = 20
-	for range 2 { // from the start, and from the failure
+	for _, from := range []string{"the start", "the failure"} {
 		r.player.Alarm = false
 		r.Apply(bar.GoToEnd{})
 		if r.tick(3); !r.player.Alarm {
-			t.Fatalf("no alarm at %v, want the failure reached within three ticks", r.view.Now)
+			t.Fatalf("three 20-event ticks after a jump from %s, there is no alarm at %v; want the failure at 5s reached", from, r.view.Now)
 		}
 	}
 }
 
 func TestRecordingsWithClientsHaveAllViews(t *testing.T) {
 	for kind, first := range map[string]onscreen.Tab{"lab": onscreen.TabHistories, "real": onscreen.TabCluster} {
-		text, err := os.ReadFile("../../../netsim/cluster/recording/testdata/version2-" + kind + ".rec.txt")
-		if err != nil {
-			t.Fatal(err)
-		}
-		r := open(t, draw.Point{X: 1280, Y: 800})
-		r.Apply(Open{"a.rec.txt", string(text)})
-		expect.Equal(t, kind+": the first view", nameOf(r.screen.Tab()), nameOf(first))
-		end := r.player.Recording.End.At
-		for _, at := range []netsim.Time{end, 0, end / 2, end * 7 / 8} {
-			r.Apply(GoTo{At: at, Hold: true})
-			for view := range onscreen.Tab(len(views)) {
-				r.Apply(showTab{view})
-				r.settle()
+		t.Run(kind+" recording", func(t *testing.T) {
+			text, err := os.ReadFile("../../../netsim/cluster/recording/testdata/version2-" + kind + ".rec.txt")
+			if err != nil {
+				t.Fatalf("reading the recording: %v", err)
 			}
-		}
-		r.Apply(showTab{onscreen.TabHistories})
-		r.tick(10)
-		r.find("history/finding", map[string]string{"lab": "is not linearizable", "real": "is linearizable"}[kind])
+			r := open(t, draw.Point{X: 1280, Y: 800})
+			r.Apply(Open{"a.rec.txt", string(text)})
+			expect.Equal(t, "the view that opens first", nameOf(r.screen.Tab()), nameOf(first))
+			end := r.player.Recording.End.At
+			for _, at := range []netsim.Time{end, 0, end / 2, end * 7 / 8} {
+				r.Apply(GoTo{At: at, Hold: true})
+				for view := range onscreen.Tab(len(views)) {
+					r.Apply(showTab{view})
+					r.settle()
+				}
+			}
+			r.Apply(showTab{onscreen.TabHistories})
+			r.tick(10)
+			r.find("history/finding", map[string]string{"lab": "is not linearizable", "real": "is linearizable"}[kind])
+		})
 	}
 }

@@ -59,14 +59,14 @@ func TestARefusedKeyOrMenuEntryAvoidsCommandLineWording(t *testing.T) {
 					continue
 				}
 				refusals++
-				if commandLineWords.MatchString(answer) {
-					t.Errorf("after %q with %d servers, %v is answered with %q, want a sentence without the command line's wording", c.steps, c.servers, i, answer)
+				if found := commandLineWords.FindString(answer); found != "" {
+					t.Errorf("after %q with %d servers, %v is refused with %q; want a whole sentence without command-line wording, but found %q", c.steps, c.servers, i, answer, found)
 				}
 			}
 		}
 	}
 	if refusals == 0 {
-		t.Error("nothing was refused, want at least one refusal to check")
+		t.Error("no key or menu entry was refused in any run, want at least one refusal to check")
 	}
 }
 

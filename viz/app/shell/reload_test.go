@@ -100,12 +100,12 @@ func TestAfterAReloadANewFutureOmitsMyLaterActions(t *testing.T) {
 func TestAfterAReloadALessonShelvesMyRun(t *testing.T) {
 	freePlayWithACrash(t).sameAfterReload(func(r *rig) string {
 		r.OpenAddress("open=lesson-1", false)
-		return fmt.Sprintf("%d on the shelf", len(r.shelf))
+		return fmt.Sprintf("opening a lesson shelves %d runs", len(r.shelf))
 	})
 }
 
 func TestAfterAReloadFreePlayStillMakesProposals(t *testing.T) {
-	freePlayWithACrash(t).sameAfterReload(func(r *rig) string { return r.currentCaption().Text })
+	freePlayWithACrash(t).sameAfterReload(func(r *rig) string { return "the caption says: " + r.currentCaption().Text })
 }
 
 func TestAfterAReloadALessonKeepsItsStyle(t *testing.T) {
@@ -176,19 +176,20 @@ func TestAfterAReloadALessonStaysLeft(t *testing.T) {
 func TestAfterAReloadAPassedQuestionStaysClosed(t *testing.T) {
 	r := lessonWithACrash(t, "lesson-5", 6)
 	r.must(r.Seek("100ms"))
-	r.sameAfterReload(func(r *rig) string { return "the open question is " + r.guide.Questions.OpenText() })
+	r.sameAfterReload(func(r *rig) string { return fmt.Sprintf("the open question is %q", r.guide.Questions.OpenText()) })
 }
 
 func TestNewSeedIgnoresTheRecoveryAtTheEndOfARun(t *testing.T) {
 	for action, want := range map[string]string{"crash s1": "20% 2ms", "loss 5%": "5% 2ms", "loss 0%": "0% 2ms", "disk 7ms": "20% 7ms"} {
 		for _, played := range []time.Duration{time.Second, 5 * time.Second} {
-			r := open(t, wide)
-			r.do(Tick{Files: []File{{Name: "lossy.txt", Text: "loss 20%\ndisk 2ms\nfaults disk\nworkload none\nfor 5s\n"}}})
-			r.mustDo(action)
-			r.Pass(played)
-			r.key("N")
-			what := fmt.Sprintf("loss and disk after %q and a new seed at %v", action, played)
-			expect.Equal(t, what, fmt.Sprint(r.view.Network.Loss, r.view.Network.Disk), want)
+			t.Run(fmt.Sprintf("%s, then %v", action, played), func(t *testing.T) {
+				r := open(t, wide)
+				r.do(Tick{Files: []File{{Name: "lossy.txt", Text: "loss 20%\ndisk 2ms\nfaults disk\nworkload none\nfor 5s\n"}}})
+				r.mustDo(action)
+				r.Pass(played)
+				r.key("N")
+				expect.Equal(t, "the message loss and disk latency after New seed", fmt.Sprint(r.view.Network.Loss, r.view.Network.Disk), want)
+			})
 		}
 	}
 }
@@ -196,16 +197,18 @@ func TestNewSeedIgnoresTheRecoveryAtTheEndOfARun(t *testing.T) {
 func TestABookmarkOutlivesItsLibraryFile(t *testing.T) {
 	// To a bookmark of lesson 1, lesson 5 is a file that has changed completely.
 	for _, file := range []string{"lesson-5", "deleted"} {
-		r := lessonWithACrash(t, "lesson-1", 2)
-		bookmark := r.addressBar()
-		bookmark.Open = file
-		later := r.inNewTab(bookmark)
-		expect.Equal(t, file+": digest", later.view.Digest, r.view.Digest)
-		expect.Equal(t, file+": uses the file's drawings", owner{later.model}.Setting().BuiltIn, false)
+		t.Run("the file becomes "+file, func(t *testing.T) {
+			r := lessonWithACrash(t, "lesson-1", 2)
+			bookmark := r.addressBar()
+			bookmark.Open = file
+			later := r.inNewTab(bookmark)
+			expect.Equal(t, "the bookmarked run's digest, compared with the original's", later.view.Digest, r.view.Digest)
+			expect.Equal(t, "the bookmarked run uses a built-in lesson's drawings", owner{later.model}.Setting().BuiltIn, false)
 
-		r.key("Shift+Home")
-		later.key("Shift+Home")
-		expect.Equal(t, file+": steps after Start again", later.stepsOfFutures(), r.stepsOfFutures())
+			r.key("Shift+Home")
+			later.key("Shift+Home")
+			expect.Equal(t, "the bookmarked run's steps after Start again", later.stepsOfFutures(), r.stepsOfFutures())
+		})
 	}
 }
 
@@ -217,7 +220,7 @@ func TestAfterAReloadTheSendersActionsStayInTheScenario(t *testing.T) {
 	if err != nil {
 		t.Fatalf("parsing the copied link: %v", err)
 	}
-	expect.Equal(t, "the shared link's state for a reload", *reload.In(&shared), reload.State{})
+	expect.Equal(t, "the reload state, which a shared link must omit", *reload.In(&shared), reload.State{})
 
 	r := sender.inNewTab(shared)
 	r.mustDo("crash s2")
@@ -225,7 +228,7 @@ func TestAfterAReloadTheSendersActionsStayInTheScenario(t *testing.T) {
 	r.pressNodes("button/more")
 	r.settle()
 	r.click("button/rewind")
-	expect.Contains(t, "the toast", r.screen.Toast().Text, "with the actions saved in its link")
+	expect.Contains(t, "the toast after Start again", r.screen.Toast().Text, "with the actions saved in its link")
 	expect.Equal(t, "the run after Start again", r.actionsPlayed(), `the actions are ["crash s1"]`)
 }
 
@@ -235,8 +238,8 @@ func TestAnAddressWithAnUnusableBaseOpensLikeASharedLink(t *testing.T) {
 		l := r.addressBar()
 		reload.In(&l).Base = base
 		opened := r.inNewTab(l)
-		expect.Equal(t, fmt.Sprintf("the digest with the base %q", base), opened.view.Digest, r.view.Digest)
-		expect.Len(t, fmt.Sprintf("the scenario's steps with the base %q", base), opened.player.Base.Steps, 1)
+		expect.Equal(t, fmt.Sprintf("base %q: the opened run's digest, compared with the original's", base), opened.view.Digest, r.view.Digest)
+		expect.Len(t, fmt.Sprintf("base %q: the scenario's steps, which should be the user's crash", base), opened.player.Base.Steps, 1)
 	}
 }
 
@@ -247,5 +250,5 @@ func TestABookmarkOfADifferentRunStaysInTheAddressBar(t *testing.T) {
 	opened := r.inNewTab(l)
 	before := opened.host.writes
 	opened.tick(addressInterval + 1)
-	expect.Equal(t, "changes of the address", opened.host.writes, before)
+	expect.Equal(t, "changes of the address after opening a bookmark with a wrong digest", opened.host.writes-before, 0)
 }

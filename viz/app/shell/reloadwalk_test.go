@@ -32,7 +32,7 @@ func TestAReloadChangesNothing(t *testing.T) {
 				}
 			}
 
-			t.Log("reload")
+			t.Log("reloading the page")
 			reloaded := r.afterReload()
 			r.shelf = nil // other runs last only as long as the page
 			expectSameWork(t, "after the reload", reloaded, r)
@@ -41,7 +41,7 @@ func TestAReloadChangesNothing(t *testing.T) {
 				command := walkCommands[random.IntN(len(walkCommands))]
 				variant := random.IntN(variants)
 				performed = r.walkStep(command, variant)
-				expect.Equal(t, "after the reload, the command "+command+" is available", reloaded.walkStep(command, variant), performed)
+				expect.Equal(t, fmt.Sprintf("the command %q is available after the reload, compared with the original page", command), reloaded.walkStep(command, variant), performed)
 			}
 			expectSameWork(t, "after the next command", reloaded, r)
 		})
@@ -59,7 +59,7 @@ func beginWalk(t *testing.T, seed int, random *rand.Rand) *rig {
 		name = all[random.IntN(len(all))].Name
 	}
 	fragment := fmt.Sprintf("open=%s&step=%d", name, 1+random.IntN(8))
-	t.Log(fragment)
+	t.Log("opening #" + fragment)
 	r.OpenAddress(fragment, true)
 	r.settle()
 	r.player.Halt()
@@ -70,7 +70,7 @@ func beginWalk(t *testing.T, seed int, random *rand.Rand) *rig {
 func (r *rig) walkStep(command string, variant int) bool {
 	performed := r.walkCommand(command, variant)
 	if performed {
-		r.t.Log(command, variant)
+		r.t.Logf("performed the command %q, variant %d", command, variant)
 	}
 	if r.guide.PlaysToStop() {
 		r.guide.Next()
@@ -165,24 +165,24 @@ func (r *rig) workFacts() map[string]any {
 		r.tick(1)
 	}
 	facts := map[string]any{
-		"name":           r.name,
-		"position":       fmt.Sprint(r.view.Now, r.view.Events, r.view.Digest),
-		"futures":        len(r.travel.Futures()),
-		"steps":          r.stepsOfFutures(),
-		"settings":       fmt.Sprint(r.view.Network.Loss, r.view.Without),
-		"shelved runs":   len(r.shelf),
-		"stops":          len(r.guide.Stops()),
-		"in the tour":    r.guide.Active(),
-		"at a question":  r.player.AtQuestion(),
-		"scripted":       r.isScripted(),
-		"lesson's style": r.guide.InLesson() && owner{r.model}.Setting().BuiltIn,
+		"name":                r.name,
+		"position":            fmt.Sprintf("time %v, event %d, digest %x", r.view.Now, r.view.Events, r.view.Digest),
+		"number of futures":   len(r.travel.Futures()),
+		"each future's steps": r.stepsOfFutures(),
+		"settings":            fmt.Sprintf("loss %v, rules off %v", r.view.Network.Loss, r.view.Without),
+		"shelved runs":        len(r.shelf),
+		"number of stops":     len(r.guide.Stops()),
+		"in the tour":         r.guide.Active(),
+		"at a question":       r.player.AtQuestion(),
+		"scripted":            r.isScripted(),
+		"lesson's style":      r.guide.InLesson() && owner{r.model}.Setting().BuiltIn,
 	}
 	if r.guide.Active() {
 		praise, inTask := r.guide.Task()
 		facts["in a task"] = inTask
 		facts["task solved"] = praise != ""
 		facts["in an experiment"] = r.guide.InUnscriptedFuture()
-		facts["stop"] = r.guide.Current()
+		facts["current stop"] = r.guide.Current()
 	}
 	return facts
 }

@@ -3,6 +3,7 @@ package shell
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -60,7 +61,7 @@ func TestFireResumesTimeAfterARewind(t *testing.T) {
 			r.mustDo("fire 2")
 			r.key("R")
 			if r.player.Playing {
-				t.Fatal("time runs after raftarium.do and Restart all, want it paused until a click on Fire")
+				t.Fatal("time runs after Do(\"fire 2\") and the key R (Restart all), want it paused until a click on Fire")
 			}
 			r.click("button/fire")
 			if !r.player.Playing {
@@ -91,28 +92,30 @@ func TestOnlyPlayIsHighlightedAfterAnActionInAPause(t *testing.T) {
 	r := playingRun(t)
 	r.key("Space")
 	if got := r.highlighted(); slices.Contains(got, "button/play") {
-		t.Errorf("before an action, the highlighted controls are %q, want no Play", got)
+		t.Errorf("before an action, the highlighted controls are %q, want no button/play", got)
 	}
 	for _, key := range []string{"T", "A", "|", "H"} {
 		r.key(key)
 		if got := r.highlighted(); !slices.Equal(got, []string{"button/play"}) {
-			t.Errorf("after the key %s, the highlighted controls are %q, want only Play", key, got)
+			t.Errorf("after the key %q in a pause, the highlighted controls are %q, want only button/play", key, got)
 		}
 	}
 	r.key("Space")
 	r.key("Space")
 	if got := r.highlighted(); slices.Contains(got, "button/play") {
-		t.Errorf("after time has passed, the highlighted controls are %q, want no Play", got)
+		t.Errorf("after time has passed, the highlighted controls are %q, want no button/play", got)
 	}
 }
 
 func TestAnActionWithoutAnEffectDoesNotProposePlay(t *testing.T) {
 	for _, lines := range [][]string{{"restart all"}, {"heal"}, {"resume all"}, {"crash all", "crash all"}, {"pause all", "pause all"}} {
-		r := open(t, laptop).lead()
-		for i, line := range lines {
-			r.mustDo(line)
-			r.tick(1)
-			expect.Equal(t, fmt.Sprintf("Play is proposed after %q", lines[:i+1]), r.awaitsPlay(), i < len(lines)-1)
-		}
+		t.Run(strings.Join(lines, ", "), func(t *testing.T) {
+			r := open(t, laptop).lead()
+			for i, line := range lines {
+				r.mustDo(line)
+				r.tick(1)
+				expect.Equal(t, fmt.Sprintf("Play is proposed after %q", lines[:i+1]), r.awaitsPlay(), i < len(lines)-1)
+			}
+		})
 	}
 }

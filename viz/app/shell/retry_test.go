@@ -39,47 +39,48 @@ func (r *rig) x() string { return string(r.view.Leader().KV.Keys[0].Value) }
 func TestALostReplysRetryAppliesOnceWithTheSessionTableAndTwiceWithout(t *testing.T) {
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		for seed := range uint64(slow.Count(1, 4)) {
-			r := open(t, size)
-			r.Apply(newSeed{seed})
-			r.lead()
-			if seed%2 == 0 { // otherwise the tip offers the Appends
-				r.click("button/fire")
-			}
-			if size == handset {
-				r.more("button/lose")
-			}
-			r.click("button/lose")
-			if seed%2 == 0 {
-				r.click("button/play")
-			} else {
+			t.Run(fmt.Sprintf("size %v seed %d", size, seed), func(t *testing.T) {
+				r := open(t, size)
+				r.Apply(newSeed{seed})
+				r.lead()
+				if seed%2 == 0 { // otherwise the tip offers the Appends
+					r.click("button/fire")
+				}
+				if size == handset {
+					r.more("button/lose")
+				}
+				r.click("button/lose")
+				if seed%2 == 0 {
+					r.click("button/play")
+				} else {
+					r.click("tip/next")
+				}
+				r.awaitTip("is lost")
+				token := r.player.World.LostReply().Op.Value
+				expect.Contains(t, "with the table: the tip", r.awaitTip("only once"), " retried, but "+token+" was applied only once.")
+				if len(r.x()) != 5 {
+					t.Fatalf("with the table: x is %q, want one letter for each of the five Appends", r.x())
+				}
+				checkLayout(t, r)
+				once := r.x()
 				r.click("tip/next")
-			}
-			r.awaitTip("is lost")
-			token := r.player.World.LostReply().Op.Value
-			if text := r.awaitTip("only once"); !strings.Contains(text, " retried, but "+token+" was applied only once.") || len(r.x()) != 5 {
-				t.Fatalf("size %v, seed %d: x is %s, and the tip says %q; want five letters, and %s applied only once", size, seed, r.x(), text, token)
-			}
-			checkLayout(t, r)
-			once := r.x()
-			r.click("tip/next")
-			text := r.awaitTip("applied again")
-			if r.x() != once+token {
-				t.Fatalf("size %v, seed %v, without the table: x: got %v, want %v", size, seed, r.x(), once+token)
-			}
-			if !strings.Contains(text, " "+token+" ") {
-				t.Fatalf("size %v, seed %v, without the table: the tip: got %q, want %q in it", size, seed, text, " "+token+" ")
-			}
-			if r.player.Playing {
-				t.Fatalf("size %v, seed %v, without the table: the run plays on, want it paused at the violation", size, seed)
-			}
-			checkLayout(t, r)
-			r.click("tip/next")
-			expect.Equal(t, fmt.Sprintf("size %v, seed %v, after the tip's last button: the view", size, seed), nameOf(r.screen.Tab()), nameOf(onscreen.TabFutures))
-			expect.Equal(t, fmt.Sprintf("size %v, seed %v, after the tip's last button: a tip is shown", size, seed), r.showsTip(), false)
-			r.key("ArrowUp")
-			r.settle()
-			expect.Equal(t, fmt.Sprintf("size %v, seed %v, the first future: x", size, seed), r.x(), once)
-			expect.Equal(t, fmt.Sprintf("size %v, seed %v, the first future: its name", size, seed), r.travel.Name(r.travel.Current()), "with the session table")
+				text := r.awaitTip("applied again")
+				if r.x() != once+token {
+					t.Fatalf("without the table: x is %q, want %q, with %q applied twice", r.x(), once+token, token)
+				}
+				expect.Contains(t, "without the table: the tip", text, " "+token+" ")
+				if r.player.Playing {
+					t.Fatal("without the table: the run plays on, want it paused at the violation")
+				}
+				checkLayout(t, r)
+				r.click("tip/next")
+				expect.Equal(t, "after the tip's last button: the view", nameOf(r.screen.Tab()), nameOf(onscreen.TabFutures))
+				expect.Equal(t, "after the tip's last button: a tip is shown", r.showsTip(), false)
+				r.key("ArrowUp")
+				r.settle()
+				expect.Equal(t, "the first future: x", r.x(), once)
+				expect.Equal(t, "the first future: its name", r.travel.Name(r.travel.Current()), "with the session table")
+			})
 		}
 	}
 }
@@ -87,24 +88,26 @@ func TestALostReplysRetryAppliesOnceWithTheSessionTableAndTwiceWithout(t *testin
 func TestTheLastTipOfALostReplyLeadsToTheDueLesson(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
 	for _, size := range []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 388, Y: 664}, {X: 360, Y: 640}, {X: 320, Y: 568}} {
-		r := open(t, size).lead()
-		r.perform("lose reply")
-		r.click("tip/next")
-		for _, phase := range []string{"only once", "applied again"} {
-			r.awaitTip(phase)
-			checkLayout(t, r)
-			r.checkCardTextFits("tip")
-			if phase == "only once" {
-				r.click("tip/next")
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size).lead()
+			r.perform("lose reply")
+			r.click("tip/next")
+			for _, phase := range []string{"only once", "applied again"} {
+				r.awaitTip(phase)
+				checkLayout(t, r)
+				r.checkCardTextFits("tip")
+				if phase == "only once" {
+					r.click("tip/next")
+				}
 			}
-		}
-		if size.X < 360 { // there is room for one button only
-			continue
-		}
-		r.click("tip/other")
-		title := r.stopsTitle()
-		expect.Equal(t, fmt.Sprintf("size %v: the lesson that the tip opens", size), title, "Introduction")
-		expect.Equal(t, fmt.Sprintf("size %v: a tip is shown", size), r.showsTip(), false)
+			if size.X < 360 { // there is room for one button only
+				return
+			}
+			r.click("tip/other")
+			title := r.stopsTitle()
+			expect.Equal(t, "the lesson that the tip opens", title, "Introduction")
+			expect.Equal(t, "in the lesson: the tip is still shown", r.showsTip(), false)
+		})
 	}
 }
 
@@ -190,68 +193,74 @@ func TestButtonsWriteUnusedLettersEvenAfterReopeningARun(t *testing.T) {
 
 func TestTheTipOfARetriedSwapStatesItsResult(t *testing.T) {
 	for line, want := range map[string]string{"cas c1 x other new": "failed", "cas c1 x old new": "succeeded"} {
-		r := open(t, wide).lead()
-		r.perform("put c1 x old", "500ms", "lose reply c1", line)
-		r.player.Playing = true
-		text := r.awaitTip("only once")
-		expect.Contains(t, "after "+line+": the tip", text, "The comparison "+want)
-		if strings.Contains(text, "took effect") {
-			t.Errorf("after %s: the tip: got %q, want no \"took effect\" in it", line, text)
-		}
+		t.Run(line, func(t *testing.T) {
+			r := open(t, wide).lead()
+			r.perform("put c1 x old", "500ms", "lose reply c1", line)
+			r.player.Playing = true
+			text := r.awaitTip("only once")
+			expect.Contains(t, "the tip", text, "The comparison "+want)
+			if strings.Contains(text, "took effect") {
+				t.Errorf("the tip is %q, want no \"took effect\" in it", text)
+			}
+		})
 	}
 }
 
 func TestAPendingLostReplyDoesNotHideTheRemedyForABlockedCluster(t *testing.T) {
 	for _, fault := range []string{"crash s1 s2 s3", "pause all", "partition s1 s2 | s3 s4 | s5", "loss 100%"} {
-		r := open(t, laptop).lead()
-		r.perform(fault, "lose reply", "2s")
-		expect.Equal(t, "after "+fault+": the tip", r.currentTip().Verdict, "")
-		if r.currentCaption().Next == voice.NoStep || r.currentCaption().Next == voice.Fire {
-			t.Errorf("after %s: the caption is %q, want it to propose a remedy", fault, r.currentCaption().Text)
-		}
-		for _, remedy := range []string{"restart all", "resume all", "heal", "loss 0%"} {
-			r.perform(remedy)
-		}
-		r.perform("2s", "append c1 x A")
-		r.player.Playing = true
-		r.awaitTip("is lost")
+		t.Run(fault, func(t *testing.T) {
+			r := open(t, laptop).lead()
+			r.perform(fault, "lose reply", "2s")
+			expect.Equal(t, "the tip, which would cover the caption", r.currentTip().Verdict, "")
+			if r.currentCaption().Next == voice.NoStep || r.currentCaption().Next == voice.Fire {
+				t.Errorf("the caption %q proposes %s, want a remedy for the fault", r.currentCaption().Text, nameOf(r.currentCaption().Next))
+			}
+			for _, remedy := range []string{"restart all", "resume all", "heal", "loss 0%"} {
+				r.perform(remedy)
+			}
+			r.perform("2s", "append c1 x A")
+			r.player.Playing = true
+			r.awaitTip("is lost")
+		})
 	}
 }
 
 func TestTheReplayWithoutTheTablePlaysTheRetry(t *testing.T) {
 	for seed := range uint64(slow.Count(2, 8)) {
-		r := open(t, laptop)
-		r.Apply(newSeed{seed})
-		r.lead().perform("lose reply")
-		r.click("tip/next")
-		r.awaitTip("only once")
-		lost := r.player.World.LostReply()
-		r.click("tip/next")
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := open(t, laptop)
+			r.Apply(newSeed{seed})
+			r.lead().perform("lose reply")
+			r.click("tip/next")
+			r.awaitTip("only once")
+			lost := r.player.World.LostReply()
+			r.click("tip/next")
 
-		ticks := map[string]int{} // for which the user sees each step
-		for i := 0; i < 30*TicksPerSecond && !r.currentTip().Violated; i++ {
-			r.Update(Tick{Size: r.size})
-			if !r.client(lost.Client).TimedOut {
-				ticks["the wait"]++
-			}
-			for _, m := range r.view.InFlight {
-				if m.From.Client == lost.Client {
-					ticks["the retry"]++
-					break
+			ticks := map[string]int{} // for which the user sees each step
+			for i := 0; i < 30*TicksPerSecond && !r.currentTip().Violated; i++ {
+				r.Update(Tick{Size: r.size})
+				if !r.client(lost.Client).TimedOut {
+					ticks["the wait"]++
+				}
+				for _, m := range r.view.InFlight {
+					if m.From.Client == lost.Client {
+						ticks["the retry"]++
+						break
+					}
+				}
+				if leader := r.view.Leader(); leader.Raft.Last() > leader.Raft.Commit && r.client(lost.Client).TimedOut {
+					ticks["the second entry"]++
 				}
 			}
-			if leader := r.view.Leader(); leader.Raft.Last() > leader.Raft.Commit && r.client(lost.Client).TimedOut {
-				ticks["the second entry"]++
+			for _, step := range []string{"the wait", "the retry", "the second entry"} {
+				if got, want := ticks[step], TicksPerSecond*2/3; got < want {
+					t.Errorf("the replay shows %s for %d ticks, want at least %d", step, got, want)
+				}
 			}
-		}
-		for _, step := range []string{"the wait", "the retry", "the second entry"} {
-			if got, want := ticks[step], TicksPerSecond*2/3; got < want {
-				t.Errorf("seed %d: the replay shows %s for %d ticks, want at least %d", seed, step, got, want)
+			if !r.currentTip().Violated {
+				t.Errorf("the replay ends with the tip %q, want one about the violation", r.currentTip().Verdict)
 			}
-		}
-		if !r.currentTip().Violated {
-			t.Errorf("seed %d: the replay ends with %q, want the violation", seed, r.currentTip())
-		}
+		})
 	}
 }
 
@@ -273,38 +282,40 @@ func TestTheCardOfALostReplyNamesARetryOnlyIfTheClientSentOne(t *testing.T) {
 		hasRetried := r.client(1).Try > 1
 		seen[hasRetried]++
 		got := r.currentTip().Verdict
-		expect.Equal(t, fmt.Sprintf("seed %v: %q mentions a retry", seed, got), strings.Contains(got, "retried"), hasRetried)
+		expect.Equal(t, fmt.Sprintf("seed %v: at C1's attempt %d, the card %q mentions a retry", seed, r.client(1).Try, got), strings.Contains(got, "retried"), hasRetried)
 		expect.Contains(t, fmt.Sprintf("seed %v: the card", seed), got, "only once")
 	}
 	if seen[true] == 0 || seen[false] == 0 {
-		t.Errorf("the runs by whether C1 retried are %v, want some with a retry and some without", seen)
+		t.Errorf("C1 retried in %d runs and didn't in %d, want at least one of each", seen[true], seen[false])
 	}
 }
 
 func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := open(t, size).lead().withoutOffer()
-		r.perform("fire 5 x", "500ms")
-		stage, logs := r.areas.Stage, r.areas.Logs
-		r.perform("lose reply", "append c4 x N")
-		r.player.Playing = true
-		for _, phase := range []string{"The reply to C4 is lost.", "C4 retries N.", "C4 retried, but N was applied only once."} {
-			r.awaitTip(phase)
-			r.checkCardTextFits("tip")
-			when := fmt.Sprintf("size %v, at %q", size, phase)
-			expect.Equal(t, when+": the stage's place", r.areas.Stage, stage)
-			expect.Equal(t, when+": the logs' place", r.areas.Logs, logs)
-			expect.Equal(t, when+": the caption is shown as well as the tip", r.tree.Find("sentence/text") != nil, false)
-			if got := r.textsIn(r.node("client/4").Rect); phase == "C4 retries N." && size == laptop && !slices.Contains(got, "retries") {
-				t.Errorf("size %v: the box of C4 says %q, want retries", size, got)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size).lead().withoutOffer()
+			r.perform("fire 5 x", "500ms")
+			stage, logs := r.areas.Stage, r.areas.Logs
+			r.perform("lose reply", "append c4 x N")
+			r.player.Playing = true
+			for _, phase := range []string{"The reply to C4 is lost.", "C4 retries N.", "C4 retried, but N was applied only once."} {
+				r.awaitTip(phase)
+				r.checkCardTextFits("tip")
+				when := fmt.Sprintf("at %q", phase)
+				expect.Equal(t, when+": the stage's area, compared with before the tip", r.areas.Stage, stage)
+				expect.Equal(t, when+": the logs' area, compared with before the tip", r.areas.Logs, logs)
+				expect.Equal(t, when+": the caption is shown as well as the tip", r.tree.Find("sentence/text") != nil, false)
+				if got := r.textsIn(r.node("client/4").Rect); phase == "C4 retries N." && size == laptop && !slices.Contains(got, "retries") {
+					t.Errorf("%s: C4's box says %q, want \"retries\"", when, got)
+				}
 			}
-		}
 
-		r.Apply(widget.Visit{Event: r.player.World.LostReply().Recognized - 1})
-		r.settle()
-		r.find("tip/text", "C4 retries N.")
-		r.find("tip/text", "An action here starts a second future.")
-		r.checkCardTextFits("tip")
+			r.Apply(widget.Visit{Event: r.player.World.LostReply().Recognized - 1})
+			r.settle()
+			r.find("tip/text", "C4 retries N.")
+			r.find("tip/text", "An action here starts a second future.")
+			r.checkCardTextFits("tip")
+		})
 	}
 }
 
@@ -326,16 +337,18 @@ func TestTabReachesALostReplysCardAndABackgroundClickClosesIt(t *testing.T) {
 
 func TestALostReplyEndsWithTheRowOfTheSessionTable(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := open(t, size).lead()
-		r.perform("append c2 x A", "1s", "lose reply", "append c2 x B", "1s")
-		by := r.player.World.LostReply().By
-		row := r.find("tip/session", fmt.Sprintf("S%d's session table client C2, request #2, saved reply ok", by))
-		if got := r.textsIn(row.Rect); !slices.Contains(got, "#2") {
-			t.Errorf("size %v: the row shows %q, want #2", size, got)
-		}
-		if got := r.node("tip/text").Label; strings.Contains(got, "Followers have") != (by != r.leader()) || !strings.Contains(got, "request #2") {
-			t.Errorf("size %v: the tip says %q while S%d leads, want the request, and a reason only for a follower", size, got, r.leader())
-		}
-		r.checkCardTextFits("tip")
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size).lead()
+			r.perform("append c2 x A", "1s", "lose reply", "append c2 x B", "1s")
+			by := r.player.World.LostReply().By
+			row := r.find("tip/session", fmt.Sprintf("S%d's session table client C2, request #2, saved reply ok", by))
+			if got := r.textsIn(row.Rect); !slices.Contains(got, "#2") {
+				t.Errorf("the row shows %q, want the request's number, #2", got)
+			}
+			got := r.node("tip/text").Label
+			expect.Contains(t, "the tip", got, "request #2")
+			expect.Equal(t, fmt.Sprintf("S%d answered and S%d leads: the tip %q says \"Followers have\"", by, r.leader(), got), strings.Contains(got, "Followers have"), by != r.leader())
+			r.checkCardTextFits("tip")
+		})
 	}
 }

@@ -51,7 +51,7 @@ func (r *rig) checkOrder(name string) {
 			a, b := r.position(i+1), r.position(k+1)
 			wasLeft := onRing(i) < onRing(k)-0.01
 			if g.SideAt(a) == g.SideAt(b) && wasLeft && a.X > b.X+1 {
-				r.t.Errorf("%s: S%d at %v has passed S%d at %v, want the ring's order from left to right", name, i+1, a, k+1, b)
+				r.t.Errorf("%s: S%d (x=%v) is right of S%d (x=%v) on their side of the partition, want it on the left, as in the ring", name, i+1, a.X, k+1, b.X)
 			}
 		}
 	}
@@ -59,56 +59,60 @@ func (r *rig) checkOrder(name string) {
 
 func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
 	for seed := range uint64(slow.Count(3, 12)) {
-		rng := rand.New(rand.NewPCG(seed, 6))
-		sc := setup.Initial()
-		sc.Config.Servers = 3 + rng.IntN(7)
-		r := openWith(t, []draw.Point{laptop, handset, {X: 844, Y: 390}}[seed%3], Options{Scenario: sc}).lead().withoutOffer()
-		server := func() int { return 1 + rng.IntN(sc.Config.Servers) }
-		for range 25 {
-			division, places := r.division(), r.serverPlaces()
-			lines := []string{
-				fmt.Sprintf("crash s%d", server()), "restart all", fmt.Sprintf("pause s%d", server()), "resume all",
-				fmt.Sprintf("cut s%d s%d", server(), server()), fmt.Sprintf("cut s%d -> s%d", server(), server()),
-				fmt.Sprintf("cut c1 s%d", server()), fmt.Sprintf("bridge s%d", server()),
-				fmt.Sprintf("isolate s%d", server()), fmt.Sprintf("partition s%d s%d c2", server(), server()), "heal", "heal",
-				"lose reply", "fire 5", fmt.Sprintf("clients %d", rng.IntN(8)),
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			rng := rand.New(rand.NewPCG(seed, 6))
+			sc := setup.Initial()
+			sc.Config.Servers = 3 + rng.IntN(7)
+			r := openWith(t, []draw.Point{laptop, handset, {X: 844, Y: 390}}[seed%3], Options{Scenario: sc}).lead().withoutOffer()
+			server := func() int { return 1 + rng.IntN(sc.Config.Servers) }
+			for range 25 {
+				division, places := r.division(), r.serverPlaces()
+				lines := []string{
+					fmt.Sprintf("crash s%d", server()), "restart all", fmt.Sprintf("pause s%d", server()), "resume all",
+					fmt.Sprintf("cut s%d s%d", server(), server()), fmt.Sprintf("cut s%d -> s%d", server(), server()),
+					fmt.Sprintf("cut c1 s%d", server()), fmt.Sprintf("bridge s%d", server()),
+					fmt.Sprintf("isolate s%d", server()), fmt.Sprintf("partition s%d s%d c2", server(), server()), "heal", "heal",
+					"lose reply", "fire 5", fmt.Sprintf("clients %d", rng.IntN(8)),
+				}
+				line := lines[rng.IntN(len(lines))]
+				_ = r.Do(line) // a line that names a server twice is refused
+				if rng.IntN(6) == 0 {
+					r.key("G") // the lasso has a hint below the servers
+				}
+				r.must(r.Pass(time.Duration(rng.IntN(400)) * time.Millisecond))
+				r.dirty = true
+				r.endGlide()
+				name := fmt.Sprintf("after %q", line)
+				r.checkOrder(name)
+				if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
+					t.Errorf("%s: the servers move from %+v to %+v, want them in place while the partition is unchanged", name, places, now)
+				}
 			}
-			line := lines[rng.IntN(len(lines))]
-			_ = r.Do(line) // a line that names a server twice is refused
-			if rng.IntN(6) == 0 {
-				r.key("G") // the lasso has a hint below the servers
-			}
-			r.must(r.Pass(time.Duration(rng.IntN(400)) * time.Millisecond))
-			r.dirty = true
-			r.endGlide()
-			name := fmt.Sprintf("seed %d, after %q", seed, line)
-			r.checkOrder(name)
-			if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
-				t.Errorf("%s: the servers move from %v to %v, want them in place while the partition is unchanged", name, places, now)
-			}
-		}
+		})
 	}
 }
 
 func TestOnlyAPartitionMovesTheServersOfFigures7And8(t *testing.T) {
 	for _, name := range []string{"figure-7", "figure-8"} {
 		for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
-			file := libraryFile(t, name)
-			r := open(t, size)
-			r.Apply(openFromLibrary{&file, 1})
-			r.settle()
-			r.endGlide()
-			for stop := range r.guide.Stops() {
-				division, places := r.division(), r.serverPlaces()
-				r.guide.JumpTo(stop)
+			t.Run(fmt.Sprintf("%s at size %v", name, size), func(t *testing.T) {
+				file := libraryFile(t, name)
+				r := open(t, size)
+				r.Apply(openFromLibrary{&file, 1})
 				r.settle()
 				r.endGlide()
-				name := fmt.Sprintf("%s in %v, stop %d", name, size, stop+1)
-				r.checkOrder(name)
-				if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
-					t.Errorf("%s: the servers move from %v to %v, want them in place while the partition is unchanged", name, places, now)
+				for stop := range r.guide.Stops() {
+					division, places := r.division(), r.serverPlaces()
+					r.guide.JumpTo(stop)
+					r.settle()
+					r.endGlide()
+					name := fmt.Sprint("stop ", stop+1)
+					r.checkOrder(name)
+					if now := r.serverPlaces(); r.division() == division && !maps.Equal(now, places) {
+						t.Errorf("%s: the servers move from %+v to %+v, want them in place while the partition is unchanged", name, places, now)
+					}
 				}
-			}
+			})
 		}
 	}
 }
@@ -135,11 +139,11 @@ func TestTheLabelsOfAnElectionDoNotPileUpOnAPhone(t *testing.T) {
 				for id, at := range r.serverPlaces() {
 					x, y := max(label.X-at.X, at.X-label.X-label.W, 0), max(label.Y-at.Y, at.Y-label.Y-label.H, 0)
 					if math.Hypot(float64(x), float64(y)) < float64(r.stage.Geometry().Radius)-2 {
-						t.Errorf("seed %d at %v: a label at %v covers %v, want no overlap", seed, r.view.Now, label, id)
+						t.Errorf("seed %d at %v: a message's label at %+v covers S%d at %+v, want no overlap", seed, r.view.Now, label, id, at)
 					}
 				}
-				if slices.ContainsFunc(labels[:i], func(o draw.Rect) bool { return !o.Intersect(label).Empty() }) {
-					t.Errorf("seed %d at %v: labels overlap at %v, want them apart", seed, r.view.Now, label)
+				if k := slices.IndexFunc(labels[:i], func(o draw.Rect) bool { return !o.Intersect(label).Empty() }); k >= 0 {
+					t.Errorf("seed %d at %v: the message labels at %+v and %+v overlap, want them apart", seed, r.view.Now, labels[k], label)
 				}
 			}
 		}

@@ -1,9 +1,11 @@
 package shell
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
@@ -35,28 +37,31 @@ func (r *rig) rowsIn(area draw.Rect, prefix string) (rows int) {
 
 func TestAnExplanationFillsDetails(t *testing.T) {
 	for size, want := range map[draw.Point]int{laptop: 16, handset: 6} {
-		r := afterHeal(t, size)
-		r.Apply(widget.ShowExplanation{About: story.Subject{Client: 1, Seq: 2}})
-		r.settle()
-		if got := r.rowsIn(r.areas.Inspector, "story/"); got < want {
-			t.Errorf("size %v: the explanation shows %d rows, want at least %d", size, got, want)
-		}
-		r.node("logs/5")
-		checkLayout(t, r)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := afterHeal(t, size)
+			r.Apply(widget.ShowExplanation{About: story.Subject{Client: 1, Seq: 2}})
+			r.settle()
+			if got := r.rowsIn(r.areas.Inspector, "story/"); got < want {
+				t.Errorf("the explanation shows %d rows, want at least %d", got, want)
+			}
+			r.node("logs/5")
+			checkLayout(t, r)
+		})
 	}
 }
 
 func TestDetailsOnAPhoneShowsSixEvents(t *testing.T) {
 	r := afterHeal(t, handset)
 	r.tapOn("button/details")
-	if got := r.rowsIn(r.areas.EventLog, "note/"); got < 6 || r.areas.Timeline.Empty() {
-		t.Errorf("Details has %d events and the lanes at %v, want at least 6 and the lanes", got, r.areas.Timeline)
+	if got := r.rowsIn(r.areas.EventLog, "note/"); got < 6 {
+		t.Errorf("Details shows %d events, want at least 6", got)
 	}
+	expect.Equal(t, "with Details open: the timeline is on screen", !r.areas.Timeline.Empty(), true)
 	checkLayout(t, r)
 
 	r.pressNodes("button/slice")
 	if r.tick(1); r.areas.Stage.Empty() {
-		t.Error("the cluster stays hidden behind Details after choosing a tool, want it shown")
+		t.Error("the cluster stays hidden behind Details after pressing button/slice, want it shown")
 	}
 }
 
@@ -71,7 +76,7 @@ func TestAViolationLeavesRoomForTheLogsOfTwoFutures(t *testing.T) {
 	r.tick(30)
 	r.node("violation/why")
 	if cell := r.find("pair/B/cell/", "").Rect; cell.H < leastCell {
-		t.Errorf("a cell is %v high, want at least %v", cell.H, leastCell)
+		t.Errorf("with the violation's card open, a log cell of future B is %v points high, want at least %v", cell.H, leastCell)
 	}
 	r.node("pair/B/server/1")
 }

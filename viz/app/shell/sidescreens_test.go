@@ -16,37 +16,41 @@ import (
 
 func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
 	for _, before := range []string{"heal", "fill s2", "pause s2", "demote s2", "remove s2", "disk s2 1s"} {
-		prepare := func() *rig {
-			r := open(t, laptop).lead()
-			r.perform(before, "append c1 x A", "300ms")
-			return r
-		}
-		for _, item := range prepare().choices().MoreActions(2) {
-			if err := prepare().Do(item.Intent.(script.Action).String()); err != nil {
-				t.Errorf("after %s, S2's menu offers %q, but it fails: %v", before, item.Label, err)
+		t.Run("after "+before, func(t *testing.T) {
+			prepare := func() *rig {
+				r := open(t, laptop).lead()
+				r.perform(before, "append c1 x A", "300ms")
+				return r
 			}
-		}
+			for _, item := range prepare().choices().MoreActions(2) {
+				if err := prepare().Do(item.Intent.(script.Action).String()); err != nil {
+					t.Errorf("S2's menu offers %q, but it fails: %v", item.Label, err)
+				}
+			}
+		})
 	}
 }
 
 func TestARuleLeadsToItsPuzzle(t *testing.T) {
 	r := open(t, laptop)
 	r.pressNodes("button/more", "button/rules", votesTopic, "rules/puzzle/election-restriction")
-	expect.Equal(t, "the open file", r.origin.file.Name, "puzzle-6")
-	expect.Equal(t, "a menu or dialog is open", r.screen.Modal(), false)
+	expect.Equal(t, "after pressing the election restriction's puzzle: the open file", r.origin.file.Name, "puzzle-6")
+	expect.Equal(t, "after pressing the election restriction's puzzle: a menu or dialog is open", r.screen.Modal(), false)
 }
 
 func TestSpaceTimeOpensOnTheLastOperation(t *testing.T) {
 	for _, playing := range []bool{false, true} {
-		r := open(t, laptop).lead()
-		sent := r.view.Now
-		r.perform("append c1 x A", "3s")
-		r.player.Playing = playing
-		r.Apply(showTab{onscreen.TabSpaceTime})
-		r.tick(30)
-		if w := r.charts.Window(); !w.Contains(sent) {
-			t.Errorf("playing %v: the window is %v, want it around %v", playing, w, sent)
-		}
+		t.Run(fmt.Sprint("playing=", playing), func(t *testing.T) {
+			r := open(t, laptop).lead()
+			sent := r.view.Now
+			r.perform("append c1 x A", "3s")
+			r.player.Playing = playing
+			r.Apply(showTab{onscreen.TabSpaceTime})
+			r.tick(30)
+			if w := r.charts.Window(); !w.Contains(sent) {
+				t.Errorf("Space-time shows the range %+v, want it to contain the Append at %v", w, sent)
+			}
+		})
 	}
 }
 
@@ -54,28 +58,28 @@ func TestSpaceTimeOpensWithFiveAppendsAcrossItsWidth(t *testing.T) {
 	for _, size := range laptopAndPhone {
 		for _, wait := range []string{"0s", "30ms", "340ms", "3s"} {
 			for _, playing := range []bool{false, true} {
-				// A second rig finds out when the last client gets its reply.
-				ahead := open(t, size).lead()
-				fired := ahead.view.Now
-				ahead.perform("fire 5 x")
-				for slices.ContainsFunc(ahead.view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
-					ahead.must(ahead.Pass(time.Millisecond))
-				}
-				done := ahead.view.Now
+				t.Run(fmt.Sprintf("size %v after %s, playing=%v", size, wait, playing), func(t *testing.T) {
+					// A second rig finds out when the last client gets its reply.
+					ahead := open(t, size).lead()
+					fired := ahead.view.Now
+					ahead.perform("fire 5 x")
+					for slices.ContainsFunc(ahead.view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
+						ahead.must(ahead.Pass(time.Millisecond))
+					}
+					done := ahead.view.Now
 
-				r := open(t, size).lead()
-				r.perform("fire 5 x", wait)
-				r.player.Playing = playing
-				r.Apply(showTab{onscreen.TabSpaceTime})
-				r.tick(30)
-				w := r.charts.Window()
-				when := fmt.Sprintf("size %v after %s, playing %v", size, wait, playing)
-				if !w.Contains(fired) || !w.Contains(done) {
-					t.Errorf("%s: the window is %v, want it to contain %v to %v", when, w, fired, done)
-				}
-				if w.Length() > 2*(done-fired) {
-					t.Errorf("%s: the window's length: got %v, want at most %v", when, w.Length(), 2*(done-fired))
-				}
+					r := open(t, size).lead()
+					r.perform("fire 5 x", wait)
+					r.player.Playing = playing
+					r.Apply(showTab{onscreen.TabSpaceTime})
+					r.tick(30)
+					w := r.charts.Window()
+					expect.Equal(t, fmt.Sprintf("the time range %+v contains Fire at %v", w, fired), w.Contains(fired), true)
+					expect.Equal(t, fmt.Sprintf("the time range %+v contains the last reply at %v", w, done), w.Contains(done), true)
+					if w.Length() > 2*(done-fired) {
+						t.Errorf("the time range spans %v, want at most twice the Appends' %v", w.Length(), done-fired)
+					}
+				})
 			}
 		}
 	}
@@ -90,7 +94,7 @@ func TestSpaceTimeOpensOnEachActionUnlessTheAddressHasARange(t *testing.T) {
 		r.pressNodes(r.find(id, "").ID)
 		r.perform("2s")
 		if w := r.shows("#").charts.Window(); !w.Contains(acted) {
-			t.Errorf("after %s, Space-time shows the range %v, want it to contain %v", id, w, acted)
+			t.Errorf("after %s, Space-time shows the range %+v, want it to contain the press at %v", id, w, acted)
 		}
 	}
 
@@ -100,6 +104,6 @@ func TestSpaceTimeOpensOnEachActionUnlessTheAddressHasARange(t *testing.T) {
 	linked.OpenAddress(r.copied(), true)
 	linked.settle()
 	if got := linked.charts.Window(); got != chosen {
-		t.Errorf("the link opens on %v, want %v", got, chosen)
+		t.Errorf("the link opens on the time range %+v, want the sender's, %+v", got, chosen)
 	}
 }

@@ -80,17 +80,19 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 
 func TestASliderThatASecondFingerCancelsStaysWhereItWas(t *testing.T) {
 	for _, id := range []string{"slider/servers", "slider/loss"} {
-		r := open(t, wide).lead().unfold()
-		was, world := r.node(id).Value, r.player.World
-		h := r.hold(id, 1)
-		r.endPress()
-		r.do(mouse(h.x(1), true, false, false))
-		r.do(mouse(h.x(1), false, false, true))
-		r.tick(1)
-		got := r.node(id).Value
-		expect.Equal(t, id+", after cancelling: the value", got, was)
-		expect.Equal(t, id+", after cancelling: the run is kept", r.player.World == world, true)
-		expect.Equal(t, id+", after cancelling: the actions", strings.Join(r.lines(), ", "), "")
+		t.Run(id, func(t *testing.T) {
+			r := open(t, wide).lead().unfold()
+			was, world := r.node(id).Value, r.player.World
+			h := r.hold(id, 1)
+			r.endPress()
+			r.do(mouse(h.x(1), true, false, false))
+			r.do(mouse(h.x(1), false, false, true))
+			r.tick(1)
+			got := r.node(id).Value
+			expect.Equal(t, "after cancelling: the value", got, was)
+			expect.Equal(t, "after cancelling: the run is kept", r.player.World == world, true)
+			expect.Equal(t, "after cancelling: the actions", strings.Join(r.lines(), ", "), "")
+		})
 	}
 }
 
@@ -102,14 +104,17 @@ func TestControlsForANewRunShowTheirLine(t *testing.T) {
 		"seed 53":        func(r *rig) { r.key("Shift+Home") },
 		"snapshot 50000": func(r *rig) { r.hold(r.more("slider/snapshot"), 1).release(1) },
 	} {
-		r := open(t, wide).lead().unfold()
-		do(r)
-		r.tick(1)
-		if !r.screen.HasToast() || r.screen.Toast().Line != line || r.screen.Toast().Restore == nil {
-			t.Errorf("%s: the toast is %+v, want one with that line and Undo", line, r.screen.Toast())
-			continue
-		}
-		expect.Contains(t, "the toast for "+line, r.node("toast").Label+"\n"+r.node("toast/undo").Value, line)
+		t.Run(line, func(t *testing.T) {
+			r := open(t, wide).lead().unfold()
+			do(r)
+			r.tick(1)
+			if !r.screen.HasToast() {
+				t.Fatal("the new run has no toast, want one")
+			}
+			expect.Equal(t, "the toast's scenario line", r.screen.Toast().Line, line)
+			expect.Equal(t, "the toast can restore the previous run", r.screen.Toast().Restore != nil, true)
+			expect.Contains(t, "the text of the toast and its Undo", r.node("toast").Label+"\n"+r.node("toast/undo").Value, line)
+		})
 	}
 }
 
@@ -118,12 +123,14 @@ func (r *rig) slide(id string, value int64) { r.applyUnlessNil(more.FindSlider(i
 
 func TestEveryStopOfEverySliderIsAccepted(t *testing.T) {
 	for _, sl := range more.Sliders {
-		r := open(t, wide)
-		for _, v := range sl.Stops() {
-			r.slide(sl.ID, v)
-			if got := sl.Value(r.sliderRun()); got != v {
-				t.Errorf("the slider %s moves to %d, want %d (toast %+v)", sl.ID, got, v, r.screen.Toast())
+		t.Run(sl.ID, func(t *testing.T) {
+			r := open(t, wide)
+			for _, v := range sl.Stops() {
+				r.slide(sl.ID, v)
+				if got := sl.Value(r.sliderRun()); got != v {
+					t.Errorf("the slider moves to %d, want its stop %d (toast %q)", got, v, r.screen.Toast().Text)
+				}
 			}
-		}
+		})
 	}
 }

@@ -21,20 +21,22 @@ func TestNoLessonPredictsAnOverwriteBeforeItsLastQuestion(t *testing.T) {
 		if !strings.HasPrefix(file.Name, "lesson-") || (!isSample && !slow.On()) {
 			continue
 		}
-		for _, suffix := range []string{"", "# a teacher's copy\n"} {
-			r := open(t, laptop)
-			r.Apply(Open{Name: file.File(), Text: file.Text + suffix})
-			r.Apply(navigation.GoToStop(0))
-			r.settle()
-			r.followLesson(func() {}, func() {
-				if text := r.pictureText(); r.guide.Questions.HasOpen() && strings.Contains(text, "will be overwritten") {
-					t.Fatalf("%s, at %v: the picture says %q before the question %q, want no \"will be overwritten\" yet", file.Name, r.view.Now, text, r.guide.Questions.OpenText())
-				}
+		for version, suffix := range map[string]string{"built in": "", "a teacher's copy": "# a teacher's copy\n"} {
+			t.Run(file.Name+", "+version, func(t *testing.T) {
+				r := open(t, laptop)
+				r.Apply(Open{Name: file.File(), Text: file.Text + suffix})
+				r.Apply(navigation.GoToStop(0))
+				r.settle()
+				r.followLesson(func() {}, func() {
+					if text := r.pictureText(); r.guide.Questions.HasOpen() && strings.Contains(text, "will be overwritten") {
+						t.Fatalf("at %v: the picture says %q before the question %q, want no \"will be overwritten\" yet", r.view.Now, text, r.guide.Questions.OpenText())
+					}
+				})
 			})
 		}
 	}
 	if text := lessonStop(t, laptop, "lesson-6", 9).pictureText(); !strings.Contains(text, "will be overwritten") {
-		t.Errorf("after its last question, lesson 6 says %q, want the prediction", text)
+		t.Errorf("after its last question, lesson 6 says %q, want the prediction \"will be overwritten\"", text)
 	}
 }
 
@@ -42,7 +44,7 @@ func TestLesson10NamesTheMajoritiesOnlyAfterAnAnswer(t *testing.T) {
 	for step, want := range map[int]bool{2: false, 3: false, 4: true, 5: false, 6: false, 7: true} {
 		text := lessonStop(t, laptop, "lesson-10", step).pictureText()
 		if got := strings.Contains(text, "Majority"); got != want {
-			t.Errorf("step %d names a majority: got %v, want %v; the picture says %q", step, got, want, text)
+			t.Errorf("step %d shows the word \"Majority\": got %v, want %v; the picture says %q", step, got, want, text)
 		}
 	}
 }

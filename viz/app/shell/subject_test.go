@@ -19,38 +19,40 @@ import (
 func TestChipsAndBadgesMatchThePictureDuringTheFourClicks(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
 	for _, size := range []draw.Point{laptop, handset} {
-		r := open(t, size)
-		r.player.Playing = true
-		shapes, badges := map[headline.Shape]bool{}, map[string]bool{}
-		watch := func(seconds int) {
-			for i := range seconds * TicksPerSecond {
-				r.Update(Tick{Size: size})
-				if i%20 == 0 {
-					r.Layout()
-					r.checkChips(shapes)
-					badge := r.checkBadge()
-					badges[badge] = true
-					heading := r.tree.Find(fmt.Sprint("index/", r.markedSubject().Index))
-					if badge == "on 2 of 5" && heading != nil && heading.Value == "committed" {
-						t.Fatalf("size %v: the column with the badge \"on 2 of 5\" is marked as committed, want no mark", size)
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := open(t, size)
+			r.player.Playing = true
+			shapes, badges := map[headline.Shape]bool{}, map[string]bool{}
+			watch := func(seconds int) {
+				for i := range seconds * TicksPerSecond {
+					r.Update(Tick{Size: size})
+					if i%20 == 0 {
+						r.Layout()
+						r.checkChips(shapes)
+						badge := r.checkBadge()
+						badges[badge] = true
+						heading := r.tree.Find(fmt.Sprint("index/", r.markedSubject().Index))
+						if badge == "on 2 of 5" && heading != nil && heading.Value == "committed" {
+							t.Fatal("the column with the badge \"on 2 of 5\" is marked as committed, want no mark without a majority")
+						}
 					}
 				}
 			}
-		}
-		watch(10)
-		r.Apply(fire(r.model))
-		watch(16)
-		r.Apply(partition(r.model))
-		watch(12)
-		r.Apply(fire(r.model))
-		watch(16)
-		r.Apply(fire(r.model)) // the clients of the majority now know its leader, so no request times out
-		watch(8)
-		r.Apply(script.Heal{})
-		watch(10)
-		expect.Equal(t, fmt.Sprintf("size %v: saw a letter's chip", size), shapes[headline.Letter], true)
-		expect.Equal(t, fmt.Sprintf("size %v: saw a leader's chip", size), shapes[headline.Leader], true)
-		expect.Equal(t, fmt.Sprintf("size %v: saw the badge \"on 3 of 5\"", size), badges["on 3 of 5"], true)
+			watch(10)
+			r.Apply(fire(r.model))
+			watch(16)
+			r.Apply(partition(r.model))
+			watch(12)
+			r.Apply(fire(r.model))
+			watch(16)
+			r.Apply(fire(r.model)) // the clients of the majority now know its leader, so no request times out
+			watch(8)
+			r.Apply(script.Heal{})
+			watch(10)
+			expect.Equal(t, "some caption highlighted an Append's letter", shapes[headline.Letter], true)
+			expect.Equal(t, "some caption highlighted a leader's name", shapes[headline.Leader], true)
+			expect.Equal(t, "some log column had the badge \"on 3 of 5\"", badges["on 3 of 5"], true)
+		})
 	}
 }
 
@@ -67,7 +69,7 @@ func (r *rig) checkChips(shapes map[headline.Shape]bool) {
 			right = right || name == fmt.Sprintf("S%d", s.ID) && chip.Term == s.Raft.Term
 		}
 		if !right {
-			r.t.Errorf("%q has the chip %+v, want a letter, or a server with its current term", card.Text, chip)
+			r.t.Errorf("the caption %q highlights %q with term %d (%+v), want a letter from A to O, or a server with its current term", card.Text, name, chip.Term, chip)
 		}
 	}
 }
@@ -87,9 +89,9 @@ func (r *rig) checkBadge() string {
 		}
 	}
 	column := r.node(fmt.Sprintf("index/%d", subject.Index)).Rect
-	expect.Equal(r.t, fmt.Sprintf("%q: the badge", r.head.in.Text), badge.Value, fmt.Sprintf("on %d of 5", copies))
+	expect.Equal(r.t, fmt.Sprintf("caption %q: the badge that counts entry %d's copies on disk", r.head.in.Text, subject.Index), badge.Value, fmt.Sprintf("on %d of 5", copies))
 	if !badge.Rect.Contains(draw.Point{X: column.Center().X, Y: badge.Rect.Y}) {
-		r.t.Errorf("%q: the badge is at %v, want it above the column at %v", r.head.in.Text, badge.Rect, column)
+		r.t.Errorf("caption %q: the badge is at %+v, want it above the column at %+v", r.head.in.Text, badge.Rect, column)
 	}
 	return badge.Value
 }
@@ -105,5 +107,5 @@ func TestAToastThatCoversTheCaptionAlsoHidesItsMarks(t *testing.T) {
 	}
 	r.Apply(widget.Say{Text: "The line crosses no link between servers."})
 	r.tick(1)
-	expect.Equal(t, "the marked subject below a toast", r.markedSubject(), (scene.Subject{}))
+	expect.Equal(t, "the marked server and entry while a toast covers the caption", r.markedSubject(), (scene.Subject{}))
 }

@@ -36,14 +36,14 @@ func TestInAnEmbedOnlyAServerOrAClientKeepsASwipe(t *testing.T) {
 				continue
 			}
 			if !r.swipe(at, draw.Point{X: r.size.X - x, Y: y - 200}) {
-				t.Errorf("the embed keeps the swipe from %v, want it left to the page", at)
+				t.Errorf("the embed handles a swipe from %+v, where there is no server or client; want it left to the page for scrolling", at)
 			}
 			r.wantActions()
 		}
 	}
 
 	if r.swipe(r.position(3), r.beyond(3, 60)) {
-		t.Error("the embed leaves the drag of a server to the page, want the embed to handle it")
+		t.Error("the embed leaves the drag of S3 to the page, want the embed to handle it")
 	}
 	r.wantActions("isolate s3")
 }

@@ -26,14 +26,14 @@ func (r *rig) shapeIn(node string, is func(*draw.Cmd) bool) draw.Point {
 			return at
 		}
 	}
-	r.t.Fatalf("%s contains no shape that matches, want a symbol to point at", node)
+	r.t.Fatalf("%s doesn't draw the symbol that this case points at, want it drawn", node)
 	return draw.Point{}
 }
 
 func TestPointingAtASymbolExplainsIt(t *testing.T) {
 	r := open(t, laptop).lead().withoutOffer()
 	if r.leader() != 4 {
-		t.Fatalf("%v leads, but the table below needs S4", r.leader())
+		t.Fatalf("S%d leads, want S4, where the cases look for the leader's star", r.leader())
 	}
 	r.mustDo("crash s3")
 	r.mustDo("timeout s2")
@@ -51,29 +51,33 @@ func TestPointingAtASymbolExplainsIt(t *testing.T) {
 	card := r.node("client/2").Rect
 
 	for _, c := range []struct {
+		name string
 		at   draw.Point
 		want string
 	}{
-		{rim, "The arc"},
-		{r.shapeIn("server/4", isStar), "A star"},
-		{r.shapeIn("logs/4", isStar), "A star"},
-		{r.shapeIn("server/2", isDot), "Each dot"},
-		{r.shapeIn("logs/1", isBar), "The bar"},
-		{r.shapeIn("logs/1", isText("1")), "This is the server's commit index"},
-		{r.shapeIn("logs/1", isText(`""`)), `"" is an empty value`},
-		{r.shapeIn("logs/3", isText("–")), "This server is down"},
-		{draw.Point{X: card.X + card.W - 8, Y: card.Center().Y}, "A client"},
+		{"S1's timer arc", rim, "The arc"},
+		{"the star on S4", r.shapeIn("server/4", isStar), "A star"},
+		{"the star at S4's log", r.shapeIn("logs/4", isStar), "A star"},
+		{"a vote dot on S2", r.shapeIn("server/2", isDot), "Each dot"},
+		{"the bar in S1's log", r.shapeIn("logs/1", isBar), "The bar"},
+		{"S1's commit index", r.shapeIn("logs/1", isText("1")), "This is the server's commit index"},
+		{"S1's empty value", r.shapeIn("logs/1", isText(`""`)), `"" is an empty value`},
+		{"the crashed S3's dash", r.shapeIn("logs/3", isText("–")), "This server is down"},
+		{"C2's box", draw.Point{X: card.X + card.W - 8, Y: card.Center().Y}, "A client"},
 	} {
 		r.restAt(c.at)
 		if got := r.tipText(); !strings.HasPrefix(got, c.want) {
-			t.Errorf("at %v, got the tooltip %q, want %q…", c.at, got, c.want)
+			t.Errorf("%s: got the tooltip %q, want it to start with %q", c.name, got, c.want)
 		}
 		subject := r.tooltip.Subject.Symbol
-		if !touches(r.tooltip.Area, subject) || !subject.Inset(-mouseTolerance).Contains(c.at) {
-			t.Errorf("the tooltip %q is at %v, want it next to its symbol at %v", c.want, r.tooltip.Area, c.at)
+		if !touches(r.tooltip.Area, subject) {
+			t.Errorf("%s: the tooltip is at %+v, want it next to its symbol at %+v", c.name, r.tooltip.Area, subject)
+		}
+		if !subject.Inset(-mouseTolerance).Contains(c.at) {
+			t.Errorf("%s: the tooltip's symbol is at %+v, want it under the pointer at %+v", c.name, subject, c.at)
 		}
 		if n := testing.AllocsPerRun(5, func() { r.subjectAt(c.at, mouseTolerance) }); n > 0 {
-			t.Errorf("the search for %q makes %v allocations, want 0", c.want, n)
+			t.Errorf("%s: finding the symbol makes %v allocations, want 0", c.name, n)
 		}
 	}
 
@@ -86,7 +90,7 @@ func TestPointingAtASymbolExplainsIt(t *testing.T) {
 func TestEachSymbolHasATooltip(t *testing.T) {
 	for kind := scene.TimerArc; kind <= scene.HiddenEntries; kind++ {
 		if !strings.HasSuffix(symbolHelp[kind], ".") {
-			t.Errorf("symbol %d has the tooltip %q, want a sentence", kind, symbolHelp[kind])
+			t.Errorf("symbolHelp[%d] is %q, want a sentence with a full stop", kind, symbolHelp[kind])
 		}
 	}
 }

@@ -71,8 +71,13 @@ func (r *rig) playOn() {
 func (r *rig) restsAt(want int) {
 	r.t.Helper()
 	r.playOn()
-	if at := r.guide.Current(); at != want || !r.guide.At(at) || r.guide.InUnscriptedFuture() {
-		r.t.Fatalf("%s is at %+v, after stop %d, in an experiment: %v; want it exactly at the script's stop %d", r.name, r.travel.Now(), at, r.guide.InUnscriptedFuture(), want)
+	switch at := r.guide.Current(); {
+	case r.guide.InUnscriptedFuture():
+		r.t.Fatalf("%s: paused in the user's experiment, want the script's stop %d (from 0)", r.where(), want)
+	case at != want:
+		r.t.Fatalf("%s: the current stop (from 0) is %d, want %d", r.where(), at, want)
+	case !r.guide.At(at):
+		r.t.Fatalf("%s: paused at %+v, want exactly at stop %d (from 0)", r.where(), r.travel.Now(), want)
 	}
 }
 
@@ -97,34 +102,39 @@ func TestEachChoiceOfAQuestionGetsItsOwnFeedback(t *testing.T) {
 func TestNoInputPassesAnOpenQuestion(t *testing.T) {
 	keys := []string{"End", "Home", "Space", "ArrowRight", "ArrowLeft", "Shift+ArrowRight", "PageDown", "PageUp", "ArrowDown", "V", "]"}
 	for seed := range uint64(slow.Count(1, 4)) {
-		rng, r := rand.New(rand.NewPCG(seed, 1)), open(t, wide).quizAt(quizAnswer)
-		r.explainCell(1, 2) // a story that knows later events
-		r.settle()
-		r.Apply(navigation.GoToStop(quizAsk))
-		for range 40 {
-			switch rng.IntN(8) {
-			case 0:
-				if err := r.Pass(time.Second); !errors.Is(err, errQuestion) {
-					t.Fatalf("seed %v: Pass beyond the question gives the error %v, want %q", seed, err, errQuestion)
-				}
-				if err := r.Seek("900ms"); !errors.Is(err, errQuestion) {
-					t.Fatalf("seed %v: Seek beyond the question gives the error %v, want %q", seed, err, errQuestion)
-				}
-			case 1:
-				r.click("timeline")
-			default:
-				r.key(keys[rng.IntN(len(keys))])
-			}
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			rng, r := rand.New(rand.NewPCG(seed, 1)), open(t, wide).quizAt(quizAnswer)
+			r.explainCell(1, 2) // a story that knows later events
 			r.settle()
-			if r.view.Now > quizAskAt || r.node("timeline").Max > 0.2 {
-				t.Fatalf("seed %d: at %v, and the timeline reaches %v; want neither beyond the question at 200ms", seed, r.view.Now.Duration(), r.node("timeline").Max)
-			}
-			for _, later := range []string{"Nothing commits", "It needs two", "pause S1", "S1 pauses", "pause s1"} {
-				if strings.Contains(r.Mirror(1), later) {
-					t.Fatalf("seed %d: the screen has %q, want it hidden until the answer", seed, later)
+			r.Apply(navigation.GoToStop(quizAsk))
+			for range 40 {
+				switch rng.IntN(8) {
+				case 0:
+					if err := r.Pass(time.Second); !errors.Is(err, errQuestion) {
+						t.Fatalf("Pass beyond the question gives the error %v, want %q", err, errQuestion)
+					}
+					if err := r.Seek("900ms"); !errors.Is(err, errQuestion) {
+						t.Fatalf("Seek beyond the question gives the error %v, want %q", err, errQuestion)
+					}
+				case 1:
+					r.click("timeline")
+				default:
+					r.key(keys[rng.IntN(len(keys))])
+				}
+				r.settle()
+				if r.view.Now > quizAskAt {
+					t.Fatalf("the run is at %v, want it held at the open question at 200ms", r.view.Now)
+				}
+				if end := r.node("timeline").Max; end > 0.2 {
+					t.Fatalf("the timeline reaches %vs, want nothing beyond the open question at 0.2s", end)
+				}
+				for _, later := range []string{"Nothing commits", "It needs two", "pause S1", "S1 pauses", "pause s1"} {
+					if strings.Contains(r.Mirror(1), later) {
+						t.Fatalf("the screen has %q, want it hidden until the answer", later)
+					}
 				}
 			}
-		}
+		})
 	}
 }
 
@@ -135,10 +145,10 @@ func TestAnExperimentHidesTheScenariosNotesAndQuestions(t *testing.T) {
 	r.settle()
 	m := r.Mirror(1)
 	if strings.Contains(m, "Can S1 commit") {
-		t.Errorf("the screen in the experiment: got %q, want no \"Can S1 commit\" in it", m)
+		t.Errorf("the experiment shows the question \"Can S1 commit\", want it hidden; the screen:\n%s", m)
 	}
 	if strings.Contains(m, "Nothing commits") {
-		t.Errorf("the screen in the experiment: got %q, want no \"Nothing commits\" in it", m)
+		t.Errorf("the experiment shows the note \"Nothing commits\", want it hidden; the screen:\n%s", m)
 	}
 	r.click(r.find("stops/", "Back to the scenario").ID)
 	r.restsAt(quizFirst)
@@ -146,9 +156,9 @@ func TestAnExperimentHidesTheScenariosNotesAndQuestions(t *testing.T) {
 	r.restsAt(quizAsk)
 	err := r.Do("restart s2")
 	if !errors.Is(err, errQuestion) {
-		t.Errorf("an action at the question gives %v, want %v", err, errQuestion)
+		t.Errorf("an action at the question gives the error %v, want %q", err, errQuestion)
 	}
-	r.wantFutures("the futures", 2)
+	r.wantFutures("the futures after one experiment and a refused action", 2)
 }
 
 func TestAFailedExpectationWithdrawsTheQuestion(t *testing.T) {
@@ -163,62 +173,75 @@ func TestAFailedExpectationWithdrawsTheQuestion(t *testing.T) {
 
 func TestAnyActionThatReachesTheGoalCompletesATask(t *testing.T) {
 	for _, line := range []string{"restart s2", "restart all"} {
-		r := open(t, phone).quizAt(quizTask)
-		r.tapOn("stops/hint")
-		r.find("caption/more/", "Restart a server.")
-		r.must(r.Pass(2 * time.Second)) // beyond the end of the scenario
-		if r.tick(addressInterval); r.progress.Lessons["quiz"].Done {
-			t.Fatal("waiting completes the task, want it open until a restart")
-		}
-		r.mustDo(line)
-		r.player.Playing = true
-		r.playOn()
-		r.find("caption/text", "Two of three commit.")
-		if !r.library.LoadProgress(r.host).Lessons["quiz"].Done {
-			t.Errorf("%s: the progress is %s, want the quiz done", line, r.host.values[progressKey])
-		}
-		r.updateAddress()
-		again := openWith(t, wide, Options{Library: r.library.All})
-		again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
-		again.playOn()
-		again.find("caption/lead", "Done")
+		t.Run(line, func(t *testing.T) {
+			r := open(t, phone).quizAt(quizTask)
+			r.tapOn("stops/hint")
+			r.find("caption/more/", "Restart a server.")
+			r.must(r.Pass(2 * time.Second)) // beyond the end of the scenario
+			if r.tick(addressInterval); r.progress.Lessons["quiz"].Done {
+				t.Fatal("waiting completes the task, want it open until a restart")
+			}
+			r.mustDo(line)
+			r.player.Playing = true
+			r.playOn()
+			r.find("caption/text", "Two of three commit.")
+			if !r.library.LoadProgress(r.host).Lessons["quiz"].Done {
+				t.Errorf("the stored progress is %s, want the quiz done", r.host.values[progressKey])
+			}
+			r.updateAddress()
+			again := openWith(t, wide, Options{Library: r.library.All})
+			again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
+			again.playOn()
+			again.find("caption/lead", "Done")
+		})
 	}
 }
 
 func TestALessonContinuesInALaterVersion(t *testing.T) {
-	for text, want := range map[string]string{
-		quiz: "Nothing commits.",
-		strings.Replace(quiz, "at 150ms", "at 120ms note New.\nat 150ms", 1): "Nothing commits.",
-		strings.Replace(quiz, "Nothing commits.", "Rewritten.", 1):           "Rewritten.",
-
-		strings.NewReplacer("Nothing commits.", "Rewritten.", "at 150ms", "at 120ms note New.\nat 150ms").Replace(quiz): "S1 leads.",
+	for name, c := range map[string]struct{ text, want string }{
+		"unchanged":              {quiz, "Nothing commits."},
+		"note inserted":          {strings.Replace(quiz, "at 150ms", "at 120ms note New.\nat 150ms", 1), "Nothing commits."},
+		"note rewritten":         {strings.Replace(quiz, "Nothing commits.", "Rewritten.", 1), "Rewritten."},
+		"inserted and rewritten": {strings.NewReplacer("Nothing commits.", "Rewritten.", "at 150ms", "at 120ms note New.\nat 150ms").Replace(quiz), "S1 leads."},
 	} {
-		before := open(t, wide).quizAt(quizAnswer)
-		r := openWith(t, wide, Options{Host: before.host, Library: []scenarios.Scenario{scenarios.New("quiz", text)}})
-		r.click(r.find("library/continue", "step 3").ID)
-		r.playOn()
-		r.find("caption/text", want)
+		t.Run(name, func(t *testing.T) {
+			before := open(t, wide).quizAt(quizAnswer)
+			r := openWith(t, wide, Options{Host: before.host, Library: []scenarios.Scenario{scenarios.New("quiz", c.text)}})
+			r.click(r.find("library/continue", "step 3").ID)
+			r.playOn()
+			r.find("caption/text", c.want)
+		})
 	}
+}
+
+func TestInvalidStoredProgressLeadsToTheFirstStop(t *testing.T) {
 	for _, stored := range []string{"{", "null", `{"lessons":{"lesson-1":{"step":-4}}}`, `{"last":"gone","lessons":{"lesson-1":{"step":99}}}`} {
-		r := openWith(t, wide, Options{Host: &memory{values: map[string]string{progressKey: stored}}})
-		r.key("J")
-		r.restsAt(0)
+		t.Run(stored, func(t *testing.T) {
+			r := openWith(t, wide, Options{Host: &memory{values: map[string]string{progressKey: stored}}})
+			r.key("J")
+			r.restsAt(0)
+		})
 	}
 }
 
 func TestEachStepHasAnAddress(t *testing.T) {
 	for stop := range quizTask + 1 {
-		r := open(t, wide).quizAt(stop)
-		r.key("=")
-		_, fragment, _ := strings.Cut(r.host.copied, "#")
-		if want := (link.Start{Open: "quiz", Step: stop + 1}).Encode(); fragment != want {
-			t.Fatalf("the address is %s, want %s", fragment, want)
-		}
-		other := openWith(t, wide, Options{Library: r.library.All})
-		other.OpenAddress(fragment, true)
-		other.restsAt(stop)
-		expect.Equal(t, fmt.Sprintf("stop %v: at a question", stop), other.player.AtQuestion(), stop == quizAsk)
+		t.Run(fmt.Sprint("step ", stop+1), func(t *testing.T) {
+			r := open(t, wide).quizAt(stop)
+			r.key("=")
+			_, fragment, _ := strings.Cut(r.host.copied, "#")
+			if want := (link.Start{Open: "quiz", Step: stop + 1}).Encode(); fragment != want {
+				t.Fatalf("the copied address is %q, want %q", fragment, want)
+			}
+			other := openWith(t, wide, Options{Library: r.library.All})
+			other.OpenAddress(fragment, true)
+			other.restsAt(stop)
+			expect.Equal(t, "the address opens at a question", other.player.AtQuestion(), stop == quizAsk)
+		})
 	}
+}
+
+func TestAMisspelledFileInAnAddressGetsASuggestion(t *testing.T) {
 	r := open(t, wide)
 	r.OpenAddress("open=partiton", false)
 	r.tick(1)
@@ -289,7 +312,7 @@ func TestAnExperimentOmitsTheScenariosLaterFaults(t *testing.T) {
 	again := openWith(t, wide, Options{Library: r.library.All})
 	again.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
 	again.playOn()
-	expect.Equal(t, "after a reload: the digest", again.view.Digest, r.view.Digest)
+	expect.Equal(t, "after a reload: the digest, compared with the original's", again.view.Digest, r.view.Digest)
 	expect.Equal(t, "after a reload: in an experiment", again.guide.InUnscriptedFuture(), true)
 	r.key("Backspace")
 	r.restsAt(quizFirst)
@@ -358,12 +381,14 @@ func TestATriggeredSwitchOfARuleCompletesNoTask(t *testing.T) {
 func TestALessonKeepsItsHeaderInEveryEncoding(t *testing.T) {
 	utf16 := "\xff\xfe" + strings.Join(strings.Split(quiz, ""), "\x00") + "\x00"
 	for encoding, text := range map[string]string{"UTF-16": utf16, "Markdown": "Here it is:\n```\n" + quiz + "```\n"} {
-		r := open(t, wide)
-		r.do(Tick{Files: []File{{Name: "mine.txt", Text: text}}})
-		hints := r.origin.file.Hints()
-		expect.Equal(t, encoding+": the run's name", r.name, "Quiz")
-		expect.Equal(t, encoding+": in a lesson", r.guide.InLesson(), true)
-		expect.Len(t, encoding+": the number of hints", hints, 1)
+		t.Run(encoding, func(t *testing.T) {
+			r := open(t, wide)
+			r.do(Tick{Files: []File{{Name: "mine.txt", Text: text}}})
+			hints := r.origin.file.Hints()
+			expect.Equal(t, "the run's name", r.name, "Quiz")
+			expect.Equal(t, "in a lesson", r.guide.InLesson(), true)
+			expect.Len(t, "the number of hints", hints, 1)
+		})
 	}
 }
 
@@ -373,24 +398,26 @@ func TestAPresentationCountsItsStopsWhateverCardIsOpen(t *testing.T) {
 	r.Apply(openWrittenHistory{text: staleRead})
 	r.tick(1)
 	if got := r.node("clock").Label; !strings.HasSuffix(got, "3 of 4") {
-		t.Errorf("the bar says %q at the third stop, want 3 of 4", got)
+		t.Errorf("the bar says %q at the third stop, want it to end with \"3 of 4\"", got)
 	}
 }
 
 func TestTheVerticalArrowsOfARemoteActLikeItsPageKeys(t *testing.T) {
 	for _, name := range []string{"intro", "lesson-6", "puzzle-6"} {
-		arrows, pages := lessonStop(t, laptop, name, 1), lessonStop(t, laptop, name, 1)
-		arrows.key("F2")
-		pages.key("F2")
-		for i := range 40 {
-			direction := []string{"Down", "Down", "Down", "Down", "Up"}[i%5]
-			arrows.key("Arrow" + direction)
-			pages.key("Page" + direction)
-			arrows.settle()
-			pages.settle()
-			if got, want := arrows.travel.Now(), pages.travel.Now(); got != want {
-				t.Fatalf("%s, press %d: Arrow%s leads to %v, want %v as with the page key", name, i+1, direction, got, want)
+		t.Run(name, func(t *testing.T) {
+			arrows, pages := lessonStop(t, laptop, name, 1), lessonStop(t, laptop, name, 1)
+			arrows.key("F2")
+			pages.key("F2")
+			for i := range 40 {
+				direction := []string{"Down", "Down", "Down", "Down", "Up"}[i%5]
+				arrows.key("Arrow" + direction)
+				pages.key("Page" + direction)
+				arrows.settle()
+				pages.settle()
+				if got, want := arrows.travel.Now(), pages.travel.Now(); got != want {
+					t.Fatalf("press %d: Arrow%s leads to %+v, want %+v as with the page key", i+1, direction, got, want)
+				}
 			}
-		}
+		})
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/navigation"
@@ -49,13 +50,13 @@ func textFaults(l *draw.List, whole draw.Rect, scrolls ...draw.Rect) (faults []s
 		case c.Size < 11.99:
 			faults = append(faults, fmt.Sprintf("%q has a font size of %v pixels, want at least 12", c.Text, c.Size))
 		case isShortened(c.Text) && c.Center.Y > window.TopHeight: // a title may be long
-			faults = append(faults, fmt.Sprintf("%q is shortened", c.Text))
+			faults = append(faults, fmt.Sprintf("%q is shortened, want the whole text", c.Text))
 		case shown.W < box.W-1 || shown.H < box.H-1 && !scrolled:
-			faults = append(faults, fmt.Sprintf("%q at %v is cut by %v", c.Text, box, clip))
+			faults = append(faults, fmt.Sprintf("%q at %+v is cut off, want it within %+v", c.Text, box, clip))
 		}
 		for _, o := range seen {
 			if x := o.box.Intersect(shown); x.W > 1 && x.H > 1 {
-				faults = append(faults, fmt.Sprintf("%q and %q overlap at %v", o.text, c.Text, x))
+				faults = append(faults, fmt.Sprintf("%q and %q overlap at %+v, want them apart", o.text, c.Text, x))
 			}
 		}
 		seen = append(seen, writing{c.Text, shown})
@@ -78,12 +79,14 @@ func TestTextFaultsAreFound(t *testing.T) {
 		"shortened": func(l *draw.List) { l.Text(draw.Point{X: 10, Y: 150}, "ter…", draw.Sans, 13, draw.Left, 0xff) },
 		"pixels":    func(l *draw.List) { l.Text(draw.Point{X: 10, Y: 150}, "term 2", draw.Sans, 11, draw.Left, 0xff) },
 	} {
-		l := new(draw.List)
-		l.Text(draw.Point{X: 50, Y: 100}, "leader", draw.Sans, 13, draw.Left, 0xff)
-		add(l)
-		if got := textFaults(l, whole); len(got) != 1 || !strings.Contains(got[0], want) {
-			t.Errorf("textFaults returns %q, want one fault with %q", got, want)
-		}
+		t.Run(want, func(t *testing.T) {
+			l := new(draw.List)
+			l.Text(draw.Point{X: 50, Y: 100}, "leader", draw.Sans, 13, draw.Left, 0xff)
+			add(l)
+			if got := textFaults(l, whole); expect.Len(t, "the faults of a list with one bad text", got, 1) {
+				expect.Contains(t, "the fault", got[0], want)
+			}
+		})
 	}
 }
 
@@ -100,16 +103,18 @@ func (r *rig) checkText(when string) {
 func TestNoTextOverlapsOrIsCut(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}}[:slow.Count(2, 3)] {
 		for _, n := range []int{5, 3, 9}[:slow.Count(1, 3)] {
-			r := open(t, size)
-			r.Apply(SetServers{n})
-			r.lead()
-			for _, id := range []string{"fire", "partition", "fire", "details", "heal", "crash", "more"} {
-				r.Apply(widget.Command(id))
-				for _, d := range slow.OneIn(2, []time.Duration{0, 20, 25, 40, 300, 500}) {
-					r.must(r.Pass(d * time.Millisecond))
-					r.checkText(fmt.Sprintf("%d servers, at %v after %s", n, r.view.Now.Duration(), id))
+			t.Run(fmt.Sprintf("size %v with %d servers", size, n), func(t *testing.T) {
+				r := open(t, size)
+				r.Apply(SetServers{n})
+				r.lead()
+				for _, id := range []string{"fire", "partition", "fire", "details", "heal", "crash", "more"} {
+					r.Apply(widget.Command(id))
+					for _, d := range slow.OneIn(2, []time.Duration{0, 20, 25, 40, 300, 500}) {
+						r.must(r.Pass(d * time.Millisecond))
+						r.checkText(fmt.Sprintf("at %v after the command %q", r.view.Now.Duration(), id))
+					}
 				}
-			}
+			})
 		}
 		r := open(t, size)
 		for i := range slow.OneIn(6, r.library.Lessons) {

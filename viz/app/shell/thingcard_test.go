@@ -104,17 +104,19 @@ func TestAnInvalidFieldKeepsTheCardOpenWithTheReason(t *testing.T) {
 		{strings.Repeat("k", 65), "v", "The key is too long: the limit is 64 bytes", cards.KeyID},
 		{"k", strings.Repeat("é", 129), "The value is too long: the limit is 256 bytes", cards.ValueID},
 	} {
-		r := open(t, laptop).lead()
-		r.fill("client/1", c.key, c.value)
-		r.click("card/append")
-		r.wantActions()
-		message := r.find("card/result", c.want).Label
-		expect.Equal(t, fmt.Sprintf("%q is drawn whole", message), r.drawn(message), true)
-		expect.Equal(t, fmt.Sprintf("the focus after %q", message), r.focus, c.focus)
-		r.shortcut("A")
-		r.Apply(Paste{"ok\n"})
-		r.click("card/append")
-		expect.Contains(t, fmt.Sprintf("after %q: the action after the correction", c.want), r.lastActionLine(), "ok")
+		t.Run(c.want, func(t *testing.T) {
+			r := open(t, laptop).lead()
+			r.fill("client/1", c.key, c.value)
+			r.click("card/append")
+			r.wantActions()
+			message := r.find("card/result", c.want).Label
+			expect.Equal(t, fmt.Sprintf("%q is drawn whole", message), r.drawn(message), true)
+			expect.Equal(t, fmt.Sprintf("the focus after %q", message), r.focus, c.focus)
+			r.shortcut("A")
+			r.Apply(Paste{"ok\n"})
+			r.click("card/append")
+			expect.Contains(t, "the action after correcting the field", r.lastActionLine(), "ok")
+		})
 	}
 }
 
@@ -124,12 +126,12 @@ func TestAPhonesKeyboardTypesIntoTheCard(t *testing.T) {
 	if _, open := r.Typing(); open {
 		t.Error("a field is active as soon as the card opens, want none until a tap, because the keyboard covers the logs")
 	}
-	expect.Equal(t, "the keyboard for the key", r.TextAt(r.node(cards.KeyID).Rect.Center()), "text")
+	expect.Equal(t, "the kind of on-screen keyboard for the key field", r.TextAt(r.node(cards.KeyID).Rect.Center()), "text")
 	r.tapOn(cards.KeyID)
 	f, _ := r.Typing()
-	expect.Equal(t, "the field's label", f.Label, "key")
-	expect.Equal(t, "the key field's text", f.Before, "x")
-	expect.Equal(t, "the text is selected", f.Selected, true)
+	expect.Equal(t, "after a tap on the key field: the field's label", f.Label, "key")
+	expect.Equal(t, "after a tap on the key field: the text before the cursor", f.Before, "x")
+	expect.Equal(t, "after a tap on the key field: the text is selected", f.Selected, true)
 	r.Type("na", "me")
 	r.Enter()
 	r.Type("Ada", "")
@@ -150,7 +152,7 @@ func TestTheCardOfAServerFitsItsState(t *testing.T) {
 			}
 		}
 		if got != want {
-			t.Errorf("the card of %s shows\n%s, want\n%s", server, got, want)
+			t.Errorf("the card of %s:\n got %q\nwant %q", server, got, want)
 		}
 	}
 	const state = " currentTerm 1 votedFor S4 commitIndex 1 lastApplied 1"
@@ -169,27 +171,30 @@ func TestTheCardOfAServerFitsItsState(t *testing.T) {
 func TestCardsMoveNothingAndCoverNeitherTheirSubjectNorTheLogs(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}, {X: 844, Y: 390}} {
 		for _, view := range []onscreen.Tab{onscreen.TabCluster, onscreen.TabService} {
-			r := open(t, size).lead()
-			r.Apply(showTab{view})
-			r.tick(1)
-			before := slices.Clone(r.tree.Nodes)
-			for _, subject := range before {
-				if !hasFloatingCard(r.scratch.Thing(subject.ID)) {
-					continue
-				}
-				where := fmt.Sprintf("size %v, %s, %s", size, views[view].label, subject.ID)
-				r.clickAt(subject.Rect.Center())
-				card := r.node(cards.ID).Rect
-				for _, was := range before {
-					if now := r.tree.Find(was.ID); now == nil || now.Rect != was.Rect {
-						t.Fatalf("%s: the card has moved %s, want it to stay in place", where, was.ID)
+			t.Run(fmt.Sprintf("size %v in %s", size, views[view].label), func(t *testing.T) {
+				r := open(t, size).lead()
+				r.Apply(showTab{view})
+				r.tick(1)
+				before := slices.Clone(r.tree.Nodes)
+				for _, subject := range before {
+					if !hasFloatingCard(r.scratch.Thing(subject.ID)) {
+						continue
 					}
-					if (was.ID == subject.ID || was.ID == "logs") && !card.Intersect(was.Rect).Empty() {
-						t.Errorf("%s: the card covers %s, want no overlap", where, was.ID)
+					r.clickAt(subject.Rect.Center())
+					card := r.node(cards.ID).Rect
+					for _, was := range before {
+						if now := r.tree.Find(was.ID); now == nil {
+							t.Fatalf("the card of %s removes %s, want it to stay on screen", subject.ID, was.ID)
+						} else if now.Rect != was.Rect {
+							t.Fatalf("the card of %s moves %s from %+v to %+v, want it to stay in place", subject.ID, was.ID, was.Rect, now.Rect)
+						}
+						if (was.ID == subject.ID || was.ID == "logs") && !card.Intersect(was.Rect).Empty() {
+							t.Errorf("the card of %s at %+v covers %s at %+v, want no overlap", subject.ID, card, was.ID, was.Rect)
+						}
 					}
+					r.key("Escape")
 				}
-				r.key("Escape")
-			}
+			})
 		}
 	}
 }
@@ -243,7 +248,7 @@ func TestACardClosesInAPresentationAndWithItsServer(t *testing.T) {
 		r.node("card/crash")
 		r.key(key)
 		if r.tree.Find(cards.ID) != nil {
-			t.Errorf("the card is open after %s, want it closed", key)
+			t.Errorf("S6's card is open after the key %s, want it closed", key)
 		}
 	}
 }
@@ -261,7 +266,7 @@ func TestTheCardsOfARecordingHaveNoActions(t *testing.T) {
 		}
 	}
 	if want := []string{"Details", "Close", "currentTerm", "commitIndex"}; !slices.Equal(got, want) {
-		t.Errorf("the card has %q, want %q", got, want)
+		t.Errorf("S1's card has the labels %q, want %q", got, want)
 	}
 }
 
@@ -299,25 +304,31 @@ func TestShortcutsInAFieldLeaveTheRunAlone(t *testing.T) {
 func TestTabMovesInReadingOrder(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		for _, d := range []onscreen.Drawer{onscreen.NoDrawer, onscreen.DrawerDetails, onscreen.DrawerMore} {
-			r := open(t, size).lead()
-			r.Apply(toggleDrawer{d})
-			r.key("C")
-			var stops []string
-			for r.key("Tab"); r.focus != ""; r.key("Tab") {
-				stops = append(stops, r.focus)
-			}
-			for i := 1; i < len(stops); i++ {
-				from, to := r.node(stops[i-1]).Rect, r.node(stops[i]).Rect
-				if to.Y <= from.Y && to.X <= from.X {
-					t.Errorf("size %v, %s: Tab leads back from %s to %s, want it to move down or right", size, nameOf(d), stops[i-1], stops[i])
+			t.Run(fmt.Sprintf("size %v with %s", size, nameOf(d)), func(t *testing.T) {
+				r := open(t, size).lead()
+				r.Apply(toggleDrawer{d})
+				r.key("C")
+				var stops []string
+				for r.key("Tab"); r.focus != ""; r.key("Tab") {
+					stops = append(stops, r.focus)
 				}
-			}
-			r.TabInto(false)
-			if first := r.node(r.focus); r.focus != stops[0] || !r.areas.Top.Contains(first.Rect.Center()) {
-				t.Errorf("%s, size %v: Tab enters at %s, want %s in the top bar", nameOf(d), size, r.focus, stops[0])
-			}
-			r.TabInto(true)
-			expect.Equal(t, fmt.Sprintf("%s, size %v: the control at which Shift+Tab enters", nameOf(d), size), r.focus, "button/details")
+				if len(stops) == 0 {
+					t.Fatal("Tab focuses nothing, want at least one control")
+				}
+				for i := 1; i < len(stops); i++ {
+					from, to := r.node(stops[i-1]).Rect, r.node(stops[i]).Rect
+					if to.Y <= from.Y && to.X <= from.X {
+						t.Errorf("Tab leads back from %s at %+v to %s at %+v, want it to move down or right", stops[i-1], from, stops[i], to)
+					}
+				}
+				r.TabInto(false)
+				expect.Equal(t, "the control at which Tab enters", r.focus, stops[0])
+				if first := r.node(r.focus).Rect; !r.areas.Top.Contains(first.Center()) {
+					t.Errorf("Tab enters at %s at %+v, want a control in the top bar, %+v", r.focus, first, r.areas.Top)
+				}
+				r.TabInto(true)
+				expect.Equal(t, "the control at which Shift+Tab enters", r.focus, "button/details")
+			})
 		}
 	}
 }
@@ -374,8 +385,10 @@ func TestNoServerOrClientCardTruncatesItsText(t *testing.T) {
 				// The card is drawn over the stage, and begins with its title.
 				texts := r.textsIn(card.Rect)
 				title := slices.Index(texts, card.Label)
-				if title < 0 || strings.Contains(strings.Join(texts[title:], " "), "…") {
-					t.Errorf("size %v, presenting %v, the card %q has %q, want its title and no shortened text", size, presenting, card.Label, texts)
+				if title < 0 {
+					t.Errorf("size %v, presenting=%v: the card shows %q, want its title %q", size, presenting, texts, card.Label)
+				} else if strings.Contains(strings.Join(texts[title:], " "), "…") {
+					t.Errorf("size %v, presenting=%v: the card shows %q, want no text shortened with …", size, presenting, texts[title:])
 				}
 			}
 		}
@@ -387,22 +400,24 @@ func TestTheRestartButtonNeverCoversACrashedServersCenter(t *testing.T) {
 	for _, size := range []draw.Point{handset, {X: 664, Y: 390}, {X: 320, Y: 568}, {X: 1366, Y: 657}} {
 		for _, servers := range []int{9, 7, 5, 3}[:slow.Count(1, 4)] {
 			for _, cut := range []string{"heal", "partition s1 s2", "partition s1 s2 c1 | s3 c2", "isolate s3"} {
-				r := open(t, size)
-				r.Apply(SetServers{N: servers})
-				r.tapOn("server/1") // the stage now has the hit areas for a finger
-				r.key("Escape")
-				r.perform(cut, "crash all")
-				r.endGlide()
-				r.tick(1)
-				for _, s := range r.view.Servers {
-					id := fmt.Sprintf("server/%d", s.ID)
-					middle := r.node(id).Rect.Center()
-					for _, at := range []draw.Point{middle, {X: middle.X, Y: middle.Y + 3}, {X: middle.X, Y: middle.Y - 3}} {
-						if hit := r.Tree().At(at); strings.HasPrefix(hit.ID, "restart/") {
-							t.Errorf("size %v, %d servers, %s: the middle of %s is %s, want the server", size, servers, cut, id, hit.ID)
+				t.Run(fmt.Sprintf("size %v, %d servers, %s", size, servers, cut), func(t *testing.T) {
+					r := open(t, size)
+					r.Apply(SetServers{N: servers})
+					r.tapOn("server/1") // the stage now has the hit areas for a finger
+					r.key("Escape")
+					r.perform(cut, "crash all")
+					r.endGlide()
+					r.tick(1)
+					for _, s := range r.view.Servers {
+						id := fmt.Sprintf("server/%d", s.ID)
+						middle := r.node(id).Rect.Center()
+						for _, at := range []draw.Point{middle, {X: middle.X, Y: middle.Y + 3}, {X: middle.X, Y: middle.Y - 3}} {
+							if hit := r.Tree().At(at); strings.HasPrefix(hit.ID, "restart/") {
+								t.Errorf("a tap at %+v, in the middle of %s, hits %s, want the server", at, id, hit.ID)
+							}
 						}
 					}
-				}
+				})
 			}
 		}
 	}

@@ -25,7 +25,7 @@ func readTestdata(t testing.TB, name string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("testdata", name))
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the test data: %v", err)
 	}
 	return strings.ReplaceAll(string(text), "\r", "")
 }
@@ -49,10 +49,12 @@ func openTask(t *testing.T, size draw.Point, address string) *rig {
 
 func TestATaskWithoutMovesIsSolvedByActions(t *testing.T) {
 	for _, sc := range timedLessons(t) {
-		r := openTask(t, wide, "open="+sc.Name)
-		r.solve(r.guide.Current())
-		if !r.progress.Lessons[sc.Name].Done {
-			t.Errorf("the progress is %+v, want %s done", r.progress, sc.Name)
-		}
+		t.Run(sc.Name, func(t *testing.T) {
+			r := openTask(t, wide, "open="+sc.Name)
+			r.solve(r.guide.Current())
+			if !r.progress.Lessons[sc.Name].Done {
+				t.Errorf("after playing the solution, the lesson's progress is %+v, want Done", r.progress.Lessons[sc.Name])
+			}
+		})
 	}
 }

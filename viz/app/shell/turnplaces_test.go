@@ -44,7 +44,7 @@ func (r *rig) playRandomly(seed uint64, steps int, look func()) {
 func TestOnAPhoneEachButtonOfATaskKeepsItsPlace(t *testing.T) {
 	for i, name := range slow.OneIn(3, tasksInTurns()) {
 		for _, size := range []draw.Point{handset, {X: 360, Y: 640}}[:slow.Count(1, 2)] {
-			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
+			t.Run(fmt.Sprint(name, " at size ", size), func(t *testing.T) {
 				r := openTurns(t, size, name)
 				places := map[string]draw.Rect{}
 				r.playRandomly(uint64(i), 7, func() {
@@ -54,7 +54,7 @@ func TestOnAPhoneEachButtonOfATaskKeepsItsPlace(t *testing.T) {
 							continue
 						}
 						if before, known := places[n.ID]; known && before != n.Rect {
-							t.Errorf("%s moves from %v to %v, want it to stay in place", n.ID, before, n.Rect)
+							t.Errorf("after %d moves, %s has moved from %+v to %+v, want it to stay in place", len(r.guide.Turns.Attempt().Moves), n.ID, before, n.Rect)
 						}
 						places[n.ID] = n.Rect
 					}
@@ -67,23 +67,25 @@ func TestOnAPhoneEachButtonOfATaskKeepsItsPlace(t *testing.T) {
 func TestOneClickTooManyOnNextDoesNothingInATask(t *testing.T) {
 	for _, name := range slow.OneIn(3, tasksInTurns()) {
 		for _, size := range laptopAndPhone {
-			r := openTurns(t, size, name)
-			task := r.guide.Current()
-			r.Apply(navigation.GoToStop(task - 1))
-			r.settle()
-			next := r.tree.Find("stops/next")
-			if next == nil { // a question precedes the task
-				continue
-			}
-			place := next.Rect
-
-			r.Apply(navigation.GoToStop(task))
-			r.settle()
-			for _, n := range r.tree.Nodes {
-				if n.Role == ui.RoleButton && !n.Disabled && overlaps(n.Rect, place) {
-					t.Errorf("%s, %v: %q is at the place of Next, want no enabled button there", name, size, n.Label)
+			t.Run(fmt.Sprint(name, " at size ", size), func(t *testing.T) {
+				r := openTurns(t, size, name)
+				task := r.guide.Current()
+				r.Apply(navigation.GoToStop(task - 1))
+				r.settle()
+				next := r.tree.Find("stops/next")
+				if next == nil { // a question precedes the task
+					return
 				}
-			}
+				place := next.Rect
+
+				r.Apply(navigation.GoToStop(task))
+				r.settle()
+				for _, n := range r.tree.Nodes {
+					if n.Role == ui.RoleButton && !n.Disabled && overlaps(n.Rect, place) {
+						t.Errorf("the task's button %q at %+v overlaps the previous stop's Next at %+v, want no enabled button there", n.Label, n.Rect, place)
+					}
+				}
+			})
 		}
 	}
 }
@@ -91,16 +93,18 @@ func TestOneClickTooManyOnNextDoesNothingInATask(t *testing.T) {
 func TestAPhoneOffersEachWayOutOfATask(t *testing.T) {
 	for _, size := range []draw.Point{handset, {X: 320, Y: 568}} {
 		for _, label := range []string{"Skip", "Leave"} {
-			r := openTurns(t, size, "lesson-1")
-			prefix := "stops/"
-			if !r.drawsWhole(label, r.areas.Bar) {
-				r.tapOn("menu/program")
-				prefix = "menu/"
-			}
-			r.tapOn(r.find(prefix, label).ID)
-			if r.settle(); r.inTurnBasedTask() {
-				t.Errorf("size %v: the task is still open after a tap on %s, want it closed", size, label)
-			}
+			t.Run(fmt.Sprint(label, " at size ", size), func(t *testing.T) {
+				r := openTurns(t, size, "lesson-1")
+				prefix := "stops/"
+				if !r.drawsWhole(label, r.areas.Bar) {
+					r.tapOn("menu/program")
+					prefix = "menu/"
+				}
+				r.tapOn(r.find(prefix, label).ID)
+				if r.settle(); r.inTurnBasedTask() {
+					t.Errorf("the task is still open after a tap on %s, want it closed", label)
+				}
+			})
 		}
 	}
 }

@@ -17,10 +17,10 @@ func TestTheTutorialLeadsToTheCausesOfItsViolation(t *testing.T) {
 
 	v := r.player.Violation()
 	if !r.player.Alarm {
-		t.Fatal("after Go to the first violation: the violation alarm is off, want it on")
+		t.Fatal("after a click on \"Go to the first violation\": the violation alarm is off, want it on")
 	}
 	if v.Property != check.LeaderCompleteness {
-		t.Fatalf("the violated property: got %v, want %v", v.Property, check.LeaderCompleteness)
+		t.Fatalf("the election-restriction scenario first violates %q, want %q", v.Property, check.LeaderCompleteness)
 	}
 	r.click("violation/why")
 	if !r.explanation.IsOpen() {

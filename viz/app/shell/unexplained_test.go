@@ -36,13 +36,15 @@ func withRemovedServer(t *testing.T, size draw.Point) *rig {
 
 func TestANarrowConfigurationEntryHasASignAndALegend(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := withRemovedServer(t, size)
-		if got := r.timesWritten("±"); got < 4+1 {
-			t.Errorf("size %v: got %d ± signs, want one for each remaining server and one in the legend", size, got)
-		}
-		if got := r.timesWritten("membership change"); got != 1 {
-			t.Errorf("size %v: the legend explains the sign %d times, want once", size, got)
-		}
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := withRemovedServer(t, size)
+			if got := r.timesWritten("±"); got < 4+1 {
+				t.Errorf("got %d ± signs, want at least 5: one for each remaining server and one in the legend", got)
+			}
+			if got := r.timesWritten("membership change"); got != 1 {
+				t.Errorf("the legend's \"membership change\" is drawn %d times, want once", got)
+			}
+		})
 	}
 }
 
@@ -61,13 +63,15 @@ func withOverwriteInSpaceTime(t *testing.T, size draw.Point) *rig {
 
 func TestSpaceTimeNamesARemovedEntryAndAPartition(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := withOverwriteInSpaceTime(t, size)
-		if r.timesWritten("removes entry 2 (x+=F) onwards") == 0 {
-			t.Errorf("size %v: the chart shows %q, want \"removes entry 2 (x+=F) onwards\"", size, r.textsIn(r.areas.Stage))
-		}
-		if r.timesWritten("partition")+r.timesWritten("cut") == 0 {
-			t.Errorf("size %v: the chart shows %q, want \"partition\" or \"cut\" on the partition's band", size, r.textsIn(r.areas.Stage))
-		}
+		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
+			r := withOverwriteInSpaceTime(t, size)
+			if r.timesWritten("removes entry 2 (x+=F) onwards") == 0 {
+				t.Errorf("the chart shows %q, want \"removes entry 2 (x+=F) onwards\"", r.textsIn(r.areas.Stage))
+			}
+			if r.timesWritten("partition")+r.timesWritten("cut") == 0 {
+				t.Errorf("the chart shows %q, want \"partition\" or \"cut\" on the partition's band", r.textsIn(r.areas.Stage))
+			}
+		})
 	}
 }
 
@@ -93,7 +97,6 @@ func TestTwoFuturesLeavesOutATaskUntilItIsPlayed(t *testing.T) {
 	attempt := r.travel.Current()
 	r.guide.JumpTo(4)
 	r.settle()
-	if got := r.otherFutures(); len(got) != 1 || !slices.Contains(got, attempt) {
-		t.Errorf("after a move, got %d futures to compare, want only the attempt", len(got))
-	}
+	expect.Equal(t, "after a move in the task: futures to compare", len(r.otherFutures()), 1)
+	expect.Equal(t, "after a move in the task: the attempt is offered for comparison", slices.Contains(r.otherFutures(), attempt), true)
 }

@@ -19,16 +19,18 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 	r.Apply(Paste{staleRead})
 	r.tick(1)
 	got := r.node("written/operation/3").Value
-	expect.Equal(t, "the view", nameOf(r.screen.Tab()), nameOf(onscreen.TabHistories))
-	expect.Equal(t, "the run is kept", r.travel == run, true)
-	expect.Contains(t, "the Get's description", got, "part of the contradiction")
+	expect.Equal(t, "after pasting a stale read: the view", nameOf(r.screen.Tab()), nameOf(onscreen.TabHistories))
+	expect.Equal(t, "after pasting a stale read: the run is kept", r.travel == run, true)
+	expect.Contains(t, "after pasting a stale read: the Get's description", got, "part of the contradiction")
 	if r.tree.Find("verdict") != nil {
 		t.Error("the verdict of the run is shown above the history, want it hidden")
 	}
 	r.click("written/link")
 	_, fragment, _ := strings.Cut(r.host.copied, "#")
 	sample, err := os.ReadFile("../../../web/link/testdata/history-address.txt")
-	r.must(err)
+	if err != nil {
+		t.Fatalf("reading the sample address: %v", err)
+	}
 	for _, address := range []string{fragment, strings.TrimSpace(string(sample))} {
 		other := open(t, draw.Point{X: 1280, Y: 720})
 		other.OpenAddress(address, true)
@@ -43,12 +45,12 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
 	r := open(t, draw.Point{X: 1280, Y: 720})
 	r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"})
-	expect.Equal(t, "an invalid history: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
-	expect.Contains(t, "an invalid history: the dialog's text", r.message.Text, "line 2: the end 5")
+	expect.Equal(t, "a Get that ends before it starts: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
+	expect.Contains(t, "a Get that ends before it starts: the dialog's text", r.message.Text, "line 2: the end 5")
 	r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
 	r.dirty = true
 	r.tick(1)
-	expect.Contains(t, "the answer", r.node("written/line/1").Label, `can be "" or 1`)
+	expect.Contains(t, "the answer for a Get that overlaps a Put of 1", r.node("written/line/1").Label, `can be "" or 1`)
 	r.openUserFile(File{Name: "s.txt", Text: "servers 3\n# C1: |-Wx1-|\n"})
 	expect.Equal(t, "after opening a scenario: the history is shown", r.showsWrittenHistory(), false)
 	expect.Equal(t, "after opening a scenario: the number of servers", len(r.view.Servers), 3)
@@ -62,8 +64,10 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 	r.click("library/practice")
 	r.click("practice/no")
 	r.click("practice/next")
-	if r.practiceQuiz.History == nil || r.practiceQuiz.History.Proof == nil && r.practiceQuiz.History.Order == nil {
-		t.Fatalf("after question 3, the history is %+v, want one with a proof or an order", r.practiceQuiz.History)
+	if h := r.practiceQuiz.History; h == nil {
+		t.Fatal("no history follows question 3, want one")
+	} else if h.Proof == nil && h.Order == nil {
+		t.Fatalf("the history has neither a Proof nor an Order, want one to justify its answer: %+v", h)
 	}
 	for _, n := range r.tree.Nodes {
 		if strings.Contains(n.Value, "contradiction") || strings.HasPrefix(n.ID, "practice/reason") {
@@ -73,7 +77,7 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 	r.click("practice/" + string(r.practiceQuiz.History.Linearizable))
 	got := r.node("practice/verdict").Label
 	if !strings.HasPrefix(got, "Correct") {
-		t.Errorf("the verdict: got %q, want \"Correct\" at its start", got)
+		t.Errorf("the verdict on the right answer: got %q, want \"Correct\" at its start", got)
 	}
 	expect.Equal(t, "the stored number of histories", r.host.Load(historyKey), "1")
 	r.click("practice/next")

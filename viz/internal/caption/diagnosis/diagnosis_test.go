@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/widget/widgettest"
 )
@@ -20,35 +21,35 @@ var (
 	}
 )
 
-func TestObstacleNamesTheFaultAndItsRemedy(t *testing.T) {
+func TestBlockerNamesTheFaultAndItsRemedy(t *testing.T) {
 	const led = widgettest.LeaderScenario + "at 500ms "
 	for _, c := range []struct {
+		name     string
 		scenario string
 		kind     Kind
 		remedy   Remedy
 		blocked  bool
 	}{
-		{led + "crash s4 s5", None, NoRemedy, false},
-		{led + "crash s1", None, NoRemedy, false},
-		{led + "partition s1 s2 | s3 s4 s5", MinorityLeader, Heal, false},
-		{led + "crash s3 s4 s5", MinorityLeader, Restart, true},
-		{led + "crash s1 s2 s3", NoMajority, Restart, true},
-		{led + "crash all", AllDown, Restart, true},
-		{led + "pause s1", PausedLeader, Resume, false},
-		{led + "loss 100%", Loss, RepairNetwork, true},
-		{"at 0s partition s1 s2 | s3 s4 | s5", NoMajority, Heal, true},
-		{"at 0s fill all", FullDisks, FreeDisks, true},
-		{"latency 2s", SlowVotes, RepairNetwork, true},
+		{"two followers down", led + "crash s4 s5", None, NoRemedy, false},
+		{"leader down", led + "crash s1", None, NoRemedy, false},
+		{"leader in a minority", led + "partition s1 s2 | s3 s4 s5", MinorityLeader, Heal, false},
+		{"three followers down", led + "crash s3 s4 s5", MinorityLeader, Restart, true},
+		{"leader and two followers down", led + "crash s1 s2 s3", NoMajority, Restart, true},
+		{"all down", led + "crash all", AllDown, Restart, true},
+		{"leader paused", led + "pause s1", PausedLeader, Resume, false},
+		{"all messages lost", led + "loss 100%", Loss, RepairNetwork, true},
+		{"three-way partition", "at 0s partition s1 s2 | s3 s4 | s5", NoMajority, Heal, true},
+		{"all disks full", "at 0s fill all", FullDisks, FreeDisks, true},
+		{"slow network", "latency 2s", SlowVotes, RepairNetwork, true},
 	} {
-		_, view := widgettest.Run(t, builtin.Code(), c.scenario, time.Second)
-		run := Run{View: view}
-		got := run.Blocker()
-		if got.Kind != c.kind || got.Remedy != c.remedy {
-			t.Errorf("%q: got the blocker %s with the remedy %s, want %s with %s",
-				c.scenario, kindNames[got.Kind], remedyNames[got.Remedy], kindNames[c.kind], remedyNames[c.remedy])
-		}
-		if run.IsBlocked() != c.blocked {
-			t.Errorf("%q: IsBlocked() = %t, want %t", c.scenario, run.IsBlocked(), c.blocked)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			_, view := widgettest.Run(t, builtin.Code(), c.scenario, time.Second)
+			run := Run{View: view}
+			got := run.Blocker()
+			t.Logf("1s into the scenario:\n%s", c.scenario)
+			expect.Equal(t, "the blocker's kind", kindNames[got.Kind], kindNames[c.kind])
+			expect.Equal(t, "the blocker's remedy", remedyNames[got.Remedy], remedyNames[c.remedy])
+			expect.Equal(t, "IsBlocked()", run.IsBlocked(), c.blocked)
+		})
 	}
 }

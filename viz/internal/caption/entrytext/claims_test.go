@@ -211,8 +211,11 @@ func parse(sentence string) parsed {
 }
 
 func (c card) check() {
-	if text := c.text.String(); strings.Contains(text, "safe") || strings.Contains(text, "not committed") {
-		c.fail("got %q, want a card without the words 'safe' and 'not committed'", text)
+	text := c.text.String()
+	for _, phrase := range []string{"safe", "not committed"} {
+		if strings.Contains(text, phrase) {
+			c.fail("the card of %s says %q, want no %q in it: cards say \"can no longer be lost\" and \"not known to be committed\"", c.text.Title, text, phrase)
+		}
 	}
 	for i, sentence := range []string{c.text.Verdict, c.text.Reason} {
 		if i > 0 && sentence == "" {
@@ -220,11 +223,11 @@ func (c card) check() {
 		}
 		p := parse(sentence)
 		if p.holds == nil {
-			c.fail("the sentence %q of %s has no claim, want a pattern for it in claims or rareClaims", sentence, c.text.Title)
+			c.fail("the sentence %q of %s can't be checked, want a pattern for it in claims or rareClaims", sentence, c.text.Title)
 		}
 		c.counts[p.pattern]++
 		if !p.holds(c, p.parts) {
-			c.fail("%q is false for %s of term %d, in %q, want it to satisfy the claim %q", sentence, c.text.Title, c.entry.term, c.text, p.pattern)
+			c.fail("the card of %s (term %d) says %q, which is false in this run\nwhole card: %q\nfailed claim: `%s`, with the values %q", c.text.Title, c.entry.term, sentence, c.text, p.pattern, p.parts)
 		}
 	}
 }
