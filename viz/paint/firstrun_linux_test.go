@@ -86,7 +86,7 @@ func milliseconds(b *testing.B, out string) map[string]float64 {
 		}
 	}
 	if len(times) == 0 {
-		b.Fatalf("the benchmark reports no times:\n%s", out)
+		b.Fatalf("BenchmarkService under Node.js reports no times, want metrics whose units end in -ms:\n%s", out)
 	}
 	return times
 }

@@ -25,9 +25,9 @@ func TestASystemFontLineWiderThanTheAtlasIsRasterizedOnce(t *testing.T) {
 			l.Text(draw.Point{Y: 50}, s, draw.Sans, 20, draw.Left, white)
 		}
 	})
-	expect.Equal(t, "lines that the system's fonts drew", fonts.drawn, 1)
-	expect.Equal(t, "the atlas is full", b.atlas.packer.full, false)
+	expect.Equal(t, "lines rasterized by system fonts for one Latin and two identical Chinese lines", fonts.drawn, 1)
+	expect.Equal(t, "the atlas is full after the overwide line", b.atlas.packer.full, false)
 	if right := b.mesh.vertices[len(b.mesh.vertices)-2].DstX; right < 2000 || right > 2010 {
-		t.Errorf("the line ends at x = %v, want 2000 to 2010", right)
+		t.Errorf("the line of 100 ems at font size 20 ends at x = %v, want 2000 to 2010", right)
 	}
 }

@@ -85,7 +85,7 @@ func TestACrowdedFrameAllocatesLittle(t *testing.T) {
 	const frameAllocs = 50
 	frame := frames(t)
 	if n := testing.AllocsPerRun(20, frame); n > frameAllocs {
-		t.Errorf("%v allocations in a crowded frame, want %d at most", n, frameAllocs)
+		t.Errorf("a frame with 9 servers and at least 300 messages makes %v allocations, want at most %d", n, frameAllocs)
 	}
 }
 

@@ -15,6 +15,9 @@ func TestParsePositionAcceptsCommonTimeAndEventFormats(t *testing.T) {
 			t.Errorf("ParsePosition(%q) = %+v, %v, want %+v", text, got, err, want)
 		}
 	}
+}
+
+func TestParsePositionRejectsMalformedAndOutOfRangeInput(t *testing.T) {
 	for _, text := range []string{"", "soon", "-1s", "#", "#1.5", "1,500ms", "25h", "1e99"} {
 		if got, err := dialog.ParsePosition(text); err == nil {
 			t.Errorf("ParsePosition(%q) = %+v, want an error", text, got)

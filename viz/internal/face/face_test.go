@@ -9,28 +9,30 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
+var faceNames = [Count]string{"sans", "sans bold", "mono", "mono bold"}
+
 func TestEmbeddedFacesHaveTheGoFontsMetrics(t *testing.T) {
 	for f := range uint8(Count) {
 		m := Of(f)
 		if m.CapHeight < 0.7 || m.CapHeight > 0.75 {
-			t.Errorf("face %d: CapHeight = %.3f, want 0.7 to 0.75", f, m.CapHeight)
+			t.Errorf("%s face: CapHeight = %.3f em, want 0.7 to 0.75", faceNames[f], m.CapHeight)
 		}
 		if m.Ascent < 0.9 {
-			t.Errorf("face %d: Ascent = %.3f, want at least 0.9", f, m.Ascent)
+			t.Errorf("%s face: Ascent = %.3f em, want at least 0.9", faceNames[f], m.Ascent)
 		}
 		if m.Descent < 0.2 || m.Descent > 0.3 {
-			t.Errorf("face %d: Descent = %.3f, want 0.2 to 0.3", f, m.Descent)
+			t.Errorf("%s face: Descent = %.3f em, want 0.2 to 0.3", faceNames[f], m.Descent)
 		}
 		for r := '1'; r <= '9'; r++ {
 			if m.Advance(r) != m.Advance('0') {
-				t.Errorf("face %d: %c is %v wide, want %v like 0, so that changing numbers stand still", f, r, m.Advance(r), m.Advance('0'))
+				t.Errorf("%s face: %c is %v em wide, want %v like 0, so that changing numbers stand still", faceNames[f], r, m.Advance(r), m.Advance('0'))
 			}
 		}
 	}
 	for _, f := range []uint8{2, 3} {
 		for r := rune(' '); r < 0x7f; r++ {
 			if Of(f).Advance(r) != Of(f).Advance('m') {
-				t.Errorf("mono face %d: %q is %v wide, want %v like m", f, r, Of(f).Advance(r), Of(f).Advance('m'))
+				t.Errorf("%s face: %q is %v em wide, want %v like m", faceNames[f], r, Of(f).Advance(r), Of(f).Advance('m'))
 			}
 		}
 	}
@@ -43,9 +45,11 @@ func TestTablesAgreeWithTheFont(t *testing.T) {
 			t.Errorf("Advance(%U) = %v, want the font's %v", r, got, want)
 		}
 	}
-	expect.Equal(t, "the glyph of the missing U+1F600", m.Glyph(0x1f600), 0)
-	expect.Equal(t, "the glyph of the missing ★", m.Glyph('★'), 0)
-	expect.Equal(t, "→ has a glyph", m.Glyph('→') != 0, true)
+	expect.Equal(t, "the glyph index of the unsupported character U+1F600", m.Glyph(0x1f600), 0)
+	expect.Equal(t, "the glyph index of the unsupported character ★", m.Glyph('★'), 0)
+	if m.Glyph('→') == 0 {
+		t.Error("Glyph('→') = 0 (missing), want a glyph")
+	}
 }
 
 // extent returns the bounds of all ink in a mask, relative to the origin of the pen.
@@ -74,7 +78,7 @@ func TestCapitalsAndXHeightEndOnWholePixels(t *testing.T) {
 					want = int(math.Round(float64(float32(m.font.xHeight) / 2048 * px)))
 				}
 				if box.Max.Y != 0 || -box.Min.Y != want {
-					t.Errorf("face %d, %g px: %c reaches from %d to %d, want 0 to %d", f, px, r, -box.Max.Y, -box.Min.Y, want)
+					t.Errorf("%s face, %g px: %c reaches from %d to %d pixels above the baseline, want 0 to %d", faceNames[f], px, r, -box.Max.Y, -box.Min.Y, want)
 				}
 			}
 		}
@@ -87,7 +91,7 @@ func TestBarOfTIsSolid(t *testing.T) {
 	mask, _, _ := z.Mask(m, 16, m.Glyph('T'), 0)
 	row := mask.Pix[:mask.Rect.Dx()]
 	if slices.Max(row) != 0xff {
-		t.Errorf("the top row of a bold T is blurred: %v, want a pixel of 255", row)
+		t.Errorf("the top row of a bold T has the alpha values %v, want at least one opaque pixel (255)", row)
 	}
 }
 
@@ -98,7 +102,7 @@ func TestComposedGlyphIsTallerThanItsBase(t *testing.T) {
 	mask, _, accented := z.Mask(m, 32, m.Glyph('é'), 0)
 	expect.Equal(t, "the mask of é is empty", mask.Rect.Empty(), false)
 	if accented >= plain {
-		t.Errorf("the top of é is at %d, want it above that of e at %d", accented, plain)
+		t.Errorf("the top of é is at y = %d, want it above (less than) e's top at y = %d", accented, plain)
 	}
 }
 
@@ -114,9 +118,17 @@ func TestASubpixelShiftPreservesAGlyphsCoverage(t *testing.T) {
 		return s
 	}
 	a, b := sum(0), sum(0.5)
-	if a == 0 || math.Abs(float64(a-b)) > 0.01*float64(a) {
-		t.Errorf("the alpha values of the letter o sum to %d, and to %d after a shift of half a pixel, want positive amounts within 1%%", a, b)
+	if a == 0 {
+		t.Fatal("the mask of the letter o is blank, want some coverage")
 	}
+	if math.Abs(float64(a-b)) > 0.01*float64(a) {
+		t.Errorf("after a shift of half a pixel, the letter o's alpha values sum to %d, want within 1%% of the unshifted %d", b, a)
+	}
+}
+
+func TestASpaceHasAnEmptyMask(t *testing.T) {
+	var z Rasterizer
+	m := Of(0)
 	if mask, _, _ := z.Mask(m, 12, m.Glyph(' '), 0); len(mask.Pix) != 0 {
 		t.Errorf("the mask of a space has %d pixels, want 0", len(mask.Pix))
 	}

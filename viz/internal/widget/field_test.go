@@ -34,7 +34,7 @@ func TestAFieldEditsAtItsCaret(t *testing.T) {
 			}
 		}
 		if got := f.Text[:f.Caret()] + "|" + f.Text[f.Caret():]; got != want {
-			t.Errorf("the keys %q turn aé|c (| is the caret) into %q, want %q", keys, got, want)
+			t.Errorf("the keys %q turn aé|c (| is the caret, +x types x, all selects the text) into %q, want %q", keys, got, want)
 		}
 	}
 }
@@ -44,7 +44,8 @@ func TestAFullFieldKeepsItsTextAndWholeCharacters(t *testing.T) {
 	f.Set("", "z")
 	f.Insert(strings.Repeat("é", FieldBytes))
 	if want := strings.Repeat("é", FieldBytes/2-1) + "z"; f.Text != want {
-		t.Errorf("after inserting too many é before z, the field holds %q, want %q", f.Text, want)
+		t.Errorf("after inserting too many é before z, the field holds %d é and %q, ending in %q, want %d é and then z",
+			strings.Count(f.Text, "é"), strings.ReplaceAll(f.Text, "é", ""), f.Text[max(len(f.Text)-3, 0):], FieldBytes/2-1)
 	}
 }
 
@@ -89,7 +90,7 @@ func TestKeysTreatACombinedCharacterAsOne(t *testing.T) {
 				}
 			}
 			if got := f.Text[:f.Caret()] + "|" + f.Text[f.Caret():]; got != want {
-				t.Fatalf("%s with the caret after character %d of %+q gives %+q, want %+q", keys, at, text, got, want)
+				t.Fatalf("pressing %s with the caret (|) after character %d of %+q:\n got %+q\nwant %+q", keys, at, text, got, want)
 			}
 		}
 	}

@@ -13,12 +13,17 @@ func TestACutStripAndTheRemainderTileTheRectangle(t *testing.T) {
 	whole := draw.Rect{X: 5, Y: 7, W: 100, H: 40}
 	for side, cut := range map[string]func(*draw.Rect, float32) draw.Rect{"top": CutTop, "bottom": CutBottom, "left": CutLeft, "right": CutRight} {
 		for _, size := range []float32{-3, 0, 10, 500} {
-			rest := whole
-			strip := cut(&rest, size)
-			name := fmt.Sprintf("cutting %v off the %s gives %v and the rest %v: ", size, side, strip, rest)
-			expect.Equal(t, name+"their total area", strip.W*strip.H+rest.W*rest.H, whole.W*whole.H)
-			expect.Equal(t, name+"they overlap", !strip.Intersect(rest).Empty(), false)
-			expect.Equal(t, name+"the rest has a negative size", min(rest.W, rest.H) < 0, false)
+			t.Run(fmt.Sprintf("%v points off the %s", size, side), func(t *testing.T) {
+				rest := whole
+				strip := cut(&rest, size)
+				expect.Equal(t, fmt.Sprintf("the total area of the strip %+v and the remainder %+v", strip, rest), strip.W*strip.H+rest.W*rest.H, whole.W*whole.H)
+				if !strip.Intersect(rest).Empty() {
+					t.Errorf("the strip %+v overlaps the remainder %+v, want them apart", strip, rest)
+				}
+				if min(rest.W, rest.H) < 0 {
+					t.Errorf("the remainder is %+v, want no negative size", rest)
+				}
+			})
 		}
 	}
 }

@@ -120,7 +120,7 @@ func (a *auditor) step() {
 		m := &a.view.InFlight[int(a.view.Events)%n]
 		got, _ := a.card(m)
 		if want := (arrival{facts: due[m.ID].facts, reason: got.reason}); got.facts != "" && want.facts != "" && got != want {
-			a.Fatalf("event %d: the card of a message in flight shows %+v, want %+v", a.view.Events, got, want)
+			a.Fatalf("event %d: the card of a %T in flight compares %q with the answer %q, want %q and no answer yet", a.view.Events, m.Payload, got.facts, got.answer, want.facts)
 		}
 	}
 
@@ -161,7 +161,7 @@ func (a *auditor) checkReply(m *cluster.MessageView, got arrival) {
 	}
 	want, known := a.arrivals[m.Cause]
 	if known && (want.answer == "" || (want.answer == entrytext.Yes) != yes) {
-		a.Fatalf("event %d: the request has shown %q, but its reply is %+v, want the request's card to show the reply's answer", m.Cause, want, m.Payload)
+		a.Fatalf("event %d: the request's card showed the answer %q, want the answer of its reply, %T%+[3]v", m.Cause, want.answer, m.Payload)
 	}
 	mayBeForgotten := got.facts == "" && a.view.Events-m.Cause > 256
 	if known && got != want && !mayBeForgotten {
@@ -181,16 +181,21 @@ func (a *auditor) checkCounts() {
 		if c == nil && !waits {
 			continue
 		}
-		if c == nil || (c.Answer == entrytext.No) != waits {
-			a.Fatalf("event %d: the card of entry %d counts its copies as %v at commit index %d, want the answer No exactly if the entry is uncommitted", a.event.ID, i, c, s.Raft.Commit)
+		if c == nil {
+			a.Fatalf("event %d: the card of S%d's uncommitted entry %d has no count of copies, want one", a.event.ID, s.ID, i)
+		}
+		if (c.Answer == entrytext.No) != waits {
+			a.Fatalf("event %d: at commit index %d, entry %d's count %q answers %q, want No exactly if the entry is uncommitted", a.event.ID, s.Raft.Commit, i, c, c.Answer)
 		}
 		a.seen[fmt.Sprint("Count ", len(c.Groups), strings.Join(c.Signs, ""), " ", c.Answer)]++
 		hasGap := slices.ContainsFunc(c.Groups, func(g entrytext.Group) bool { return slices.Contains(g.Slots, raft.None) })
 		isCorrect := !a.view.RuleWasOff && a.view.Bug == ""
 		if waits {
 			a.checkWaiting(s, s.Raft.Entry(i), c)
-		} else if isCorrect && (hasGap || c.Signs != nil) {
-			a.Fatalf("event %d: a correct leader shows %q for the committed entry %d, want a full majority and no mismatch of terms", a.event.ID, c, i)
+		} else if isCorrect && hasGap {
+			a.Fatalf("event %d: a correct leader shows %q for the committed entry %d, want a full majority", a.event.ID, c, i)
+		} else if isCorrect && c.Signs != nil {
+			a.Fatalf("event %d: a correct leader shows %q for the committed entry %d, want no mismatch of terms", a.event.ID, c, i)
 		}
 	}
 }
@@ -208,8 +213,11 @@ func (a *auditor) checkWaiting(s *cluster.ServerView, e *raft.Entry, c *entrytex
 	}
 	for k, voters := range lists {
 		g, want := c.Groups[k], facts.Count(voters, confirms)
-		if slots := max(len(voters)/2+1, want); len(g.Slots) != slots || facts.Count(g.Slots, confirms) != want {
-			a.Fatalf("event %d: entry %d has the confirmation slots %v, want %d slots with %d confirmations", a.event.ID, e.Index, g.Slots, slots, want)
+		if slots := max(len(voters)/2+1, want); len(g.Slots) != slots {
+			a.Fatalf("event %d: entry %d has the confirmation slots %v, want %d slots for the voters %v", a.event.ID, e.Index, g.Slots, slots, voters)
+		}
+		if got := facts.Count(g.Slots, confirms); got != want {
+			a.Fatalf("event %d: entry %d's slots %v hold %d servers that have confirmed it, want %d", a.event.ID, e.Index, g.Slots, got, want)
 		}
 		if (c.Signs != nil) != (e.Term != s.Raft.Term) {
 			a.Fatalf("event %d: in term %d, an entry of term %d has the comparison operators %q, want one only if the terms differ", a.event.ID, s.Raft.Term, e.Term, c.Signs)

@@ -167,19 +167,21 @@ func TestAnEntrysCardStatesItsFateAndTheReason(t *testing.T) {
 		},
 	}
 	for _, tt := range tests {
-		run, err := cluster.Open(builtin.Code(), widgettest.Parse(t, tt.scenario), cluster.Options{Narrate: true})
-		if err != nil {
-			t.Fatalf("%s: opening the run: %v", tt.name, err)
-		}
-		run.AdvanceTo(netsim.Time(tt.at * time.Millisecond))
+		t.Run(tt.name, func(t *testing.T) {
+			run, err := cluster.Open(builtin.Code(), widgettest.Parse(t, tt.scenario), cluster.Options{Narrate: true})
+			if err != nil {
+				t.Fatalf("opening %q: %v", tt.scenario, err)
+			}
+			run.AdvanceTo(netsim.Time(tt.at * time.Millisecond))
 
-		in := tt.in
-		in.View = new(cluster.View)
-		run.View(in.View)
-		in.Notes, _ = run.Notes(0)
-		if got := entrytext.Describe(in, tt.subject).String(); got != tt.want {
-			t.Errorf("%s: the card's text:\ngot  %s\nwant %s", tt.name, got, tt.want)
-		}
+			in := tt.in
+			in.View = new(cluster.View)
+			run.View(in.View)
+			in.Notes, _ = run.Notes(0)
+			if got := entrytext.Describe(in, tt.subject).String(); got != tt.want {
+				t.Errorf("the card of S%d's entry %d at %d ms:\n got %s\nwant %s\nscenario:\n%s", tt.subject.Server, tt.subject.Index, tt.at, got, tt.want, tt.scenario)
+			}
+		})
 	}
 }
 
@@ -199,18 +201,24 @@ func TestAMessagesCardNamesItsSenderReceiverAndFields(t *testing.T) {
 			kinds[reflect.TypeOf(m.Payload)] = true
 			got := entrytext.DescribeMessage(entrytext.In{View: &view}, &m)
 			rest, namesSender := strings.CutPrefix(got.Verdict, names.Endpoint(m.From)+" ")
-			if !namesSender || !strings.Contains(rest, names.Endpoint(m.To)) {
-				t.Fatalf("%+v has the verdict %q, want its sender first, and then its receiver", m, got.Verdict)
+			if !namesSender {
+				t.Fatalf("at %v, the card of a %T says %q, want it to begin with the sender %s", at, m.Payload, got.Verdict, names.Endpoint(m.From))
 			}
-			if strings.Contains(rest, "a message") || strings.Contains(rest, "%") {
-				t.Fatalf("%+v has the verdict %q, want it to name the message's kind and contain no percent sign", m, got.Verdict)
+			if !strings.Contains(rest, names.Endpoint(m.To)) {
+				t.Fatalf("at %v, the card of a %T says %q, want it to name the receiver %s", at, m.Payload, got.Verdict, names.Endpoint(m.To))
+			}
+			if strings.Contains(rest, "a message") {
+				t.Fatalf("at %v, the card of a %T says %q, want the message's kind in place of 'a message'", at, m.Payload, got.Verdict)
+			}
+			if strings.Contains(rest, "%") {
+				t.Fatalf("at %v, the card of a %T says %q, want no leftover formatting verb", at, m.Payload, got.Verdict)
 			}
 			if got.Reason == "" {
-				t.Fatalf("%+v has an empty reason, want one that lists the message's fields", m)
+				t.Fatalf("at %v, the card of a %T has an empty Reason, want the message's fields", at, m.Payload)
 			}
 		}
 	}
 	if got, want := len(kinds), 11; got != want {
-		t.Errorf("got %d kinds of messages, want %d: %v", got, want, kinds)
+		t.Errorf("the run sent %d message types, want %d, so that each card is checked; it sent %v", got, want, kinds)
 	}
 }

@@ -108,11 +108,11 @@ func isRule(reason string) bool { return strings.HasPrefix(reason, "In Raft, ") 
 func (a *auditor) checkReason(before receiver, got arrival) {
 	breaksRule := !before.mayAnswer(got.answer == entrytext.Yes)
 	if isRule(got.reason) != breaksRule {
-		a.Fatalf("event %d: the card shows %+v for the receiver %+v, want the rule only if the answer breaks it", a.event.ID, got, before)
+		a.Fatalf("event %d: the card explains the answer %q with %q; it quotes Raft's rule: got %t, want %t (exactly if the answer breaks Figure 2)\nreceiver and request: %+v", a.event.ID, got.answer, got.reason, !breaksRule, breaksRule, before)
 	}
 	if breaksRule {
 		if !a.view.RuleWasOff && a.view.Bug == "" {
-			a.Fatalf("event %d: the card shows %+v for the receiver %+v, want an answer that Figure 2 allows, because all rules are on", a.event.ID, got, before)
+			a.Fatalf("event %d: the card compares %q and answers %q, want the opposite, as in Figure 2, because all rules are on\nreceiver and request: %+v", a.event.ID, got.facts, got.answer, before)
 		}
 		a.seen[brokenRule]++
 		return
@@ -133,8 +133,12 @@ func (a *auditor) checkReason(before receiver, got arrival) {
 		numbers = append(numbers, n)
 		return "#"
 	})
-	if isTrue := reasonClaims[pattern]; isTrue == nil || !isTrue(before, numbers) {
-		a.Fatalf("event %d: the card gives the reason %q, want one of reasonClaims that is true of the receiver %+v", a.event.ID, got.reason, before)
+	isTrue := reasonClaims[pattern]
+	if isTrue == nil {
+		a.Fatalf("event %d: the card gives the unknown reason %q, want its pattern %q in reasonClaims", a.event.ID, got.reason, pattern)
+	}
+	if !isTrue(before, numbers) {
+		a.Fatalf("event %d: the card's reason %q is false, want one that fits the receiver and request %+v", a.event.ID, got.reason, before)
 	}
 	a.seen[pattern]++
 }

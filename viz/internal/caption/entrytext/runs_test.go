@@ -103,7 +103,7 @@ func TestCardsRowsAndCaptionsAboutEntriesAreTrueInGeneratedRuns(t *testing.T) {
 	}
 	for _, pattern := range slices.Sorted(maps.Keys(claims)) {
 		if slow.On() && counts[pattern] == 0 {
-			t.Errorf("no run has a sentence for the claim %q, want each claim checked at least once", pattern)
+			t.Errorf("no run showed a sentence matching %q, want each pattern in claims checked at least once", pattern)
 		}
 	}
 }
@@ -124,32 +124,37 @@ var rareRuns = []struct {
 func TestARecordingsCardsMakeNoPredictions(t *testing.T) {
 	paths, _ := filepath.Glob("../../../../netsim/cluster/recording/testdata/*.rec.txt")
 	for _, path := range paths {
-		text, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		rec, err := recording.Read(string(text), path)
-		if err != nil {
-			t.Fatalf("reading %s: %v", path, err)
-		}
-		run, err := travel.Open(rec.Code, rec.Scenario, travel.Options{Recording: rec.End, Cluster: cluster.Options{Narrate: true}})
-		if err != nil {
-			t.Fatalf("opening the run of %s: %v", path, err)
-		}
+		t.Run(filepath.Base(path), func(t *testing.T) {
+			text, err := os.ReadFile(path)
+			if err != nil {
+				t.Fatalf("reading the recording: %v", err)
+			}
+			rec, err := recording.Read(string(text), path)
+			if err != nil {
+				t.Fatalf("parsing the recording: %v", err)
+			}
+			run, err := travel.Open(rec.Code, rec.Scenario, travel.Options{Recording: rec.End, Cluster: cluster.Options{Narrate: true}})
+			if err != nil {
+				t.Fatalf("opening the recorded run: %v", err)
+			}
 
-		w := newWitness(t, 1, map[string]int{})
-		for event := run.Now().Events; event <= run.Now().Events; event++ {
-			run.AdvanceTo(travel.Moment{Events: event + 1, At: rec.End.At}, 1_000_000)
-			w.run = run.Session()
-			w.observe()
-			w.readScreen()
-		}
-		if len(w.safe)+len(w.doomed) > 0 {
-			t.Errorf("%s: the screen calls %v safe and %v lost, want no prediction", path, w.safe, w.doomed)
-		}
-		if w.counts["cards"] == 0 {
-			t.Errorf("%s has no card, want at least one to check", path)
-		}
+			w := newWitness(t, 1, map[string]int{})
+			for event := run.Now().Events; event <= run.Now().Events; event++ {
+				run.AdvanceTo(travel.Moment{Events: event + 1, At: rec.End.At}, 1_000_000)
+				w.run = run.Session()
+				w.observe()
+				w.readScreen()
+			}
+			for entry, p := range w.safe {
+				t.Errorf("%s calls entry %d of term %d safe, want no prediction, because a recording lacks the facts", p.source, entry.index, entry.term)
+			}
+			for entry, p := range w.doomed {
+				t.Errorf("%s calls entry %d of term %d lost, want no prediction, because a recording lacks the facts", p.source, entry.index, entry.term)
+			}
+			if w.counts["cards"] == 0 {
+				t.Error("no entry has a card, want at least one to check")
+			}
+		})
 	}
 	if len(paths) == 0 {
 		t.Error("found no recording in netsim/cluster/recording/testdata, want at least one")

@@ -93,7 +93,7 @@ func newWitness(t *testing.T, seed uint64, counts map[string]int) *witness {
 func (w *witness) open(text string) {
 	run, err := cluster.Open(builtin.Code(), widgettest.Parse(w.t, text), cluster.Options{Narrate: true})
 	if err != nil {
-		w.t.Fatalf("opening %q: %v", text, err)
+		w.t.Fatalf("opening the scenario %q: %v", text, err)
 	}
 	w.run = run
 	w.counts["runs"]++
@@ -164,7 +164,8 @@ func (w *witness) observe() {
 			leadsLaterTerm := s.Raft.Role == raft.Leader && s.Raft.Term > p.term
 			mustHaveIt := leadsLaterTerm || s.Raft.Commit >= entry.index
 			if mustHaveIt && !has(s, entry) && s.Raft.Snapshot.Index < entry.index {
-				w.fail("S%d lacks entry %d of term %d, which %s called safe, want it on each later leader and each server that commits its index", s.ID, entry.index, entry.term, p.source)
+				w.fail("S%d (%v in term %d, commit index %d) lacks entry %d of term %d, which %s called safe, want it on each later leader and each server that commits its index",
+					s.ID, s.Raft.Role, s.Raft.Term, s.Raft.Commit, entry.index, entry.term, p.source)
 			}
 		}
 	}
@@ -220,7 +221,7 @@ func (w *witness) finish() {
 	for c, p := range w.overwrites {
 		s := w.view.Server(c.server)
 		if s != nil && s.Standing != cluster.Outside && w.view.Leader() != nil && has(s, c.entry) {
-			w.fail("S%d keeps entry %d of term %d after all repairs, want it overwritten, as %s predicted", s.ID, c.entry.index, c.entry.term, p.source)
+			w.fail("3 s after all faults were repaired, S%d still has entry %d of term %d, want it overwritten, as %s predicted", s.ID, c.entry.index, c.entry.term, p.source)
 		}
 	}
 }
@@ -294,7 +295,7 @@ func (w *witness) readRow(s *cluster.ServerView, words string) {
 	w.counts["rows"]++
 	for _, verdict := range []string{"will be overwritten", "can never be committed", "conflicts with a commit"} {
 		if strings.Contains(words, verdict) != strings.Contains(c.text.Verdict, verdict) {
-			w.fail("the row of S%d says %q, but the card of its last entry says %q, want %q in both or in neither", s.ID, words, c.text, verdict)
+			w.fail("S%d's row in the log view says %q, but the card of its last entry says %q, want %q in both or in neither", s.ID, words, c.text, verdict)
 		}
 	}
 }
@@ -332,6 +333,6 @@ func (w *witness) readCaption() {
 	}
 	isDoomed := strings.Contains(c.text.Verdict, "will be overwritten") || strings.Contains(c.text.Verdict, "never")
 	if isDoomed != neverCommits {
-		w.fail("the caption says %q, but the card says %q, want them to agree on whether the entry can commit", caption.Text, c.text)
+		w.fail("the caption says %q, but the card of S%d's entry %d says %q, want them to agree on whether the entry can commit", caption.Text, s.ID, c.entry.index, c.text)
 	}
 }

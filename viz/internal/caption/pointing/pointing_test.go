@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -22,11 +23,9 @@ func TestOnlyTheFirstMentionOfAServerCounts(t *testing.T) {
 	const text = "S2's log, (S12) and S2; not s3, S0, S04, S99, S100, AS5 or S6x."
 	var found []string
 	for _, m := range Mentions(text) {
-		found = append(found, fmt.Sprint(text[m.From:m.To], "@", m.From, "=", uint64(m.Server)))
+		found = append(found, fmt.Sprintf("%s at byte %d is server %d", text[m.From:m.To], m.From, m.Server))
 	}
-	if got, want := strings.Join(found, " "), "S2@0=2 S12@11=12"; got != want {
-		t.Errorf("Mentions(%q) as name@offset=server: got %s, want %s", text, got, want)
-	}
+	expect.DeepEqual(t, fmt.Sprintf("Mentions(%q)", text), found, []string{"S2 at byte 0 is server 2", "S12 at byte 11 is server 12"})
 }
 
 func TestANoteHighlightsOnlyRunningServersAndExistingEntries(t *testing.T) {
@@ -41,7 +40,7 @@ func TestANoteHighlightsOnlyRunningServersAndExistingEntries(t *testing.T) {
 		"entry 99999999999999999999999":              {},
 	} {
 		if got := AtNote(text, v, nil); got != want {
-			t.Errorf("the note %q points at %+v, want %+v", text, got, want)
+			t.Errorf("with S4 and S5 down, the note %q highlights:\n got %+v\nwant %+v", text, got, want)
 		}
 	}
 }
@@ -56,7 +55,7 @@ func checkBadge(t *testing.T, run string, v *cluster.View, subject scene.Subject
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if !v.Config.IsVoter(s.ID) {
-			t.Errorf("%s at %v: got the copy-count badge %+v, want none, because S%d is not a voter", run, v.Now, subject, s.ID)
+			t.Errorf("%s at %v: index %d has a copy-count badge, want none, because S%d is not a voter", run, v.Now, subject.Index, s.ID)
 		}
 		if e := s.Raft.Entry(subject.Index); e != nil {
 			entries[fmt.Sprint(*e)] = true
@@ -66,13 +65,13 @@ func checkBadge(t *testing.T, run string, v *cluster.View, subject scene.Subject
 		}
 	}
 	if len(entries) != 1 {
-		t.Errorf("%s at %v: the column of the copy-count badge %+v has the entries %v, want exactly one", run, v.Now, subject, entries)
+		t.Errorf("%s at %v: index %d has a copy-count badge, and the logs hold %v there, want exactly one distinct entry", run, v.Now, subject.Index, entries)
 	}
 	if stored != subject.Copies || subject.Voters != len(v.Config.Voters) {
-		t.Errorf("%s at %v: got the copy-count badge %+v, want %d copies of %d voters", run, v.Now, subject, stored, len(v.Config.Voters))
+		t.Errorf("%s at %v: the badge at index %d counts copies on %d of %d voters, want %d of %d", run, v.Now, subject.Index, subject.Copies, subject.Voters, stored, len(v.Config.Voters))
 	}
 	if stored == subject.Voters {
-		t.Errorf("%s at %v: got the copy-count badge %+v, want none when all voters store the entry", run, v.Now, subject)
+		t.Errorf("%s at %v: index %d has a copy-count badge, want none when all voters store the entry", run, v.Now, subject.Index)
 	}
 }
 
@@ -97,13 +96,17 @@ func TestTheLibrarysNotesPointAtTheRightServersAndCounts(t *testing.T) {
 			subject := AtNote(stop.Text, &v, run.Session().Stops())
 			checkBadge(t, file.Name, &v, subject)
 			badges += min(subject.Voters, 1)
-			if id := subject.Server; id != raft.None && (!v.Server(id).Up || !strings.Contains(stop.Text, fmt.Sprintf("S%d", id))) {
-				t.Errorf("%s: the note %q highlights S%d, want a running server that the text names", file.Name, stop.Text, id)
+			id := subject.Server
+			if id != raft.None && !v.Server(id).Up {
+				t.Errorf("%s: the note %q highlights S%d, which is down, want a running server", file.Name, stop.Text, id)
+			}
+			if id != raft.None && !strings.Contains(stop.Text, fmt.Sprintf("S%d", id)) {
+				t.Errorf("%s: the note %q highlights S%d, want a server that it names", file.Name, stop.Text, id)
 			}
 		}
 	}
 	if badges == 0 {
-		t.Error("no stop has a badge, want at least one to check")
+		t.Error("no note in the library has a copy-count badge, want at least one to check")
 	}
 }
 
@@ -136,12 +139,15 @@ func TestCopyCountsAndOverwriteHighlightsAreCorrectInRandomRuns(t *testing.T) {
 			if index := overwrittenSince(v, stops[0].Event); index > 0 {
 				overwrites++
 				if !newlyLost[index] {
-					t.Errorf("seed %d, at %v: overwrittenSince = %d, want an index that a disk has just lost: %v", seed+1, v.Now, index, newlyLost)
+					t.Errorf("seed %d, at %v: overwrittenSince = %d, want an index overwritten in the last 40 ms (true in %v)", seed+1, v.Now, index, newlyLost)
 				}
 			}
 		}
 	}
-	if badges == 0 || overwrites == 0 {
-		t.Errorf("the runs have %d badges and %d overwrites, want at least one of each", badges, overwrites)
+	if badges == 0 {
+		t.Error("no run has a copy-count badge, want at least one to check")
+	}
+	if overwrites == 0 {
+		t.Error("no run highlights an overwritten entry, want at least one to check")
 	}
 }

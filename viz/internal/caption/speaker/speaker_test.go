@@ -43,8 +43,11 @@ func TestTheCaptionChangesWithAJumpInTime(t *testing.T) {
 	in := speaker.In{Player: playerWithLeader(t)}
 	first, end := s.Caption(in), in.Player.View.Now
 	in.Player.JumpToEvent(1, playback.Arrival{})
-	if got := s.Caption(in); got.Text == first.Text || got.Text == "" {
-		t.Errorf("after a jump to the start, the caption is %q, want a sentence other than %q", got.Text, first.Text)
+	switch s.Caption(in).Text {
+	case first.Text:
+		t.Errorf("after a jump from 500 ms to the start, the caption is still %q, want a new one", first.Text)
+	case "":
+		t.Error("after a jump from 500 ms to the start, the caption is empty, want a sentence")
 	}
 	in.Player.JumpToTime(end, playback.Arrival{})
 	expect.Equal(t, "the caption after the jump back to 500 ms", s.Caption(in).Text, first.Text)
@@ -52,22 +55,24 @@ func TestTheCaptionChangesWithAJumpInTime(t *testing.T) {
 
 func TestAutoSpeedPausesAfterAPartitionButNotACrash(t *testing.T) {
 	for line, want := range map[string]bool{"partition s1 s2 | s3 s4 s5": true, "isolate s1": true, "crash s2": false} {
-		var s speaker.Speaker
-		p := playerWithLeader(t)
-		p.Toggle()
-		action, err := script.ParseAction(line)
-		if err == nil {
-			_, err = p.Travel.Act(action)
-		}
-		if err != nil {
-			t.Fatalf("performing %q: %v", line, err)
-		}
-		p.Refresh()
-		s.WaitAfter(p, action)
-		expect.Equal(t, "waiting after "+line, s.Waits(p), want)
-		expect.Equal(t, "playing after "+line, p.Playing, !want)
-		s.Resume(p)
-		expect.Equal(t, "waiting after "+line+" and Resume", s.Waits(p), false)
-		expect.Equal(t, "playing after "+line+" and Resume", p.Playing, true)
+		t.Run(line, func(t *testing.T) {
+			var s speaker.Speaker
+			p := playerWithLeader(t)
+			p.Toggle()
+			action, err := script.ParseAction(line)
+			if err == nil {
+				_, err = p.Travel.Act(action)
+			}
+			if err != nil {
+				t.Fatalf("performing %q: %v", line, err)
+			}
+			p.Refresh()
+			s.WaitAfter(p, action)
+			expect.Equal(t, "Speaker.Waits after "+line, s.Waits(p), want)
+			expect.Equal(t, "Player.Playing after "+line, p.Playing, !want)
+			s.Resume(p)
+			expect.Equal(t, "Speaker.Waits after "+line+" and Resume", s.Waits(p), false)
+			expect.Equal(t, "Player.Playing after "+line+" and Resume", p.Playing, true)
+		})
 	}
 }

@@ -26,9 +26,9 @@ func TestSlowVotesAreBlamedOnlyIfTheyOutlastTheDriftingTimeouts(t *testing.T) {
 			p.do("3s")
 			switch {
 			case obstacle == "" && (p.said("a vote takes") || p.said("A vote needs")):
-				p.fail("a caption blames slow votes, want none to, because the timeouts are long enough")
+				p.fail("a caption blames slow votes, want none to, because the slow clocks stretch the election timeout beyond a round trip")
 			case !p.said(obstacle):
-				p.fail("no caption contains %q, want one that gives this longest timeout", obstacle)
+				p.fail("no caption contains %q, want one that blames slow votes and gives this as the longest election timeout", obstacle)
 			}
 		})
 	}
@@ -42,16 +42,18 @@ func TestAStallWithoutAKnownObstacleSaysWhoWaits(t *testing.T) {
 		{figure2, "disk 400ms; crash s1", "No server leads, and C1 has waited over 1 s for A."},
 		{figure2, "crash s4 s5; wipe s3; restart s3", "S1 leads term 1, but C1 has waited over 1 s for A."},
 	} {
-		p := newPlayerOf(t, c.header, checksStalls)
-		p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
-		s, stalled := p.watchStall()
-		if !stalled {
-			p.fail("the run makes progress, want a stall")
-		}
-		if s.unrelated != "" {
-			p.fail("got %q during the stall, want only captions about the wait", s.unrelated)
-		}
-		p.expectSaid(c.want)
+		t.Run(c.steps, func(t *testing.T) {
+			p := newPlayerOf(t, c.header, checksStalls)
+			p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
+			s, stalled := p.watchStall()
+			if !stalled {
+				p.fail("the run makes progress, want C1's Append to stay uncommitted")
+			}
+			if s.unrelated != "" {
+				p.fail("a caption says %q while nothing commits, want only captions about the wait", s.unrelated)
+			}
+			p.expectSaid(c.want)
+		})
 	}
 }
 

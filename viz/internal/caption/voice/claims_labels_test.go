@@ -189,7 +189,12 @@ func (r *labelReader) check(claims map[string]func(labelled) bool, label string,
 			return
 		}
 	}
-	r.t.Fatalf("at %v, the label %q of %v is false or unknown, want it to satisfy a claim in logLabels or replyLabels, after\n%s", l.view.Now.Duration(), label, l.server.ID, strings.Join(r.actions, "\n"))
+	for pattern := range claims {
+		if labelPatterns[pattern].MatchString(label) {
+			r.t.Fatalf("at %v, S%d's label %q is false, want it to pass the check for %q, in this run:\n%s", l.view.Now.Duration(), l.server.ID, label, pattern, strings.Join(r.actions, "\n"))
+		}
+	}
+	r.t.Fatalf("at %v, S%d's label %q is unknown, want a pattern for it in logLabels or replyLabels, in this run:\n%s", l.view.Now.Duration(), l.server.ID, label, strings.Join(r.actions, "\n"))
 }
 
 var labelPatterns = func() map[string]*regexp.Regexp {
@@ -234,7 +239,7 @@ func (r *labelReader) checkInFrame(label string, l labelled) {
 		want = fmt.Sprint("entry ", cmp.Or(l.firstConflict(), l.firstSafeRival(), l.server.Raft.Last()), " ", label)
 	}
 	if got := remarks(l.view, l.server.Raft.Last()+1)[l.server.ID]; got != want {
-		r.t.Fatalf("at %v, with the next column framed, the remark after the log of %v is %q, want %q", l.view.Now.Duration(), l.server.ID, got, want)
+		r.t.Fatalf("at %v, the label after S%d's log is %q, want %q, because it lies in the highlighted column of a later index", l.view.Now.Duration(), l.server.ID, got, want)
 	}
 }
 
@@ -277,24 +282,26 @@ func stageTexts(v cluster.View, messages []cluster.MessageView) (texts []string)
 func TestLabelsAreTrueUnderRandomActions(t *testing.T) {
 	used := map[string]int{}
 	for seed := range uint64(slow.Count(1, 60)) {
-		random := rand.New(rand.NewPCG(seed, 4))
-		servers := 3 + 2*random.IntN(2)
-		flaw := []string{"with leader-noop", "without leader-noop", "without sessions-in-snapshot"}[seed%3]
-		r := newLabelReader(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\nsnapshot 200\n", seed, servers), used)
-		r.play(0, flaw)
-		for step := range slow.Count(10, 20) {
-			server := fmt.Sprint("s", 1+random.IntN(servers))
-			write := fmt.Sprintf("append c%d x <%d>", 1+random.IntN(3), step)
-			var deafen []string
-			for id := range servers {
-				deafen = append(deafen, fmt.Sprintf("cut s%d -> %s", id+1, server))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seed, 4))
+			servers := 3 + 2*random.IntN(2)
+			flaw := []string{"with leader-noop", "without leader-noop", "without sessions-in-snapshot"}[seed%3]
+			r := newLabelReader(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\nsnapshot 200\n", seed, servers), used)
+			r.play(0, flaw)
+			for step := range slow.Count(10, 20) {
+				server := fmt.Sprint("s", 1+random.IntN(servers))
+				write := fmt.Sprintf("append c%d x <%d>", 1+random.IntN(3), step)
+				var deafen []string
+				for id := range servers {
+					deafen = append(deafen, fmt.Sprintf("cut s%d -> %s", id+1, server))
+				}
+				choices := [][]string{
+					{write}, {"lose reply", write}, {"isolate leader", write}, append(deafen, write),
+					{"timeout " + server}, {"crash " + server}, {"restart all", "heal"}, {"heal"},
+				}
+				r.play(time.Duration(random.IntN(300))*time.Millisecond, choices[random.IntN(len(choices))]...)
 			}
-			choices := [][]string{
-				{write}, {"lose reply", write}, {"isolate leader", write}, append(deafen, write),
-				{"timeout " + server}, {"crash " + server}, {"restart all", "heal"}, {"heal"},
-			}
-			r.play(time.Duration(random.IntN(300))*time.Millisecond, choices[random.IntN(len(choices))]...)
-		}
+		})
 	}
 	t.Logf("labels by claim: %v", used)
 }
@@ -321,7 +328,7 @@ func TestRareStatesGetTheirOwnTrueLabels(t *testing.T) {
 				r.play(turn, strings.Split(lines, "; ")...)
 			}
 			if r.used[claim] == 0 {
-				t.Errorf("want a label that matches %q, got only %v", claim, r.used)
+				t.Errorf("after the actions %q, no label matches %q, want one; labels seen, with counts: %v", turns, claim, r.used)
 			}
 		})
 	}

@@ -115,6 +115,6 @@ var totalPattern = regexp.MustCompile(`\d of (\d+) servers`)
 // checkTotals checks that a sentence counts "servers" only if it counts all on the stage.
 func (p *player) checkTotals() {
 	if p.total != nil && p.total.number(1) != len(p.view.Servers) {
-		p.fail("the caption counts %d servers, want the %d on the stage", p.total.number(1), len(p.view.Servers))
+		p.fail("the caption gives a total of %d servers, want %d, the number on the screen", p.total.number(1), len(p.view.Servers))
 	}
 }

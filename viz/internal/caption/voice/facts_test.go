@@ -227,7 +227,7 @@ func (p *player) operation(op voice.Operation) kv.Op {
 		return ok && m.Client == op.Client && m.Seq == op.Seq
 	})
 	if request.ID == 0 {
-		p.fail("the caption refers to the operation %+v, want one that a client has begun", op)
+		p.fail("the caption refers to C%d's operation %d, for which no request was sent, want an operation that has begun", op.Client, op.Seq)
 	}
 	return request.Payload.(*kv.Request).Op
 }
@@ -251,6 +251,9 @@ func (p *player) valueOf(key string) (value string) {
 	applied := map[voice.Operation]bool{}
 	for index := raft.Index(1); index <= p.view.Leader().KV.Applied; index++ {
 		i := slices.IndexFunc(p.entries, func(e raft.Entry) bool { return e.Index == index && e.Term == p.view.Ledger.CommittedTerm(index) })
+		if i < 0 {
+			p.fail("computing the value of %q: the leader has applied index %d, but the test saw no committed entry there", key, index)
+		}
 		c, err := kv.DecodeCommand(p.entries[i].Data)
 		op := voice.Operation{Client: c.Client, Seq: c.Seq}
 		if err != nil || c.Op.Key != key || applied[op] {

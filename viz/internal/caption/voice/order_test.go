@@ -21,54 +21,67 @@ func TestAnOverwriteIsReportedBeforeItsRetrysSuccess(t *testing.T) {
 	step := time.Duration(slow.Count(50, 10)) * time.Millisecond
 	for seed := range slow.Count(1, 2) {
 		for wait := 600 * time.Millisecond; wait < 700*time.Millisecond; wait += step {
-			p := newPlayer(t, fmt.Sprintf("seed %d\n%s", seed, figure2))
-			p.do(fmt.Sprintf("timeout s1; 100ms; fire 3 x from A; 100ms; partition s1 s2 c1 | s3 s4 s5; fire 3 x from F; %v; heal", wait))
-			p.play(time.Second, 0)
-			success := slices.IndexFunc(p.protocol, func(line string) bool { return strings.Contains(line, "F takes effect once") })
-			p.expectSaid("F takes effect once")
-			if !slices.ContainsFunc(p.protocol, losesF) {
-				p.fail("no caption says that F is overwritten or removed, want one")
-			}
-			if slices.ContainsFunc(p.protocol[success:], losesF) {
-				p.fail("a caption reports the loss of F after its success, want the loss first")
-			}
+			t.Run(fmt.Sprintf("seed %d, heal after %v", seed, wait), func(t *testing.T) {
+				p := newPlayer(t, fmt.Sprintf("seed %d\n%s", seed, figure2))
+				p.do(fmt.Sprintf("timeout s1; 100ms; fire 3 x from A; 100ms; partition s1 s2 c1 | s3 s4 s5; fire 3 x from F; %v; heal", wait))
+				p.play(time.Second, 0)
+				success := slices.IndexFunc(p.protocol, func(line string) bool { return strings.Contains(line, "F takes effect once") })
+				p.expectSaid("F takes effect once")
+				if !slices.ContainsFunc(p.protocol, losesF) {
+					p.fail("no caption says that the cut-off leader's entry F is overwritten or removed, want one")
+				}
+				if slices.ContainsFunc(p.protocol[success:], losesF) {
+					p.fail("a caption reports the loss of F after its success, want the loss first")
+				}
+			})
 		}
 	}
 }
 
 func TestTheResultOfAGetIsTheNextCaptionOnceItArrives(t *testing.T) {
 	for _, tick := range []time.Duration{0, time.Millisecond, 5 * time.Millisecond} {
-		p := newPlayer(t, figure2)
-		p.do("timeout s4; 1s; get c3 x")
-		for p.view.Client(3).Busy {
-			p.play(max(tick, time.Millisecond), tick)
-		}
-		present := p.claim
-		for p.claim == present && present.name != "result of a Get" {
-			p.play(max(tick, time.Millisecond), tick)
-		}
-		if p.claim.name != "result of a Get" {
-			p.fail("with ticks of %v, the next caption has the claim %q, want the result of the Get", tick, p.claim.name)
-		}
+		t.Run(fmt.Sprint("ticks of ", tick), func(t *testing.T) {
+			p := newPlayer(t, figure2)
+			p.do("timeout s4; 1s; get c3 x")
+			for p.view.Client(3).Busy {
+				p.play(max(tick, time.Millisecond), tick)
+			}
+			present := p.claim
+			for p.claim == present && present.name != "result of a Get" {
+				p.play(max(tick, time.Millisecond), tick)
+			}
+			if p.claim.name != "result of a Get" {
+				p.fail("the first caption after C3's reply is of the kind %q, want the result of the Get", p.claim.name)
+			}
+		})
 	}
 }
 
 func TestHealIsProposedForACutOffServerInALaterTerm(t *testing.T) {
 	for name, setting := range settings {
-		p := newPlayer(t, setting)
-		p.do("timeout s1; 1s; put c1 x 1; 1s; isolate s2; 3s")
-		says, heals := p.claim.name == "cut-off server in a later term", p.sentence.Next == voice.Heal
-		if termRises := setting == figure2; says != termRises || heals != termRises {
-			p.fail("%s: with S2 in term %d, the caption names its later term: %v, and proposes Heal: %v, want both %v", name, p.server(2).Raft.Term, says, heals, termRises)
-		}
+		t.Run(name, func(t *testing.T) {
+			p := newPlayer(t, setting)
+			p.do("timeout s1; 1s; put c1 x 1; 1s; isolate s2; 3s")
+			says, heals := p.claim.name == "cut-off server in a later term", p.sentence.Next == voice.Heal
+			termRises := setting == figure2
+			if says != termRises {
+				p.fail("the isolated S2 is in term %d; the caption mentions its later term: got %t, want %t", p.server(2).Raft.Term, says, termRises)
+			}
+			if heals != termRises {
+				p.fail("the isolated S2 is in term %d; the caption proposes Heal: got %t, want %t", p.server(2).Raft.Term, heals, termRises)
+			}
+		})
 	}
 }
 
 func TestHealIsNotProposedForARemovedServer(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; isolate s2; 1s; remove s2; 3s")
-	if p.claim.name == "cut-off server in a later term" || p.sentence.Next == voice.Heal {
-		p.fail("the caption names S2's later term or proposes Heal, want neither, because S2 isn't a member")
+	if p.claim.name == "cut-off server in a later term" {
+		p.fail("the caption mentions S2's later term, want it ignored, because S2 isn't a member")
+	}
+	if p.sentence.Next == voice.Heal {
+		p.fail("the caption proposes Heal, want another step, because only the removed S2 is cut off")
 	}
 }
 
@@ -76,10 +89,12 @@ func TestHealIsNotProposedForARemovedServer(t *testing.T) {
 func TestTheSummaryWaitsForTheFollowers(t *testing.T) {
 	for fault, want := range map[string]string{"heal": "done", "crash s2": "done", "isolate s2": "done on the leader", "pause s2": "done on the leader"} {
 		for seed := range slow.Count(1, 10) {
-			p := newPlayer(t, fmt.Sprintf("seed %d\nlatency 8ms..16ms\n", seed))
-			p.do("timeout s1; 200ms; " + fault + "; fire 5 x from A")
-			p.play(time.Second, 0)
-			p.expectClaim(want)
+			t.Run(fmt.Sprint(fault, ", seed ", seed), func(t *testing.T) {
+				p := newPlayer(t, fmt.Sprintf("seed %d\nlatency 8ms..16ms\n", seed))
+				p.do("timeout s1; 200ms; " + fault + "; fire 5 x from A")
+				p.play(time.Second, 0)
+				p.expectClaim(want)
+			})
 		}
 	}
 }
@@ -90,21 +105,23 @@ func TestOneCaptionReportsAllRetriesOfABurst(t *testing.T) {
 		5:  "G, H, I and J timed out and were retried",
 		20: "19 requests timed out and were retried",
 	} {
-		p := newPlayer(t, fmt.Sprintf("clients %d\n%s", clients, figure2))
-		majority := "s3 s4 s5"
-		for id := 2; id <= clients; id++ {
-			majority += fmt.Sprint(" c", id)
-		}
-		p.do(fmt.Sprintf("timeout s1; 100ms; fire %d x from Aa; 300ms; partition s1 s2 c1 | %s; 700ms", clients, majority))
-		clear(p.used)
-		p.do(fmt.Sprintf("fire %d x from F", clients))
-		p.play(time.Second, 0)
-		p.expectSaid(want)
-		if got := p.used["retries at the leader"]; got > 1 {
-			p.fail("%d captions say that the leader has begun to commit the retries, want at most 1", got)
-		}
-		expect.Equal(t, fmt.Sprint(clients, " clients: captions about committed retries"), p.used["committed retries"], 1)
-		expect.Equal(t, fmt.Sprint(clients, " clients: captions about single commits"), p.used["commit"], 0)
+		t.Run(fmt.Sprint(clients, " clients"), func(t *testing.T) {
+			p := newPlayer(t, fmt.Sprintf("clients %d\n%s", clients, figure2))
+			majority := "s3 s4 s5"
+			for id := 2; id <= clients; id++ {
+				majority += fmt.Sprint(" c", id)
+			}
+			p.do(fmt.Sprintf("timeout s1; 100ms; fire %d x from Aa; 300ms; partition s1 s2 c1 | %s; 700ms", clients, majority))
+			clear(p.used)
+			p.do(fmt.Sprintf("fire %d x from F", clients))
+			p.play(time.Second, 0)
+			p.expectSaid(want)
+			if got := p.used["retries at the leader"]; got > 1 {
+				p.fail("%d captions say that the leader has begun to commit the retries, want at most 1", got)
+			}
+			expect.Equal(t, "the number of captions about committed retries", p.used["committed retries"], 1)
+			expect.Equal(t, "the number of captions about single commits", p.used["commit"], 0)
+		})
 	}
 }
 
@@ -127,12 +144,14 @@ func TestTheCaptionProposesToRestartACrashedMember(t *testing.T) {
 		"fire 3 x from A; 1s; isolate s1; 1s; heal; 1s; crash s5": "Restart S5.",
 		"crash s3; remove s3": "Press Fire 3 Appends.",
 	} {
-		p := newPlayer(t, figure2)
-		p.do("timeout s1; 1s; " + steps)
-		p.rest()
-		if !strings.HasSuffix(p.sentence.Text, want) {
-			p.fail("the caption proposes the wrong step, want it to end with %q", want)
-		}
+		t.Run(steps, func(t *testing.T) {
+			p := newPlayer(t, figure2)
+			p.do("timeout s1; 1s; " + steps)
+			p.rest()
+			if !strings.HasSuffix(p.sentence.Text, want) {
+				p.fail("the caption proposes the wrong step, want it to end with %q", want)
+			}
+		})
 	}
 }
 
@@ -143,12 +162,14 @@ func TestTheProposalFollowsTheLastFault(t *testing.T) {
 		"pause s2 s3": "Resume a server.",
 		"remove s3":   "Press Fire 3 Appends.",
 	} {
-		p := newPlayer(t, figure2)
-		p.do("timeout s1; 1s; fire 3 x from A; 1s; " + steps)
-		p.rest()
-		if !strings.HasSuffix(p.sentence.Text, want) {
-			p.fail("after %q, want the caption to end with %q", steps, want)
-		}
+		t.Run(steps, func(t *testing.T) {
+			p := newPlayer(t, figure2)
+			p.do("timeout s1; 1s; fire 3 x from A; 1s; " + steps)
+			p.rest()
+			if !strings.HasSuffix(p.sentence.Text, want) {
+				p.fail("the caption proposes the wrong step, want it to end with %q", want)
+			}
+		})
 	}
 }
 
@@ -158,7 +179,7 @@ func TestTheFirstWinSaysWhatANoOpIs(t *testing.T) {
 		p.do("timeout s1")
 		p.rest()
 		if got := strings.Contains(strings.Join(p.protocol, "\n"), "a no-op, an empty entry"); got != want {
-			p.fail("a caption explains the no-op: got %v, want %v", got, want)
+			p.fail("a caption explains the no-op: got %v, want %v (exactly if the rule leader-noop is on)", got, want)
 		}
 	}
 }
@@ -171,15 +192,17 @@ func TestARestartsCaptionSaysWhetherTheCommitIndexIsKnown(t *testing.T) {
 		{"crash s1; 2s; isolate s1; restart s1", "It does not know yet how much is committed.", "It does not know yet how much is committed."},
 		{"crash s2 s3; 2s; restart all", "They do not know yet how much is committed.", "S2 and S3 restarted with their logs from disk."},
 	} {
-		p := newPlayer(t, figure2)
-		p.do("timeout s1; 1s; " + c.steps)
-		if !strings.HasSuffix(p.statement, c.first) {
-			p.fail("right after the restart, got %q, want it to end with %q", p.statement, c.first)
-		}
-		p.do("100ms")
-		if !strings.HasSuffix(p.statement, c.later) {
-			p.fail("100 ms after the restart, got %q, want it to end with %q", p.statement, c.later)
-		}
+		t.Run(c.steps, func(t *testing.T) {
+			p := newPlayer(t, figure2)
+			p.do("timeout s1; 1s; " + c.steps)
+			if !strings.HasSuffix(p.statement, c.first) {
+				p.fail("right after the restart, got %q, want it to end with %q", p.statement, c.first)
+			}
+			p.do("100ms")
+			if !strings.HasSuffix(p.statement, c.later) {
+				p.fail("100 ms after the restart, got %q, want it to end with %q", p.statement, c.later)
+			}
+		})
 	}
 }
 
@@ -187,13 +210,16 @@ func TestTheSubjectMovesFromTheCutOffLeaderToTheCandidate(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("timeout s1; 1s; partition s1 s2 | s3 s4 s5")
 	if got := p.sentence.Subject.Server; got != 1 {
-		p.fail("right after the partition, the subject is S%d, want the cut-off leader S1", got)
+		p.fail("right after the partition, the caption highlights S%d, want the cut-off leader S1", got)
 	}
 	for p.count(func(s *cluster.ServerView) bool { return s.Quorum && s.Raft.Role == raft.Candidate }) == 0 {
 		p.play(time.Millisecond, 0)
 	}
-	if got := p.sentence.Subject.Server; p.server(got).Raft.Role != raft.Candidate || !strings.HasSuffix(p.statement, "for votes.") {
-		p.fail("once the election starts, the subject is S%d, want a candidate that the sentence names", got)
+	if s := p.server(p.sentence.Subject.Server); s.Raft.Role != raft.Candidate {
+		p.fail("once the election starts, the caption highlights the %v S%d, want a candidate", s.Raft.Role, s.ID)
+	}
+	if !strings.HasSuffix(p.statement, "for votes.") {
+		p.fail("once the election starts, the caption says %q, want it to end with 'for votes.'", p.statement)
 	}
 }
 
@@ -211,13 +237,15 @@ func TestTwoLeadersOfOneTermAreNamed(t *testing.T) {
 
 func TestTheCaptionCountsTheRemovedEntries(t *testing.T) {
 	for seed, count := range []int{2, 3, 7, 12} {
-		p := newPlayer(t, fmt.Sprintf("seed %d\nclients 12\n%s", seed, figure2))
-		p.do("timeout s1; 100ms; isolate s1")
-		for client := range count {
-			p.do(fmt.Sprintf("append c%d x %c via s1", client+1, 'A'+client))
-		}
-		p.do("1s; heal")
-		p.play(time.Second, 0)
-		p.expectSaid(fmt.Sprint("S1 removes ", count, " entries"))
+		t.Run(fmt.Sprint(count, " entries"), func(t *testing.T) {
+			p := newPlayer(t, fmt.Sprintf("seed %d\nclients 12\n%s", seed, figure2))
+			p.do("timeout s1; 100ms; isolate s1")
+			for client := range count {
+				p.do(fmt.Sprintf("append c%d x %c via s1", client+1, 'A'+client))
+			}
+			p.do("1s; heal")
+			p.play(time.Second, 0)
+			p.expectSaid(fmt.Sprint("S1 removes ", count, " entries"))
+		})
 	}
 }

@@ -168,11 +168,14 @@ func (p *player) observe() {
 			}
 		}
 		timesOut := event.Kind == netsim.Timer && event.Node == netsim.NodeID(id) && raft.TimerKey(event.Key) == raft.TimerElection
-		if p.termsRise && (leads || timesOut && now.Term <= was.Term) {
-			p.fail("S%d leads or keeps its term, want it to lose and raise its term, as a caption predicted", id)
+		if p.termsRise && leads {
+			p.fail("S%d leads term %d, want no leader, because a caption said that no candidate gets a majority", id, now.Term)
+		}
+		if p.termsRise && timesOut && now.Term <= was.Term {
+			p.fail("S%d times out and stays in term %d, want a higher term, as a caption predicted", id, now.Term)
 		}
 		if p.timersRestart && timesOut && now.Up {
-			p.fail("the timer of S%d runs out, want heartbeats to reset it, as a caption said", id)
+			p.fail("S%d's election timer runs out, want heartbeats to reset it, as a caption said", id)
 		}
 		if leads && now.Term == p.splitTerm {
 			p.fail("S%d wins term %d, want no winner, because a caption called its votes split", id, now.Term)
@@ -181,7 +184,7 @@ func (p *player) observe() {
 			p.candidates[now.Term] = append(p.candidates[now.Term], id)
 		}
 		if e, ok := p.stuck[id]; ok && leads && now.Term == was.Term && now.Commit >= e.Index {
-			p.fail("S%d commits entry %d, want no commit, as a caption predicted", id, e.Index)
+			p.fail("S%d commits entry %d, want no commit, because a caption said that it cannot commit it", id, e.Index)
 		}
 		if !leads {
 			delete(p.stuck, id)
@@ -296,7 +299,7 @@ func (p *player) check() {
 			p.claim = &claim{}
 		}
 		if p.claim == nil {
-			p.fail("no claim covers %q, want a pattern for it in claims_*_test.go", statement)
+			p.fail("the test doesn't know how to verify the sentence %q, want a pattern for it in claims_*_test.go", statement)
 		}
 		if n := len([]rune(p.sentence.Text)); n > voice.MaxCaptionLength {
 			p.fail("the caption has %d characters, want at most %d", n, voice.MaxCaptionLength)
@@ -309,7 +312,7 @@ func (p *player) check() {
 			p.shownAt = p.view.Now
 			p.used[p.claim.name]++
 			if p.scope == checksAll && p.claim.happened != nil && !p.claim.happened(p, p.match) {
-				p.fail("the events contradict the caption, want it to pass the 'happened' check of the claim %q", p.claim.name)
+				p.fail("the caption reports something that didn't just happen, want it to pass the 'happened' check of %q in claims_*_test.go", p.claim.name)
 			}
 		}
 	}
@@ -317,7 +320,7 @@ func (p *player) check() {
 		return
 	}
 	if p.claim.holds != nil && !p.claim.holds(p, p.match) {
-		p.fail("at %v, the state contradicts the caption, want it to pass the 'holds' check of the claim %q", p.view.Now, p.claim.name)
+		p.fail("at %v, the cluster's state contradicts the caption, want it to pass the 'holds' check of the claim %q", p.view.Now, p.claim.name)
 	}
 	p.checkTotals()
 	p.checkProposal(strings.TrimSpace(p.proposal))
@@ -344,14 +347,14 @@ func (p *player) expectSaid(text string) {
 func (p *player) expectClaim(name string) {
 	p.t.Helper()
 	if p.used[name] == 0 {
-		p.fail("the captions so far have the claims %v, want %q among them", p.used, name)
+		p.fail("no caption so far is of the kind %q, want one; kinds seen, with counts: %v", name, p.used)
 	}
 }
 
 // fail stops the test, and adds the current caption and the run to the message.
 func (p *player) fail(format string, args ...any) {
 	p.t.Helper()
-	p.t.Fatalf("%s\nthe caption is %q, in this run:\n%s", fmt.Sprintf(format, args...), p.sentence.Text, p.report())
+	p.t.Fatalf("%s\nthe caption is %q, in this run (settings, actions and, indented, the latest captions):\n%s", fmt.Sprintf(format, args...), p.sentence.Text, p.report())
 }
 
 // report returns the header, the actions and the last sentences.

@@ -28,21 +28,30 @@ var (
 func (p *player) checkMarks() {
 	s, end := &p.sentence, 0
 	for _, m := range s.Marks {
-		if m.From < end || m.To <= m.From || m.To > len(s.Text) {
-			p.fail("got the mark %+v, want a nonempty range between the previous mark's end at %d and the text's at %d", m, end, len(s.Text))
+		if m.From < end {
+			p.fail("a mark begins at byte %d, want it after the previous mark, which ends %q", m.From, s.Text[:end])
+		}
+		if m.To <= m.From || m.To > len(s.Text) {
+			p.fail("a mark covers the bytes %d to %d, want a nonempty part of the caption's %d bytes", m.From, m.To, len(s.Text))
 		}
 		end = m.To
 		word := s.Text[m.From:m.To]
 		if m.Server != 0 {
-			if word != "S"+strconv.Itoa(int(m.Server)) || m.Operation != (voice.Operation{}) {
-				p.fail("%q has the mark %+v, want the server of that name and no operation", word, m)
+			if word != "S"+strconv.Itoa(int(m.Server)) {
+				p.fail("the mark for S%d covers %q, want that server's name", m.Server, word)
+			}
+			if m.Operation != (voice.Operation{}) {
+				p.fail("the server name %q is also marked as the operation %+v, want no operation", word, m.Operation)
 			}
 			continue
 		}
 		op := p.operation(m.Operation)
 		isItsEntry := func(e raft.Entry) bool { return e.Term == m.Term && carries(&e, m.Operation) }
-		if op.Kind != kv.Append || word != strings.TrimSpace(op.Value) || m.Term != 0 && !slices.ContainsFunc(p.entries, isItsEntry) {
-			p.fail("%q has the mark %+v, want the Append of that value, with the term of one of its entries or 0", word, m)
+		if op.Kind != kv.Append || word != strings.TrimSpace(op.Value) {
+			p.fail("%q is marked as the %v of %q, want the Append of %[1]q", word, op.Kind, op.Value)
+		}
+		if m.Term != 0 && !slices.ContainsFunc(p.entries, isItsEntry) {
+			p.fail("%q is marked with term %d, want the term of a log entry with that Append, or 0", word, m.Term)
 		}
 	}
 	for _, at := range namePattern.FindAllStringIndex(p.statement, -1) {
@@ -50,7 +59,7 @@ func (p *player) checkMarks() {
 		needsMark := !p.claim.quoted && !strings.ContainsAny(word, `" `) && !slices.Contains(shortWords, word)
 		isPlainAction := p.statement == p.action.text+"." && len(s.Marks) == 0
 		if needsMark && !isPlainAction && !slices.ContainsFunc(s.Marks, func(m voice.Mark) bool { return m.From == at[0] && m.To == at[1] }) {
-			p.fail("%q has no mark, want one for each server and letter", word)
+			p.fail("%q is missing from Caption.Marks, want each server name and appended letter marked", word)
 		}
 	}
 }
@@ -70,24 +79,24 @@ func (p *player) checkSubject() {
 	namesServers := hasMark(func(m voice.Mark) bool { return m.Server != 0 })
 	namesItsServer := hasMark(func(m voice.Mark) bool { return m.Server != 0 && m.Server == subject.Server })
 	if namesServers && subject.Server != 0 && !namesItsServer {
-		p.fail("the subject is %+v, want a server that the caption names", subject)
+		p.fail("the caption highlights S%d, want a server that it names", subject.Server)
 	}
 	if subject.Operation != (voice.Operation{}) {
 		p.operation(subject.Operation)
 		isLetter := func(m voice.Mark) bool { return m.Server == 0 }
 		isItsLetter := func(m voice.Mark) bool { return m.Operation == subject.Operation }
 		if hasMark(isLetter) && !hasMark(isItsLetter) && !strings.Contains(p.statement, "earlier term") {
-			p.fail("the subject is %+v, want an operation whose letter is in the caption", subject)
+			p.fail("the caption highlights the operation %+v, want one whose letter it contains", subject.Operation)
 		}
 	}
 	if m := indexPattern.FindStringSubmatch(p.statement); m != nil && match(m).index(1) != subject.Index {
-		p.fail("the subject is %+v, want the sentence's index %s", subject, m[1])
+		p.fail("the caption highlights index %d, want index %s, which it names", subject.Index, m[1])
 	}
 	isItsEntry := func(e raft.Entry) bool {
 		return e.Index == subject.Index && e.Term == subject.Term && (subject.Operation.Client == 0 || carries(&e, subject.Operation))
 	}
 	if subject.Term != 0 && !slices.ContainsFunc(p.entries, isItsEntry) {
-		p.fail("the subject is %+v, want an entry that some log has held", subject)
+		p.fail("the caption highlights entry %d of term %d with the operation %+v, want an entry that some log has held", subject.Index, subject.Term, subject.Operation)
 	}
 	var copies, voters int
 	// The badge of a commit goes when further servers store the entry.
@@ -102,10 +111,10 @@ func (p *player) checkSubject() {
 		}
 	}
 	if subject.Copies != copies || subject.Voters != voters {
-		p.fail("the subject is %+v, want %d copies of %d voters", subject, copies, voters)
+		p.fail("the badge at index %d counts copies on %d of %d voters, want %d of %d", subject.Index, subject.Copies, subject.Voters, copies, voters)
 	}
 	if voters > 0 && (subject.Index == 0 || subject.Server == 0) {
-		p.fail("the subject %+v counts copies, want an index and a server too", subject)
+		p.fail("the copy-count badge has Index %d and Server %d, want both set", subject.Index, subject.Server)
 	}
 }
 
@@ -182,15 +191,15 @@ func (p *player) checkProposal(words string) {
 	case p.sentence.Next == voice.Resume && p.sentence.Target != raft.None && !p.server(p.sentence.Target).Paused:
 		p.fail("the proposal resumes %v, want a paused server", p.sentence.Target)
 	case p.invite && isNewFault && p.count(isPausedMember) > 0:
-		p.fail("the sentence proposes another fault while a server is paused, want no new fault")
+		p.fail("the caption proposes another fault while a server is paused, want no new fault")
 	case isNewFault && p.count(isRemovedCandidate) > 0:
-		p.fail("the sentence proposes another fault while a removed server campaigns, want no new fault")
+		p.fail("the caption proposes another fault while a removed server campaigns, want no new fault")
 	case !ok || (!p.invite && p.sentence.Next != voice.TimeOut):
 		if words != "" {
 			p.fail("got the proposal %q, want none", words)
 		}
 	case p.sentence.Next == voice.Fire && strings.Contains(p.statement, "still leads term") && strings.Contains(p.statement, ", but "):
-		p.fail("the sentence proposes Fire despite an obstacle, want a remedy or no step")
+		p.fail("the caption proposes Fire despite an obstacle, want a remedy or no step")
 	case !strings.HasPrefix(words, step.words):
 		p.fail("got the proposal %q, want it to begin with %q", words, step.words)
 	}

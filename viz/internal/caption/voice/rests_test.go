@@ -67,8 +67,11 @@ func TestTheProposalBringsBackAMajority(t *testing.T) {
 			p.playSteps(steps)
 			for followed := 0; p.count(p.hasQuorum) == 0; followed++ {
 				p.rest()
-				if followed == 3 || !p.follow() {
-					p.fail("no majority after following %d proposals, want at most 3 possible ones to restore it", followed)
+				if followed == 3 {
+					p.fail("no server reaches a majority after following 3 proposals, want each to remove one cause")
+				}
+				if !p.follow() {
+					p.fail("after %d proposals, no server reaches a majority and the caption proposes no possible step, want a remedy", followed)
 				}
 			}
 		})
@@ -99,7 +102,7 @@ func TestCaptionsAreTrueWithSeveralLeadersAndRetriedEntries(t *testing.T) {
 	}
 	for _, name := range []string{"moved clients", "win beside an old leader", "two leaders", "commit"} {
 		if used[name] == 0 {
-			t.Errorf("no sentence has the claim %q, want it checked in at least one run", name)
+			t.Errorf("no run shows a caption of the kind %q, want at least one to check", name)
 		}
 	}
 }
@@ -141,7 +144,7 @@ func TestTheProposedStepCommitsOldEntriesWithoutANoOp(t *testing.T) {
 		}
 		lagging++
 		if p.claim.name != "old entries" {
-			p.fail("the leader's commit index lags, and the claim is %q, want 'old entries'", p.claim.name)
+			p.fail("the leader's commit index lags, and the caption is of the kind %q, want it to say that the old entries wait", p.claim.name)
 		}
 		if !p.follow() {
 			p.fail("the caption proposes no possible step, want one that commits the old entries")
@@ -182,7 +185,7 @@ func TestTransientCaptionsGiveTheRightReason(t *testing.T) {
 			p.play(900*time.Millisecond, 0)
 			p.expectSaid(c.want)
 			if p.said(c.never) {
-				p.fail("a caption contains %q, want none", c.never)
+				p.fail("a caption contains %q, want none, because that misstates what happened", c.never)
 			}
 		})
 	}

@@ -130,7 +130,7 @@ func TestTheGeneratorCoversTheSettings(t *testing.T) {
 	g := generator{rand.New(rand.NewPCG(1, 1)), 5}
 	for _, setting := range script.Headers() {
 		if _, ok := g.settings()[setting.Name]; !ok && !slices.Contains(otherSettings, setting.Name) {
-			t.Errorf("the generator lacks the setting %q, want it in settings or otherSettings", setting.Name)
+			t.Errorf("the random stall scenarios never use the setting %q, want it in generator.settings, or exempted in otherSettings", setting.Name)
 		}
 	}
 }
@@ -217,10 +217,10 @@ func TestEachStallHasATrueCaption(t *testing.T) {
 					continue
 				}
 				if 2*s.lacksStep > s.ticks {
-					t.Errorf("the obstacle has no proposal in %d of %d ticks, want at most half:\n%s", s.lacksStep, s.ticks, p.report())
+					t.Errorf("the caption says why nothing commits, but proposes no remedy in %d of %d ticks, want at most half:\n%s", s.lacksStep, s.ticks, p.report())
 				}
 				if s.unrelated != "" {
-					t.Errorf("got %q during a stall, want its obstacle, the wait or recent news:\n%s", s.unrelated, p.report())
+					t.Errorf("the caption says %q while nothing commits, want the cause, who is waiting, or a recent event:\n%s", s.unrelated, p.report())
 				}
 				return // further actions would mostly count this stall again
 			}

@@ -50,14 +50,14 @@ func TestTheProposedTimeoutElectsALeader(t *testing.T) {
 				p.do("timeout s1; 200ms; fire 3 x from A; 200ms; " + steps)
 				p.rest()
 				if p.sentence.Next != voice.TimeOut {
-					p.fail("the proposed step is %q, want a timeout", proposals[p.sentence.Next].words)
+					p.fail("the proposed step is %q, want a manual timeout, because the election timers take an hour", proposals[p.sentence.Next].words)
 				}
 
 				candidate := p.sentence.Target
 				p.do(fmt.Sprint("timeout ", candidate))
 				p.rest()
 				if p.view.Leader() != p.server(candidate) {
-					p.fail("after its proposed timeout, %v is not the leader, want it elected", candidate)
+					p.fail("after its proposed timeout, %v is a %v in term %d, want it to be the newest leader", candidate, p.server(candidate).Raft.Role, p.server(candidate).Raft.Term)
 				}
 				if p.sentence.Next == voice.TimeOut {
 					p.fail("%v leads, and the caption proposes another timeout, want none", candidate)
@@ -73,9 +73,9 @@ func TestNoTimeoutIsProposedWithLeaderStickiness(t *testing.T) {
 	p.live = true
 	p.do("timeout s1; 200ms; crash s1")
 	p.rest()
-	expect.Equal(t, fmt.Sprintf("the claim that matches the caption %q", p.sentence.Text), p.claim.name, "no leader, and timers by hand")
+	expect.Equal(t, fmt.Sprintf("after the leader's crash, the kind of the caption %q", p.sentence.Text), p.claim.name, "no leader, and timers by hand")
 	if p.sentence.Next != voice.NoStep {
-		t.Errorf("the caption %q proposes %q, want no step", p.sentence.Text, proposals[p.sentence.Next].words)
+		t.Errorf("the caption %q proposes %q, want no step, because the others would ignore a candidate for an hour", p.sentence.Text, proposals[p.sentence.Next].words)
 	}
 }
 

@@ -141,7 +141,7 @@ func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 	t.Logf("%d stalls, %d remedies, sentences by claim: %v", stalls, followed, used)
 	for _, c := range slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, snapshotClaims) {
 		if used[c.name] == 0 && slow.On() && !slices.Contains(rareClaims, c.name) {
-			t.Errorf("no sentence has the claim %q, want it checked in at least one run, or listed in rareClaims", c.name)
+			t.Errorf("no run shows a caption of the kind %q, want at least one to check, or the kind listed in rareClaims", c.name)
 		}
 	}
 }
@@ -164,7 +164,7 @@ func TestCaptionsOfMembershipChangesAreTrue(t *testing.T) {
 	}
 	for _, c := range membershipClaims {
 		if used[c.name] == 0 && slow.On() {
-			t.Errorf("no sentence has the claim %q, want it checked in at least one run", c.name)
+			t.Errorf("no run shows a caption of the kind %q, want at least one to check", c.name)
 		}
 	}
 }
@@ -200,8 +200,8 @@ func TestOneServerWithManyClientsHasItsOwnCaptions(t *testing.T) {
 	p := newPlayer(t, "servers 1\nclients 25\n")
 	p.do("1s; fire 25 x from Aa")
 	p.play(time.Second, 0)
-	expect.Equal(t, "captions about starting alone", p.used["start alone"], 1)
-	expect.Equal(t, "captions about the 25 Appends", p.used["fire of many"], 1)
+	expect.Equal(t, "the number of captions about starting alone", p.used["start alone"], 1)
+	expect.Equal(t, "the number of captions about the 25 Appends", p.used["fire of many"], 1)
 	p.expectClaim("commit without a reason")
 }
 
@@ -215,11 +215,17 @@ func TestAResultGetsACaptionEvenAtHighSpeed(t *testing.T) {
 // With three of five servers down, Figure 2 lets the terms rise, and pre-vote keeps them.
 func TestTermsRiseOnlyWithoutPreVote(t *testing.T) {
 	for name, setting := range settings {
-		p := newPlayer(t, setting)
-		p.do("timeout s1; 1s; crash s1 s2 s3; 3s")
-		rises, says := p.server(4).Raft.Term > 5, p.claim.name == "rising terms"
-		expect.Equal(t, fmt.Sprintf("%s: S4's term %d is above 5", name, p.server(4).Raft.Term), rises, setting == figure2)
-		expect.Equal(t, fmt.Sprintf("%s: %q is about rising terms", name, p.sentence.Text), says, rises)
+		t.Run(name, func(t *testing.T) {
+			p := newPlayer(t, setting)
+			p.do("timeout s1; 1s; crash s1 s2 s3; 3s")
+			rises, says := p.server(4).Raft.Term > 5, p.claim.name == "rising terms"
+			if want := setting == figure2; rises != want {
+				p.fail("after 3 s without a majority, S4's term %d is above 5: got %t, want %t", p.server(4).Raft.Term, rises, want)
+			}
+			if says != rises {
+				p.fail("with S4 in term %d, the caption is about rising terms: got %t, want %t", p.server(4).Raft.Term, says, rises)
+			}
+		})
 	}
 }
 
@@ -267,13 +273,15 @@ func TestACommitThatIncludesAnOldNoOpNamesNoEntry(t *testing.T) {
 // The step-down of the leader of term 1 is not the reason for term 3.
 func TestAWinAfterACrashIsNotExplainedByAnEarlierStepDown(t *testing.T) {
 	for seed := range slow.Count(1, 12) {
-		p := newPlayer(t, fmt.Sprintf("seed %d\n", seed))
-		p.do("1s; isolate leader; 1s; heal; 1s; crash leader")
-		p.play(time.Second, 0)
-		if len(p.leaderships) < 3 {
-			p.fail("%d elections were won, want at least 3", len(p.leaderships))
-		}
-		p.expectSaid(fmt.Sprintf("wins term %d", p.view.Leader().Raft.Term))
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			p := newPlayer(t, fmt.Sprintf("seed %d\n", seed))
+			p.do("1s; isolate leader; 1s; heal; 1s; crash leader")
+			p.play(time.Second, 0)
+			if len(p.leaderships) < 3 {
+				p.fail("%d elections were won, want at least 3: at the start, after the isolation and after the crash", len(p.leaderships))
+			}
+			p.expectSaid(fmt.Sprintf("wins term %d", p.view.Leader().Raft.Term))
+		})
 	}
 }
 
@@ -293,22 +301,26 @@ func TestTheCaptionDescribesTheActionJustTaken(t *testing.T) {
 		"append c1 x A; append c1 x B":   "C1 is busy, so its new operation waits.",
 		"append c1 x A; fire 2 x from B": "The clients get new Appends. A busy client finishes its current operation first.",
 	} {
-		p := newPlayer(t, "")
-		p.do("1s; " + steps)
-		expect.Equal(t, "the caption, without its proposal, after "+steps, p.statement, want)
+		t.Run(steps, func(t *testing.T) {
+			p := newPlayer(t, "")
+			p.do("1s; " + steps)
+			expect.Equal(t, "the caption without its proposed step", p.statement, want)
+		})
 	}
 }
 
 func TestNoCaptionSaysThatAFailedSwapTakesEffect(t *testing.T) {
 	for old, effect := range map[string]bool{"other": false, `""`: true} {
-		p := newPlayer(t, "")
-		p.do("1s; lose reply c1; cas c1 x " + old + " new")
-		p.play(2*time.Second, 0)
-		p.expectSaid("from its session table")
-		expect.Equal(t, "captions about the retry of cas x "+old, p.used["answered retry"], 1)
-		if p.said("takes effect") && !effect {
-			p.fail("a caption says that the failed swap takes effect, want none")
-		}
+		t.Run("old value "+old, func(t *testing.T) {
+			p := newPlayer(t, "")
+			p.do("1s; lose reply c1; cas c1 x " + old + " new")
+			p.play(2*time.Second, 0)
+			p.expectSaid("from its session table")
+			expect.Equal(t, "the number of captions about the answered retry", p.used["answered retry"], 1)
+			if p.said("takes effect") && !effect {
+				p.fail("a caption says that the failed swap takes effect, want none")
+			}
+		})
 	}
 }
 
@@ -330,12 +342,14 @@ func TestTheCaptionSaysWhyTheClusterIsStuck(t *testing.T) {
 		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full. Press / and enter “free all”."},
 		{"", "crash all", "All servers are down."},
 	} {
-		p := newPlayer(t, c.header)
-		p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
-		if !p.expectStall() {
-			p.fail("the run makes progress, want a stall")
-		}
-		p.expectSaid(c.want)
+		t.Run(c.steps, func(t *testing.T) {
+			p := newPlayer(t, c.header)
+			p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
+			if !p.expectStall() {
+				p.fail("the run makes progress, want C1's Append to stay uncommitted")
+			}
+			p.expectSaid(c.want)
+		})
 	}
 }
 
@@ -359,11 +373,11 @@ func TestTheCaptionSaysWhatDisturbsALeaderOrItsReads(t *testing.T) {
 					return
 				}
 				if p.sentence.Next == voice.Fire && c.header == figure2 && !strings.Contains(c.steps, "timeout") {
-					p.fail("the sentence proposes Fire, want %q first", c.want)
+					p.fail("the caption proposes Fire, want %q first", c.want)
 				}
 				p.play(time.Millisecond, 0)
 			}
-			p.fail("no sentence says %q, want one within 1 s", c.want)
+			p.fail("no caption says %q, want one within 1 s", c.want)
 		})
 	}
 }
@@ -389,7 +403,9 @@ func TestWithoutTheSessionTableACaptionOnlyQuotesTheReply(t *testing.T) {
 func TestSlowDisksAreNoObstacleForAnIdleLeader(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("1s; disk 400ms; 1s; append c1 x A; 5s")
-	expect.Equal(t, fmt.Sprintf("the caption %q names an obstacle", p.sentence.Text), p.claim.obstacle, false)
+	if p.claim.obstacle {
+		t.Errorf("the caption %q says that the cluster is stuck, want no obstacle, because no client is waiting", p.sentence.Text)
+	}
 	if p.sentence.Next != voice.Fire {
 		t.Errorf("the caption %q proposes %q, want Fire", p.sentence.Text, proposals[p.sentence.Next].words)
 	}

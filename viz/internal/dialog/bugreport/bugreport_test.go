@@ -24,11 +24,11 @@ func TestTheListStartsWithTheBugOfTheRun(t *testing.T) {
 	in := bugreport.ListIn{Bugs: codeWithBugs().Bugs, Current: "perch"}
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) { bugreport.DrawList(s.Surface, s.Dialog, in) })
 	first := s.Node("noticed/perch")
-	expect.Equal(t, "perch's description", first.Label, "Two leaders.")
+	expect.Equal(t, "the bug perch's two-line description, joined for the list", first.Label, "Two leaders.")
 	if tench := s.Node("name/tench"); first.Rect.Y > tench.Rect.Y {
-		t.Errorf("perch is at y = %v, want it above tench at %v", first.Rect.Y, tench.Rect.Y)
+		t.Errorf("the run's bug, perch, is at y = %v, want it above the bug tench at y = %v", first.Rect.Y, tench.Rect.Y)
 	}
-	expect.Equal[any](t, "the intent of tench's button", s.Press("bug/tench"), bugreport.Open{Name: "tench"})
+	expect.Equal[any](t, "the result of pressing the bug tench", s.Press("bug/tench"), bugreport.Open{Name: "tench"})
 }
 
 func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
@@ -40,7 +40,7 @@ func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
 	}
 	expect.Equal(t, "the entered event number after pressing 0, 4, 2 and erase", a.Entered().Event, 4)
 	if strings.Contains(s.Text(), missingRule) {
-		t.Errorf("after checking an answer, want %s still hidden, got:\n%s", missingRule, s.Text())
+		t.Errorf("after checking an answer, the dialog reveals the missing rule %q, want it hidden until the user gives up:\n%s", missingRule, s.Text())
 	}
 	s.Press("answer/solution")
 	expect.Contains(t, "the dialog after giving up", s.Text(), missingRule)

@@ -1,6 +1,7 @@
 package library
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -19,11 +20,11 @@ func TestTheLibraryFindsScenariosByKeywords(t *testing.T) {
 		if len(found) == 0 {
 			t.Fatalf("a search for %q has no results, want %s", query, want)
 		}
-		expect.Equal(t, "the first result for "+query, found[0].Name, want)
+		expect.Equal(t, fmt.Sprintf("the first result of a search for %q", query), found[0].Name, want)
 	}
 	for _, sc := range l.All {
 		if !strings.Contains(sc.Text, "\n# keywords: ") {
-			t.Errorf("%s has no keywords, want a '# keywords:' line", sc.Name)
+			t.Errorf("the scenario %s has no keywords, want a '# keywords:' line", sc.Name)
 		}
 	}
 }
@@ -35,8 +36,8 @@ func TestThePageContinuesAtTheSavedStep(t *testing.T) {
 	l.SaveProgress(store, &first, l.Lessons[0].Name, stops, 2, false, 0)
 	l.SaveProgress(store, &second, l.Lessons[1].Name, stops, 2, true, 0)
 	s := show(t, &l, store)
-	expect.Equal(t, "the label of the Continue button", s.Node("library/continue").Label, "Continue lesson 2 at step 3")
-	expect.Equal(t, "the status of the first lesson", s.Node("course/"+l.Lessons[0].Name).Value, "done")
+	expect.Equal(t, "the Continue button after a second window stopped in lesson 2", s.Node("library/continue").Label, "Continue lesson 2 at step 3")
+	expect.Equal(t, "the status of lesson 1, which the first window finished", s.Node("course/"+l.Lessons[0].Name).Value, "done")
 }
 
 func show(t testing.TB, l *Library, store widget.Store) *widgettest.Screen {
@@ -56,8 +57,13 @@ func TestThePicturesAreReadyWithin90Ticks(t *testing.T) {
 		}
 	}
 	for _, sc := range l.All {
-		if v := l.thumbnails.views[sc.Name]; !sc.Lesson() && l.PuzzleNumber(sc.Name) == 0 && (v == nil || v.Now == 0) {
-			t.Errorf("%s has no picture, want one of its played run after 90 ticks", sc.Name)
+		if sc.Lesson() || l.PuzzleNumber(sc.Name) != 0 {
+			continue
+		}
+		if v := l.thumbnails.views[sc.Name]; v == nil {
+			t.Errorf("the scenario %s has no thumbnail after 90 ticks, want one", sc.Name)
+		} else if v.Now == 0 {
+			t.Errorf("the thumbnail of %s shows time 0 after 90 ticks, want its played run", sc.Name)
 		}
 	}
 }
@@ -98,7 +104,7 @@ func TestAPuzzleOrTheIntroductionKeepsAnotherTabsPlaceInTheCourse(t *testing.T) 
 		l.SaveProgress(store, &second, "lesson-5", stops, 1, false, 0)
 		l.SaveProgress(store, &first, name, stops, 1, false, 0)
 		if got := l.LoadProgress(store).Last; got != "lesson-5" {
-			t.Errorf("after %s, the course continues at %q, want lesson-5", name, got)
+			t.Errorf("after one tab saved %s, the course continues at %q, want lesson-5, which the other tab saved", name, got)
 		}
 	}
 }

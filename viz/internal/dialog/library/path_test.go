@@ -29,10 +29,10 @@ func wantOnScreen(t *testing.T, s *widgettest.Screen, ids ...string) {
 	for _, id := range ids {
 		r, window := s.Node(id).Rect, s.Dialog.Window
 		if r.H < s.Surface.ControlHeight() {
-			t.Errorf("%s is %v high in %v, want at least %v", id, r.H, window, s.Surface.ControlHeight())
+			t.Errorf("in a %vx%v window, the control %q is %v points high, want at least %v", window.W, window.H, id, r.H, s.Surface.ControlHeight())
 		}
 		if r.Y+r.H > window.H || r.X+r.W > window.W {
-			t.Errorf("%s is at %v, want all of it inside the window %v", id, r, window)
+			t.Errorf("the control %q is at %+v, want all of it inside the %vx%v window", id, r, window.W, window.H)
 		}
 	}
 }
@@ -66,17 +66,17 @@ func TestThePathHighlightsOneNextStep(t *testing.T) {
 		"Start lesson 1":              allPuzzles,
 		"Continue lesson 1 at step 3": {"puzzle-1": done, "lesson-1": {Step: 3, Steps: 11}},
 	} {
-		s := showIn(t, &l, laptop, marks)
-		p := planner{progress: &Progress{Lessons: marks}, c: s.Surface, library: &l}
-		var got []string
-		for _, part := range p.path() {
-			if part.next.Kind == ui.Primary {
-				got = append(got, part.next.Label)
+		t.Run(want, func(t *testing.T) {
+			s := showIn(t, &l, laptop, marks)
+			p := planner{progress: &Progress{Lessons: marks}, c: s.Surface, library: &l}
+			var got []string
+			for _, part := range p.path() {
+				if part.next.Kind == ui.Primary {
+					got = append(got, part.next.Label)
+				}
 			}
-		}
-		if len(got) != 1 || got[0] != want {
-			t.Errorf("with the bookmarks %+v: got the highlighted buttons %q, want %q", marks, got, want)
-		}
+			expect.DeepEqual(t, fmt.Sprintf("the highlighted buttons with the bookmarks %+v", marks), got, []string{want})
+		})
 	}
 }
 
@@ -88,12 +88,13 @@ func TestATeachersCourseListsItsLessonsWithoutPuzzles(t *testing.T) {
 		}
 		l := New(files, "mine")
 		for _, window := range []draw.Rect{laptop, phone} {
-			s := showIn(t, &l, window, map[string]Bookmark{"week-1": {Step: 2, Steps: 5}})
-			wantOnScreen(t, s, continueID, "course/week-1")
-			name := fmt.Sprintf("%d lessons in %v: ", lessons, window)
-			expect.Equal(t, name+"the first lesson's label", s.Node("course/week-1").Label, "1. Votes")
-			expect.Equal(t, name+"the first lesson's status", s.Node("course/week-1").Value, "step 2 of 5")
-			expect.Equal(t, name+"puzzles are offered", s.Has("library/puzzle"), false)
+			t.Run(fmt.Sprintf("%d lessons in a %vx%v window", lessons, window.W, window.H), func(t *testing.T) {
+				s := showIn(t, &l, window, map[string]Bookmark{"week-1": {Step: 2, Steps: 5}})
+				wantOnScreen(t, s, continueID, "course/week-1")
+				expect.Equal(t, "the first lesson's label", s.Node("course/week-1").Label, "1. Votes")
+				expect.Equal(t, "the first lesson's status", s.Node("course/week-1").Value, "step 2 of 5")
+				expect.Equal(t, "puzzles are offered", s.Has("library/puzzle"), false)
+			})
 		}
 	}
 }

@@ -29,7 +29,7 @@ func TestKeysEditTheLogs(t *testing.T) {
 		"1/-/-":           "[[1]]",
 	} {
 		if got := fmt.Sprint(typed(keys).Logs); got != want {
-			t.Errorf("the keys %q give the logs %s, want %s", keys, got, want)
+			t.Errorf("the keys %q give the logs %s, want %s (each server's entry terms)", strings.Split(keys, "/"), got, want)
 		}
 	}
 	if got := typed("1/Enter/Enter").Press("Enter"); got != (Start{}) {
@@ -40,12 +40,14 @@ func TestKeysEditTheLogs(t *testing.T) {
 func TestImpossibleLogsCannotStart(t *testing.T) {
 	e := typed("2/1")
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) { e.Draw(s.Surface, s.Dialog) })
-	expect.Equal(t, "OK is disabled for the log 2 1", s.Node("dialog/ok").Disabled, true)
+	expect.Equal(t, "OK is disabled for a log with the decreasing terms 2, 1", s.Node("dialog/ok").Disabled, true)
 	if got := s.Node("editor/status").Label; !strings.HasPrefix(got, "Impossible") {
-		t.Errorf("the log 2 1 has the status %q, want it to begin with Impossible", got)
+		t.Errorf("a log with the decreasing terms 2, 1 has the status %q, want it to begin with 'Impossible'", got)
 	}
 	s.Press("editor/1/2")
 	e.Press("2")
 	s.Layout()
-	expect.Equal(t, fmt.Sprint("OK is disabled for the repaired logs ", e.Logs), s.Node("dialog/ok").Disabled, false)
+	if s.Node("dialog/ok").Disabled {
+		t.Errorf("OK is disabled for the repaired logs %v, with the status %q, want it enabled", e.Logs, s.Node("editor/status").Label)
+	}
 }

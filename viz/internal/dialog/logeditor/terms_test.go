@@ -57,8 +57,11 @@ func TestTheEditorInfersUnspecifiedTermsInsteadOfRefusingLogs(t *testing.T) {
 		e := New(g, 3)
 		complete := e.Complete()
 		starts, possible := bestChoice(g)
-		if e.Valid() != starts || e.origin.Possible != possible {
-			t.Fatalf("for the draft\n%sValid() = %v, want %v; Raft can produce it: %v, want %v", g, e.Valid(), starts, e.origin.Possible, possible)
+		if e.Valid() != starts {
+			t.Fatalf("Valid() = %t, want %t, as found by trying all current terms, for the draft\n%s", e.Valid(), starts, g)
+		}
+		if e.origin.Possible != possible {
+			t.Fatalf("Raft can produce the logs: got %t, want %t, as found by trying all current terms, for the draft\n%s", e.origin.Possible, possible, g)
 		}
 		if !starts {
 			refused++
@@ -83,7 +86,10 @@ func TestTheEditorInfersUnspecifiedTermsInsteadOfRefusingLogs(t *testing.T) {
 			inferred++
 		}
 	}
-	if inferred < 10 || refused < 10 {
-		t.Errorf("only %d drafts needed other terms, and %d were refused, want at least 10 of each", inferred, refused)
+	if inferred < 10 {
+		t.Errorf("only %d random drafts needed inferred terms, want at least 10 to check", inferred)
+	}
+	if refused < 10 {
+		t.Errorf("only %d random drafts were refused, want at least 10 to check", refused)
 	}
 }

@@ -32,7 +32,7 @@ func TestEachRuleIsListedUnderItsKind(t *testing.T) {
 				want = "others"
 			}
 			if strings.ToLower(g.Name) != want {
-				t.Errorf("the rule %s is under the heading %q, want %q", r.Name, g.Name, want)
+				t.Errorf("the rule %q of kind %q is under the heading %q, want %q (ignoring case)", r.Name, r.Kind, g.Name, want)
 			}
 		}
 	}
@@ -48,13 +48,15 @@ func TestEachRuleHasOneTopic(t *testing.T) {
 	for _, g := range rulelist.ByTopic(rules) {
 		for _, r := range g.Rules {
 			listed[r.Name]++
-			if (g.Name == "Other rules") != (r.Name == "new") {
-				t.Errorf("the rule %q is under %q, want each real rule in a topic of topics.go, and only 'new' under 'Other rules'", r.Name, g.Name)
+			if r.Name == "new" {
+				expect.Equal(t, "the topic of an unknown rule", g.Name, "Other rules")
+			} else if g.Name == "Other rules" {
+				t.Errorf("the rule %q is under 'Other rules', want it assigned to a topic in topics.go", r.Name)
 			}
 		}
 	}
 	for _, r := range rules {
-		expect.Equal(t, "the number of topics with "+r.Name, listed[r.Name], 1)
+		expect.Equal(t, "the number of topics that list the rule "+r.Name, listed[r.Name], 1)
 	}
 }
 
@@ -76,10 +78,10 @@ func TestASwitchAndAPresetChangeOnlyWhatDiffers(t *testing.T) {
 
 	on := script.With{Rules: []string{first}}
 	if got := s.Press("rule/" + first); !reflect.DeepEqual(got, on) {
-		t.Errorf("the switch of %s, which is off, gives the action %v, want %v", first, got, on)
+		t.Errorf("pressing the switch of the rule %q, which is off, gives the action %v, want %v", first, got, on)
 	}
 	want := []script.Action{on, script.Without{Rules: rule.BeyondFigure2(code.Rules())}}
 	if got := s.Press("preset/figure2").(rulelist.Preset).Actions; !reflect.DeepEqual(got, want) {
-		t.Errorf("the Figure 2 preset gives the actions %v, want %v", got, want)
+		t.Errorf("with only %q off, the Figure 2 preset's actions:\n got %q\nwant %q", first, got, want)
 	}
 }

@@ -39,51 +39,56 @@ func randomSentence(rng *rand.Rand) Card {
 // the plain text.
 func TestChipsWrapWithTheirSentence(t *testing.T) {
 	for seed := range uint64(300) {
-		rng := rand.New(rand.NewPCG(seed, 1))
-		in, width := In{Card: randomSentence(rng), Screen: Screen{Scale: 1}}, float32(1366)
-		switch seed % 3 {
-		case 1:
-			in.Narrow = true
-			width = 320 + 100*rng.Float32()
-		case 2:
-			in.Presenting = true
-			in.Scale = 1.5
-		}
-		s := widgettest.New(t, nil, func(s *widgettest.Screen) {
-			new(Panel).Draw(s.Surface, draw.Rect{W: width, H: in.Height(s.Surface, width)}, in)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			rng := rand.New(rand.NewPCG(seed, 1))
+			in, width := In{Card: randomSentence(rng), Screen: Screen{Scale: 1}}, float32(1366)
+			switch seed % 3 {
+			case 1:
+				in.Narrow = true
+				width = 320 + 100*rng.Float32()
+			case 2:
+				in.Presenting = true
+				in.Scale = 1.5
+			}
+			s := widgettest.New(t, nil, func(s *widgettest.Screen) {
+				new(Panel).Draw(s.Surface, draw.Rect{W: width, H: in.Height(s.Surface, width)}, in)
+			})
+			node := s.Node("sentence/text")
+			if node.Label != in.Text {
+				t.Errorf("a screen reader gets %q, want %q", node.Label, in.Text)
+			}
+			var drawn string
+			var last draw.Rect
+			chips := 0
+			for _, c := range s.Frame.List.Cmds {
+				if c.Op != draw.OpText {
+					continue
+				}
+				r := draw.Rect{X: c.Center.X, Y: c.Center.Y, W: text.Width(c.Font, c.Size, c.Text)}
+				if c.Align == draw.Center {
+					r.X -= r.W / 2
+					chips++
+				}
+				inOrder := r.Y > last.Y
+				inside := node.Rect.Inset(-0.1).Contains(draw.Point{X: r.X + r.W, Y: r.Y + c.Size/2})
+				if sameLine := max(r.Y-last.Y, last.Y-r.Y) < 0.01; sameLine {
+					inOrder = r.X >= last.X+last.W
+				}
+				if !inOrder {
+					t.Errorf("%q of the caption %q is at %+v, want it after the previous text at %+v", c.Text, in.Text, r, last)
+				}
+				if !inside {
+					t.Errorf("%q of the caption %q is at %+v, want it inside the caption's area %+v", c.Text, in.Text, r, node.Rect)
+				}
+				if c.Size < minChipFontSize {
+					t.Errorf("%q has the font size %v, want at least %v", c.Text, c.Size, minChipFontSize)
+				}
+				drawn += c.Text
+				last = r
+			}
+			expect.Equal(t, "the drawn text without spaces", strings.ReplaceAll(drawn, " ", ""), strings.ReplaceAll(in.Text, " ", ""))
+			expect.Equal(t, fmt.Sprintf("the number of chips drawn for %q", in.Text), chips, len(in.Chips))
 		})
-		node := s.Node("sentence/text")
-		if node.Label != in.Text {
-			t.Errorf("seed %d: a screen reader gets %q, want %q", seed, node.Label, in.Text)
-		}
-		var drawn string
-		var last draw.Rect
-		chips := 0
-		for _, c := range s.Frame.List.Cmds {
-			if c.Op != draw.OpText {
-				continue
-			}
-			r := draw.Rect{X: c.Center.X, Y: c.Center.Y, W: text.Width(c.Font, c.Size, c.Text)}
-			if c.Align == draw.Center {
-				r.X -= r.W / 2
-				chips++
-			}
-			inOrder := r.Y > last.Y
-			inside := node.Rect.Inset(-0.1).Contains(draw.Point{X: r.X + r.W, Y: r.Y + c.Size/2})
-			if sameLine := max(r.Y-last.Y, last.Y-r.Y) < 0.01; sameLine {
-				inOrder = r.X >= last.X+last.W
-			}
-			if !inOrder || !inside {
-				t.Errorf("seed %d: %q is at %v, want it after %v and inside %v", seed, c.Text, r, last, node.Rect)
-			}
-			if c.Size < minChipFontSize {
-				t.Errorf("seed %d: %q has size %v, want at least %v", seed, c.Text, c.Size, minChipFontSize)
-			}
-			drawn += c.Text
-			last = r
-		}
-		expect.Equal(t, fmt.Sprint("seed ", seed, ": the drawn text without spaces"), strings.ReplaceAll(drawn, " ", ""), strings.ReplaceAll(in.Text, " ", ""))
-		expect.Equal(t, fmt.Sprint("seed ", seed, ": the number of drawn chips"), chips, len(in.Chips))
 	}
 }
 
@@ -99,9 +104,10 @@ func TestACaptionWithAnOverlongWordIsDrawnWholeWithoutChips(t *testing.T) {
 			drawn += c.Text
 		}
 	}
-	if !strings.HasPrefix(drawn, "S1 stores") || strings.Count(drawn, "x") != 90 {
-		t.Errorf("the window shows %q, want all of %q", drawn, caption.Text)
+	if !strings.HasPrefix(drawn, "S1 stores") {
+		t.Errorf("the window shows %q, want it to begin with the plain text 'S1 stores'", drawn)
 	}
+	expect.Equal(t, "the number of the long word's letters inside the window", strings.Count(drawn, "x"), 90)
 }
 
 func TestChipsAreReadableInBothThemes(t *testing.T) {
@@ -111,7 +117,7 @@ func TestChipsAreReadableInBothThemes(t *testing.T) {
 				// Readable changes a colour that has too little contrast, except the colour of text.
 				fill, _, ink := Chip{Shape: shape, Term: term}.colors(th)
 				if th.Readable(ink, fill) != ink || th.Readable(fill, ink) != fill {
-					t.Errorf("%s theme, chip shape %d, term %d: the text is %08x on %08x, want a readable contrast", th.Name, shape, term, ink, fill)
+					t.Errorf("%s theme, chip shape %d, term %d: the text colour is #%08x on the fill #%08x, want a readable contrast", th.Name, shape, term, ink, fill)
 				}
 			}
 		}
@@ -126,8 +132,11 @@ func TestALongNoteBreaksBetweenSentencesIfBothLinesFit(t *testing.T) {
 		{"A fault, e.g. a crash, is normal", "A fault, e.g. a crash, is ", "A fault, e.g. a crash, is"},
 	} {
 		p := chipText{text: c.note, size: 20, bySentence: true}
-		lines := p.wrap(nil, text.Width(draw.SansBold, p.size, c.widest)+1)
-		expect.DeepEqual(t, fmt.Sprintf("the lines of %q, which should break after %q", c.note, c.want), lines, []span{{0, len(c.want)}, {len(c.want) + 1, len(c.note)}})
+		var lines []string
+		for _, line := range p.wrap(nil, text.Width(draw.SansBold, p.size, c.widest)+1) {
+			lines = append(lines, c.note[line.from:line.to])
+		}
+		expect.DeepEqual(t, fmt.Sprintf("the note wrapped to the width of %q", c.widest), lines, []string{c.want, c.note[len(c.want)+1:]})
 	}
 }
 
@@ -143,7 +152,7 @@ func TestTheLastLineOfACaptionIsNoStrayWord(t *testing.T) {
 		}
 		last := lines[len(lines)-1]
 		if p.width(last) < width/6 || p.width(last) > width {
-			t.Errorf("seed %d: the last line of %q is %q and %v wide, want %v to %v", seed, p.text, p.text[last.from:last.to], p.width(last), width/6, width)
+			t.Errorf("seed %d: the last line of %q is %q and %v points wide, want from %v (a sixth of a line) to %v", seed, p.text, p.text[last.from:last.to], p.width(last), width/6, width)
 		}
 	}
 }

@@ -17,10 +17,10 @@ func TestACardStaysOnTheStageBesideItsSubject(t *testing.T) {
 		room := cards.Placement{Subject: subject, Stage: stage, Widest: draw.Rect{W: 390, H: 700}}
 		r := room.Place(float32(100+random.IntN(270)), 200)
 		if r.Intersect(stage) != r {
-			t.Fatalf("the card of %v is at %v, want it inside the stage %v", subject, r, stage)
+			t.Fatalf("the card for the subject at %+v is at %+v, want it inside the stage %+v", subject, r, stage)
 		}
 		if !r.Intersect(subject).Empty() {
-			t.Fatalf("the card is at %v, want it clear of its subject %v", r, subject)
+			t.Fatalf("the card is at %+v, want it clear of its subject %+v", r, subject)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/widget/widgettest"
@@ -47,10 +48,10 @@ func TestRetriesDoNotBuryAnElection(t *testing.T) {
 		}
 	}
 	if got := v.Client(4).Try; got < 20 {
-		t.Errorf("C4 has made %d tries, want at least 20", got)
+		t.Errorf("the cut-off C4 has made %d tries, want at least 20, enough to bury the election", got)
 	}
 	if len(texts) > 16 {
-		t.Errorf("got %d lines down to the election, want at most 16: %q", len(texts), texts)
+		t.Errorf("the event log has %d lines down to the election, want at most 16: %q", len(texts), texts)
 	}
 }
 
@@ -59,8 +60,14 @@ func TestAPressVisitsALineOrOpensAFoldedOne(t *testing.T) {
 	var p Panel
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, in) })
 	lines := slices.DeleteFunc(slices.Clone(s.Frame.Tree.Nodes), func(n ui.Node) bool { return !strings.HasPrefix(n.ID, "note/") })
-	if visit, ok := s.Press(lines[0].ID).(*Visit); !ok || visit.Note.ID != in.Past[len(in.Past)-1].ID {
-		t.Errorf("pressing the first line gives %+v, want a visit to the last note's event %d", visit, in.Past[len(in.Past)-1].ID)
+	if len(lines) == 0 {
+		t.Fatalf("the event log has no lines to press, want some; it shows:\n%s", s.Text())
+	}
+	intent := s.Press(lines[0].ID)
+	if visit, ok := intent.(*Visit); ok {
+		expect.Equal(t, "the event visited by pressing the first (newest) line", visit.Note.ID, in.Past[len(in.Past)-1].ID)
+	} else {
+		t.Errorf("pressing the first line gives a %T, want a *Visit", intent)
 	}
 	folded := len(p.lines(in))
 	if !slices.ContainsFunc(lines[1:], func(n ui.Node) bool { return s.Press(n.ID) == nil }) {
@@ -75,19 +82,21 @@ func TestAPressVisitsALineOrOpensAFoldedOne(t *testing.T) {
 func TestNoLineIncludesEventsLaterThanItsTimestamp(t *testing.T) {
 	const text = "seed %d\nworkload none\nloss 10%%\nat 0.1s fire 5\nat 0.6s partition s4 s5 c4\nat 0.6s fire 5\nat 1.2s heal\n"
 	for seed := range 6 {
-		run, _ := widgettest.Run(t, builtin.Code(), fmt.Sprintf(text, seed), 2*time.Second)
-		notes, _ := run.Session().Notes(0)
-		for _, filter := range []Filter{{}, {server: 4}, {client: 4}} {
-			for _, line := range (&Panel{filter: filter}).lines(In{Past: notes}) {
-				end := max(line.At, line.Until)
-				known := slices.DeleteFunc(slices.Clone(notes), func(n cluster.Note) bool { return n.At > end })
-				isSame := func(l scene.FeedLine) bool {
-					return l.ID == line.ID && l.Text == line.Text && l.Try == line.Try && l.Folds == line.Folds
-				}
-				if !slices.ContainsFunc((&Panel{filter: filter}).lines(In{Past: known}), isSame) {
-					t.Fatalf("seed %d, filter %+v: the line %q with %d notes is missing if the run ends at its time %v, want it unchanged", seed, filter, line.Text, line.Folds, end)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			run, _ := widgettest.Run(t, builtin.Code(), fmt.Sprintf(text, seed), 2*time.Second)
+			notes, _ := run.Session().Notes(0)
+			for _, filter := range []Filter{{}, {server: 4}, {client: 4}} {
+				for _, line := range (&Panel{filter: filter}).lines(In{Past: notes}) {
+					end := max(line.At, line.Until)
+					known := slices.DeleteFunc(slices.Clone(notes), func(n cluster.Note) bool { return n.At > end })
+					isSame := func(l scene.FeedLine) bool {
+						return l.ID == line.ID && l.Text == line.Text && l.Try == line.Try && l.Folds == line.Folds
+					}
+					if !slices.ContainsFunc((&Panel{filter: filter}).lines(In{Past: known}), isSame) {
+						t.Fatalf("filter %+v: the line %q with %d folded notes changes or vanishes if the run ends at its timestamp %v, want it unchanged", filter, line.Text, line.Folds, end)
+					}
 				}
 			}
-		}
+		})
 	}
 }

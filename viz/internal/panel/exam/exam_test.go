@@ -27,7 +27,7 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 		titles = append(titles, q.Title())
 		s := widgettest.New(t, new(cluster.View), func(s *widgettest.Screen) { q.Draw(s.Surface, s.Dialog, false) })
 		if s.Has("practice/verdict") {
-			t.Fatalf("%s opens with its answer, want no verdict yet", q.Title())
+			t.Fatalf("%s opens with the verdict %q, want none before the user answers", q.Title(), s.Node("practice/verdict").Label)
 		}
 		s.Press("practice/" + string(q.Solution()))
 		if got, want := s.Node("practice/verdict").Label, fmt.Sprintf("Correct. Your score: %d of %[1]d.", n); got != want {
@@ -40,13 +40,16 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 	}
 	got := strings.ReplaceAll(strings.Join(append(titles, later.Title()), ", "), "Practice ", "")
 	if want := "question 1, question 2, question 3, history 1, question 4"; got != want {
-		t.Errorf("the titles across two visits are %q, want %q", got, want)
+		t.Errorf("the titles of four questions and the first of a later visit:\n got %q\nwant %q", got, want)
 	}
 }
 
 func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 	run, v := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 500*time.Millisecond)
 	questions := exam.Questions(v, scene.ThingCell(1, 2))
+	if len(questions) < 2 {
+		t.Fatalf("S1's entry 2 has the questions %+v, want at least 2", questions)
+	}
 	o := exam.AnswerPanel{Asked: questions[0].Intent.(exam.Ask)}
 	var err error
 	if o.Answer, err = run.Session().Answer(o.Asked.About); err != nil {
@@ -56,9 +59,9 @@ func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 		o.Draw(s.Surface, s.Area, exam.In{View: v, Window: draw.Point{X: s.Area.W, Y: s.Area.H}, Scale: 1})
 	})
 	if got := s.Press("outlook/commit"); !reflect.DeepEqual(got, questions[1].Intent) {
-		t.Errorf("pressing outlook/commit gives %+v, want the second question %+v", got, questions[1].Intent)
+		t.Errorf("pressing the answer's follow-up button gives %+v, want the second question %+v", got, questions[1].Intent)
 	}
 	if missing := exam.Questions(v, scene.ThingCell(1, 99)); missing != nil {
-		t.Errorf("a missing entry has the questions %v, want none", missing)
+		t.Errorf("S1's entry 99, which doesn't exist, has the questions %+v, want none", missing)
 	}
 }

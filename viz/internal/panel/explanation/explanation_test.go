@@ -19,15 +19,18 @@ func TestAnExplanationsLineLinksToItsEvent(t *testing.T) {
 	p.Show(story.Subject{Index: 2})
 	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, explanation.In{}) })
 	if got := s.Node("story/none").Label; !strings.HasPrefix(got, "Searching") {
-		t.Errorf("before any work, the panel says %q, want it to begin with Searching", got)
+		t.Errorf("before the first call of Work, the panel says %q, want it to begin with 'Searching'", got)
 	}
 	if !p.Work(run, 100_000) {
 		t.Fatal("Work on a new explanation = false, want true, because its lines have changed")
+	}
+	if lines := p.Job().Lines; len(lines) < 2 {
+		t.Fatalf("the explanation of entry 2 has the lines %+v, want at least 2", lines)
 	}
 	s.Layout()
 	if got, want := s.Press("story/1"), (widget.Visit{Event: p.Job().Lines[1].Event}); got != want {
 		t.Errorf("pressing the second line gives %+v, want a visit to its event, %+v", got, want)
 	}
 	p.Show(s.Press("story/close").(widget.ShowExplanation).About)
-	expect.Equal(t, "the explanation is open after Close", p.IsOpen(), false)
+	expect.Equal(t, "IsOpen() after pressing Close", p.IsOpen(), false)
 }

@@ -23,10 +23,10 @@ func TestTheLogsFollowTheNewestEntryUntilTheUserScrolls(t *testing.T) {
 	const scrollColumn = 20 // points
 	p.Scroll(draw.Point{X: -3 * scrollColumn})
 	s.Layout()
-	expect.Equal(t, "following after scrolling three columns back", p.Position().Follow, false)
-	expect.Equal(t, "the first column after scrolling three back", p.Grid().First, end-3)
+	expect.Equal(t, "the view follows the newest entry after scrolling three columns back", p.Position().Follow, false)
+	expect.Equal(t, "the first visible column after scrolling three back", p.Grid().First, end-3)
 	p.Move(100)
 	s.Layout()
-	expect.Equal(t, "following after moving to the end", p.Position().Follow, true)
-	expect.Equal(t, "the first column after moving to the end", p.Grid().First, end)
+	expect.Equal(t, "the view follows the newest entry after moving to the end", p.Position().Follow, true)
+	expect.Equal(t, "the first visible column after moving to the end", p.Grid().First, end)
 }

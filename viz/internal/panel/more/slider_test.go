@@ -10,21 +10,21 @@ import (
 func TestSlidersSnapAndStepToTheirStops(t *testing.T) {
 	for _, s := range Sliders {
 		for j, v := range s.stops {
-			name := fmt.Sprintf("%s, stop %d: ", s.ID, v)
-			expect.Equal(t, name+"its position", s.position(v), float64(j))
+			name := fmt.Sprintf("%s slider at the value %d: ", s.ID, v)
+			expect.Equal(t, name+"its index among the stops", s.position(v), float64(j))
 			expect.Equal(t, name+"the stop nearest to its position", s.nearest(float64(j)), v)
 			if j > 0 {
 				if v <= s.stops[j-1] {
-					t.Errorf("%s has the stops %v, want them strictly increasing", s.ID, s.stops)
+					t.Errorf("the %s slider has the stops %v, want them strictly increasing", s.ID, s.stops)
 				}
-				expect.Equal(t, name+"a step to the left", s.step(v, -1), s.stops[j-1])
-				expect.Equal(t, name+"a step to the right from the previous stop", s.step(s.stops[j-1], 1), v)
+				expect.Equal(t, name+"the value after a step to the left", s.step(v, -1), s.stops[j-1])
+				expect.Equal(t, name+"the value after a step to the right from the previous stop", s.step(s.stops[j-1], 1), v)
 			}
 		}
 		between := (s.stops[0] + s.stops[1]) / 2
 		if between != s.stops[0] {
-			expect.Equal(t, fmt.Sprint(s.ID, ": a step to the right from ", between), s.step(between, 1), s.stops[1])
-			expect.Equal(t, fmt.Sprint(s.ID, ": a step to the left from ", between), s.step(between, -1), s.stops[0])
+			expect.Equal(t, fmt.Sprint(s.ID, " slider: the value after a step to the right from ", between), s.step(between, 1), s.stops[1])
+			expect.Equal(t, fmt.Sprint(s.ID, " slider: the value after a step to the left from ", between), s.step(between, -1), s.stops[0])
 		}
 	}
 }
@@ -45,9 +45,9 @@ func TestAnArrowKeyNeverMovesASliderTheOtherWay(t *testing.T) {
 			{from: first - 1, left: first - 1, right: first},
 			{from: last + 1, left: last, right: last + 1},
 		} {
-			if left, right := s.step(c.from, -1), s.step(c.from, 1); left != c.left || right != c.right {
-				t.Errorf("%s at %d: Left and Right give %d and %d, want %d and %d", s.ID, c.from, left, right, c.left, c.right)
-			}
+			name := fmt.Sprintf("%s slider (%d to %d) set to %d: ", s.ID, first, last, c.from)
+			expect.Equal(t, name+"the value after Left", s.step(c.from, -1), c.left)
+			expect.Equal(t, name+"the value after Right", s.step(c.from, 1), c.right)
 		}
 	}
 }

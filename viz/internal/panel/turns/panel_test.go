@@ -19,12 +19,12 @@ func TestAnEmptiedListFits(t *testing.T) {
 		p.drawList(in.canvas(s.Surface), draw.Rect{W: 400, H: 100}, &l)
 	})
 	if p.Fits() {
-		t.Fatal("with 20 moves, Fits() = true, want false")
+		t.Fatal("Fits() = true for 20 moves in a list 100 points high, want false")
 	}
 
 	l.entries = nil
 	s.Layout()
 	if !p.Fits() {
-		t.Error("without moves, Fits() = false, want true")
+		t.Error("Fits() = false after all 20 moves were removed, want true, so that a swipe scrolls the embedding page")
 	}
 }

@@ -28,10 +28,10 @@ func TestASmallerBudgetTakesMoreTicksForTheSameExplanation(t *testing.T) {
 	fast, slow := explanationjob.Job{About: about}, explanationjob.Job{About: about}
 	few, many := finish(&fast, run, 100_000), finish(&slow, run, 5)
 	if few >= many {
-		t.Errorf("a budget of 100,000 takes %d ticks, want fewer than the %d of a budget of 5", few, many)
+		t.Errorf("the explanation takes %d ticks with a budget of 5 per tick, want more than the %d with a budget of 100,000", many, few)
 	}
 	if len(fast.Lines) == 0 {
-		t.Error("the explanation of S1's entry 2 has no lines, want some")
+		t.Fatal("the explanation of S1's entry 2 has no lines, want some")
 	}
 	expect.DeepEqual(t, "the explanation with a budget of 5 (got) and of 100,000 (want)", slow.Lines, fast.Lines)
 }
@@ -40,8 +40,8 @@ func TestAnExplanationIsRecomputedWhenTheRunGrows(t *testing.T) {
 	run, _ := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 100*time.Millisecond)
 	j := explanationjob.Job{About: story.Subject{Client: 1, Seq: 1}}
 	finish(&j, run, 1000)
-	expect.Equal(t, "the number of lines before the operation starts", len(j.Lines), 0)
-	expect.Equal(t, "still searching before the operation starts", j.Searching(), false)
+	expect.Len(t, "the explanation's lines before C1's operation starts", j.Lines, 0)
+	expect.Equal(t, "Searching() of the finished job, before C1's operation starts", j.Searching(), false)
 	run.Advance(netsim.Time(time.Second), 100_000)
 	finish(&j, run, 1000)
 	if len(j.Lines) == 0 {

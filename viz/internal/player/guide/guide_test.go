@@ -1,7 +1,6 @@
 package guide_test
 
 import (
-	"fmt"
 	"testing"
 	"time"
 
@@ -98,8 +97,8 @@ func TestNeitherAJumpNorNextPassesAnOpenQuestion(t *testing.T) {
 	g.Next()
 	play(g)
 	expect.Equal(t, "the guide is at the question after a jump past it and Next", g.At(1), true)
-	expect.Equal(t, "the question is open", g.Questions.HasOpen(), true)
-	expect.Equal(t, "the number of choices", len(g.Caption().Choices), 2)
+	expect.Equal(t, "the question is still open after the jump and Next", g.Questions.HasOpen(), true)
+	expect.Len(t, "the open question's choices", g.Caption().Choices, 2)
 	g.Leave()
 	expect.Equal(t, "the player is at the question after Leave", g.player.AtQuestion(), false)
 	expect.Equal(t, "the question is open after Leave", g.Questions.HasOpen(), false)
@@ -107,22 +106,24 @@ func TestNeitherAJumpNorNextPassesAnOpenQuestion(t *testing.T) {
 
 func TestAnAnswerPlaysToItsExplanation(t *testing.T) {
 	for choice, want := range []string{"Not correct. Answer: No", "Correct: No"} {
-		g := quizAt(t, 1)
-		g.Answer(choice)
-		play(g)
-		c, after := g.Caption(), fmt.Sprint(" after choice ", choice)
-		expect.Equal(t, "the guide is at the explanation"+after, g.At(2), true)
-		expect.Equal(t, "the caption's Lead"+after, c.Lead, want)
-		expect.Equal(t, "the caption's Asked"+after, c.Asked, 1)
-		expect.Equal(t, "the caption's Text"+after, c.Text, "Nothing commits.")
+		t.Run([]string{"wrong answer", "right answer"}[choice], func(t *testing.T) {
+			g := quizAt(t, 1)
+			g.Answer(choice)
+			play(g)
+			c := g.Caption()
+			expect.Equal(t, "the guide is at the explanation after the answer", g.At(2), true)
+			expect.Equal(t, "the verdict (Caption.Lead) after the answer", c.Lead, want)
+			expect.Equal(t, "the caption's Asked after the answer", c.Asked, 1)
+			expect.Equal(t, "the caption's Text after the answer", c.Text, "Nothing commits.")
+		})
 	}
 }
 
 func TestATaskPausesWhenItIsSolved(t *testing.T) {
 	g := quizAt(t, 3)
 	g.ShowHint()
-	expect.Equal(t, "the task is open", g.TaskOpen(), true)
-	expect.Equal(t, "hints remain after the only one", g.HasMoreHints(), false)
+	expect.Equal(t, "the task is still open after a hint", g.TaskOpen(), true)
+	expect.Equal(t, "HasMoreHints() after showing the only hint", g.HasMoreHints(), false)
 	expect.DeepEqual(t, "the hints in the caption", g.Caption().More, []string{"Restart a server."})
 	g.ProtectStops()
 	if _, err := g.player.Travel.Act(script.Restart{Servers: script.Target{All: true}}); err != nil {
@@ -156,15 +157,14 @@ func TestAReplacedTourDoesNotPlayOnAfterItsJump(t *testing.T) {
 			g.player.Budget = 1
 			g.PlayTo(1)
 			if !g.player.Seeking() {
-				t.Fatal("the jump to the fork has ended at once, want it to take several ticks")
+				t.Fatal("PlayTo's jump ended at once, want it still in progress when the tour is replaced")
 			}
 			replaceTour(g)
 			for g.player.Seeking() {
 				g.player.ContinueSeek()
 			}
-			if g.PlaysToStop() || g.player.Playing {
-				t.Errorf("after the jump, PlaysToStop() = %v and Playing = %v, want both false", g.PlaysToStop(), g.player.Playing)
-			}
+			expect.Equal(t, "Guide.PlaysToStop() after the jump", g.PlaysToStop(), false)
+			expect.Equal(t, "Player.Playing after the jump", g.player.Playing, false)
 		})
 	}
 }

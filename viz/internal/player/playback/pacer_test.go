@@ -1,6 +1,7 @@
 package playback
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"testing"
 	"time"
@@ -57,16 +58,18 @@ func (p *platform) play(framesPerSecond int, seed uint64) {
 func TestTicksFollowRealTimeAtEachFrameRate(t *testing.T) {
 	for _, rate := range []int{240, 144, 60, 30, 13, 12, 10, 5, 2} {
 		for seed := range uint64(10) {
-			p := newPlatform()
-			p.tickCost = 200 * time.Microsecond
-			p.play(rate, seed)
-			want := int(p.lastFrame / tickTime)
-			if got := p.own + p.extra; got < want-want/50 || got > want+2 {
-				t.Errorf("%d frames a second, seed %d: %d ticks in a minute, want %d to %d", rate, seed, got, want-want/50, want+2)
-			}
-			if rate >= 30 && p.extra > 0 {
-				t.Errorf("%d frames a second, seed %d: %d extra ticks, want 0", rate, seed, p.extra)
-			}
+			t.Run(fmt.Sprintf("%d frames a second, seed %d", rate, seed), func(t *testing.T) {
+				p := newPlatform()
+				p.tickCost = 200 * time.Microsecond
+				p.play(rate, seed)
+				want := int(p.lastFrame / tickTime)
+				if got := p.own + p.extra; got < want-want/50 || got > want+2 {
+					t.Errorf("%d ticks ran in a minute (%d of them to catch up), want %d to %d", got, p.extra, want-want/50, want+2)
+				}
+				if rate >= 30 && p.extra > 0 {
+					t.Errorf("the pacer added %d catch-up ticks, want 0, because the platform keeps up at this rate", p.extra)
+				}
+			})
 		}
 	}
 }
@@ -83,21 +86,23 @@ func TestASuspensionGetsNoExtraTicks(t *testing.T) {
 		{"a night", 8 * time.Hour, false},
 	} {
 		for _, wait := range []time.Duration{tickTime, time.Second / 2} {
-			p := newPlatform()
-			p.frame(wait)
-			p.extra = 0
-			if c.reported {
-				p.pacer.Suspend()
-			}
-			p.frame(c.away)
-			p.frame(tickTime)
-			if p.extra > 0 {
-				t.Errorf("%s after a frame of %v: %d extra ticks, want 0", c.name, wait, p.extra)
-			}
-			p.frame(time.Second / 2)
-			if p.extra < 20 {
-				t.Errorf("%s after a frame of %v: the next slow frame gets %d extra ticks, want at least 20", c.name, wait, p.extra)
-			}
+			t.Run(fmt.Sprint(c.name, " after a frame of ", wait), func(t *testing.T) {
+				p := newPlatform()
+				p.frame(wait)
+				p.extra = 0
+				if c.reported {
+					p.pacer.Suspend()
+				}
+				p.frame(c.away)
+				p.frame(tickTime)
+				if p.extra > 0 {
+					t.Errorf("the pacer added %d catch-up ticks for a suspension of %v, want 0", p.extra, c.away)
+				}
+				p.frame(time.Second / 2)
+				if p.extra < 20 {
+					t.Errorf("a 500 ms frame after the suspension gets %d catch-up ticks, want at least 20", p.extra)
+				}
+			})
 		}
 	}
 }
@@ -105,21 +110,23 @@ func TestASuspensionGetsNoExtraTicks(t *testing.T) {
 func TestCatchingUpWithSlowTicksKeepsFramesBounded(t *testing.T) {
 	for _, cost := range []time.Duration{10 * time.Millisecond, tickTime, 40 * time.Millisecond, 150 * time.Millisecond} {
 		for _, wait := range []time.Duration{time.Millisecond, 100 * time.Millisecond, 500 * time.Millisecond} {
-			p := newPlatform()
-			p.tickCost = cost
-			limit := (wait + 6*cost) * 4 / 3
-			for range 200 {
-				if took := p.frame(wait); took > limit {
-					t.Fatalf("ticks of %v, a wait of %v: a frame takes %v, want %v at most", cost, wait, took, limit)
+			t.Run(fmt.Sprintf("a tick takes %v, the display %v", cost, wait), func(t *testing.T) {
+				p := newPlatform()
+				p.tickCost = cost
+				limit := (wait + 6*cost) * 4 / 3
+				for range 200 {
+					if took := p.frame(wait); took > limit {
+						t.Fatalf("a frame takes %v, want at most %v (4/3 of the display's time plus 6 ticks)", took, limit)
+					}
 				}
-			}
-			p.tickCost = 0
-			p.frame(tickTime)
-			p.extra = 0
-			p.frame(tickTime)
-			if p.extra > 0 {
-				t.Errorf("ticks of %v, a wait of %v: %d extra ticks once ticks are fast again, want 0", cost, wait, p.extra)
-			}
+				p.tickCost = 0
+				p.frame(tickTime)
+				p.extra = 0
+				p.frame(tickTime)
+				if p.extra > 0 {
+					t.Errorf("the pacer adds %d catch-up ticks once ticks are fast again, want 0: no backlog", p.extra)
+				}
+			})
 		}
 	}
 }

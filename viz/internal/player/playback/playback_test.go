@@ -1,7 +1,6 @@
 package playback
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -41,7 +40,7 @@ func load(t *testing.T, text string, budget int) (*Player, *recorder) {
 	t.Helper()
 	run, err := Open(builtin.Code(), widgettest.Parse(t, text), travel.Options{})
 	if err != nil {
-		t.Fatalf("opening %q: %v", text, err)
+		t.Fatalf("opening the scenario %q: %v", text, err)
 	}
 	owner := new(recorder)
 	p := NewPlayer(owner, budget)
@@ -62,10 +61,10 @@ func TestAFastForwardStopsAtAViolationAndAJumpPassesIt(t *testing.T) {
 	p.FastForward(2*second, false)
 	finishSeek(p)
 	if !p.Alarm {
-		t.Fatalf("the fast-forward ends at %v without an alarm, want one at the violation", p.View.Now)
+		t.Fatalf("the fast-forward ends at %v without an alarm, want one at 1.1s, when two servers lead one term", p.View.Now)
 	}
 	expect.Equal(t, "playing after the fast-forward", p.Playing, false)
-	expect.Equal(t, "the event at which the fast-forward stops", p.View.Events, p.Violation().Event)
+	expect.Equal(t, "the fast-forward's last event, which should be the violation", p.View.Events, p.Violation().Event)
 	violation := p.View.Events
 	p.JumpToEvent(1, Arrival{})
 	finishSeek(p)
@@ -73,7 +72,9 @@ func TestAFastForwardStopsAtAViolationAndAJumpPassesIt(t *testing.T) {
 	finishSeek(p)
 	expect.Equal(t, "the alarm is raised after a jump past the violation", p.Alarm, false)
 	expect.Equal(t, "the time after a jump past the violation", p.View.Now, 2*second)
-	expect.Equal(t, "the passed violation is counted", p.Violations != 0, true)
+	if p.Violations == 0 {
+		t.Error("Violations = 0 after a jump past the violation, want it counted")
+	}
 	p.JumpToEvent(violation, Arrival{Plays: true})
 	finishSeek(p)
 	expect.Equal(t, "the alarm is raised after a jump to the violation", p.Alarm, true)
@@ -85,25 +86,29 @@ func TestAnExplainedViolationRaisesNoAlarm(t *testing.T) {
 	owner.explains = true
 	p.Toggle()
 	p.AdvanceTo(2*second, MaxEvents)
-	expect.Equal(t, "the violation is counted", p.Violations != 0, true)
-	expect.Equal(t, "the alarm is raised", p.Alarm, false)
-	expect.Equal(t, "still playing", p.Playing, true)
+	if p.Violations == 0 {
+		t.Error("Violations = 0 after two servers led one term, want it counted")
+	}
+	expect.Equal(t, "Alarm after the explained violation", p.Alarm, false)
+	expect.Equal(t, "Playing after the explained violation", p.Playing, true)
 }
 
 func TestALongJumpEitherArrivesOrIsCancelled(t *testing.T) {
 	for _, want := range []string{"arrived", "cancelled"} {
-		p, _ := load(t, widgettest.LeaderScenario, 20)
-		got := ""
-		p.JumpToTime(2*second, Arrival{Arrived: func() { got += "arrived" }, Cancelled: func() { got += "cancelled" }})
-		if !p.Jumping() {
-			t.Fatal("a jump of 2 s has ended at once, want a budget of 20 to spread it over several ticks")
-		}
-		if want == "cancelled" {
-			p.Cancel()
-		}
-		finishSeek(p)
-		expect.Equal(t, "the callbacks that the jump called", got, want)
-		expect.Equal(t, "Arrived() of the "+want+" jump", p.Arrived(), want == "arrived")
+		t.Run(want, func(t *testing.T) {
+			p, _ := load(t, widgettest.LeaderScenario, 20)
+			got := ""
+			p.JumpToTime(2*second, Arrival{Arrived: func() { got += "arrived" }, Cancelled: func() { got += "cancelled" }})
+			if !p.Jumping() {
+				t.Fatal("a jump of 2 s has ended at once, want a budget of 20 to spread it over several ticks")
+			}
+			if want == "cancelled" {
+				p.Cancel()
+			}
+			finishSeek(p)
+			expect.Equal(t, "the callbacks that the jump called", got, want)
+			expect.Equal(t, "Arrived() of the "+want+" jump", p.Arrived(), want == "arrived")
+		})
 	}
 }
 
@@ -113,7 +118,7 @@ func TestAFastForwardStopsAtTheEventLimit(t *testing.T) {
 	p.seek.lastEvent = 2000
 	finishSeek(p)
 	expect.Equal(t, "playing at the event limit", p.Playing, false)
-	if now := p.World.Now().Duration().String(); len(owner.said) != 1 || !strings.Contains(owner.said[0], now) {
-		t.Errorf("at the event limit, the player says %q, want one message with the time %s", owner.said, now)
+	if expect.Len(t, "the player's messages at the event limit", owner.said, 1) {
+		expect.Contains(t, "the message about the time reached", owner.said[0], p.World.Now().Duration().String())
 	}
 }

@@ -21,16 +21,16 @@ func TestAWindowStartsNoLargerThanItsScreen(t *testing.T) {
 	}{
 		{"the first time", settings.Settings{}, image.Pt(2560, 1440), image.Point{}, image.Pt(1440, 900)},
 		{"the first time on a small screen", settings.Settings{}, image.Pt(800, 600), image.Point{}, image.Pt(720, 540)},
-		{"as the last time", settings.Settings{Width: 900, Height: 640}, image.Pt(1000, 760), image.Point{}, image.Pt(900, 640)},
-		{"larger than this screen the last time", large, image.Pt(800, 600), image.Point{}, image.Pt(800, 600)},
-		{"higher than this screen the last time", large, image.Pt(1920, 800), image.Point{}, image.Pt(1600, 800)},
-		{"asked for", large, image.Pt(1920, 1080), image.Pt(500, 400), image.Pt(500, 400)},
-		{"asked for what does not fit", settings.Settings{}, image.Pt(800, 600), image.Pt(1440, 900), image.Pt(800, 600)},
+		{"the saved size fits", settings.Settings{Width: 900, Height: 640}, image.Pt(1000, 760), image.Point{}, image.Pt(900, 640)},
+		{"the saved size is too large", large, image.Pt(800, 600), image.Point{}, image.Pt(800, 600)},
+		{"the saved size is too tall", large, image.Pt(1920, 800), image.Point{}, image.Pt(1600, 800)},
+		{"a requested size overrides the saved one", large, image.Pt(1920, 1080), image.Pt(500, 400), image.Pt(500, 400)},
+		{"the requested size is too large", settings.Settings{}, image.Pt(800, 600), image.Pt(1440, 900), image.Pt(800, 600)},
 		{"an unknown screen", large, image.Point{}, image.Point{}, image.Pt(1600, 1000)},
 		{"an unknown screen the first time", settings.Settings{}, image.Point{}, image.Point{}, image.Pt(1440, 900)},
 	} {
 		if got := c.settings.WindowSize(c.monitor, c.asked); got != c.want {
-			t.Errorf("%s: WindowSize(%v, %v) = %v, want %v", c.name, c.monitor, c.asked, got, c.want)
+			t.Errorf("%s: with %dx%d saved, WindowSize(monitor %v, requested %v) = %v, want %v", c.name, c.settings.Width, c.settings.Height, c.monitor, c.asked, got, c.want)
 		}
 	}
 }
@@ -41,9 +41,10 @@ func TestInvalidSettingsFallBackToValidOnes(t *testing.T) {
 			t.Errorf("Parse(%q) = %+v, want the defaults %+v", text, got, settings.Default())
 		}
 	}
-	got := settings.Parse(`{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`)
+	const outOfRange = `{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`
+	got := settings.Parse(outOfRange)
 	if want := (settings.Settings{Theme: settings.System, Motion: settings.System, Speed: playback.Fastest}); got != want {
-		t.Errorf("values out of range give %+v, want %+v", got, want)
+		t.Errorf("Parse(%s):\n got %+v\nwant %+v", outOfRange, got, want)
 	}
 }
 
@@ -74,15 +75,15 @@ func TestEachSettingIsReadWithoutTheOthers(t *testing.T) {
 		got := settings.Parse(string(text))
 		if name == "width" || name == "height" { // one alone is invalid
 			if got != settings.Default() {
-				t.Errorf("%s alone gives %+v, want the defaults %+v", text, got, settings.Default())
+				t.Errorf("Parse(%s) gives %+v, want the defaults %+v, because a size needs both width and height", text, got, settings.Default())
 			}
 			continue
 		}
 		if got == settings.Default() {
-			t.Errorf("%s alone gives the defaults %+v, want that setting changed", text, got)
+			t.Errorf("Parse(%s) gives the defaults %+v, want that setting changed", text, got)
 		}
 		if len(strings.Split(got.Encode(), ",")) < 4 {
-			t.Errorf("%s alone is encoded again as %s, want at least 4 fields", text, got.Encode())
+			t.Errorf("Parse(%s).Encode() = %s, want at least 4 fields", text, got.Encode())
 		}
 	}
 }
