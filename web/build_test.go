@@ -13,7 +13,9 @@ import (
 func TestBuildSaysWhenThereIsNoToolchain(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/page", Cache: t.TempDir()})
-	expect.Equal(t, fmt.Sprintf("Build's error (%v) is ErrNoToolchain", err), errors.Is(err, ErrNoToolchain), true)
+	if !errors.Is(err, ErrNoToolchain) {
+		t.Errorf("Build with an empty PATH returned %v, want ErrNoToolchain", err)
+	}
 	expect.Contains(t, "the error with an empty PATH", fmt.Sprint(err), "go.dev")
 }
 
@@ -21,14 +23,16 @@ func TestBuildShowsCompilerErrors(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/broken", Cache: t.TempDir()})
 	var b *BuildError
-	expect.Equal(t, fmt.Sprintf("Build's error (%v) is a BuildError", err), errors.As(err, &b), true)
-	expect.Contains(t, "Build's error", fmt.Sprint(err), "undefinedName", "./web/testdata/broken")
+	if !errors.As(err, &b) {
+		t.Errorf("Build of testdata/broken returned %T (%v), want a *BuildError", err, err)
+	}
+	expect.Contains(t, "Build's error for testdata/broken", fmt.Sprint(err), "undefinedName", "./web/testdata/broken")
 }
 
 func TestBuildRefusesALibrary(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
 	_, err := Build(t.Context(), Options{Package: "./web/testdata/library", Cache: t.TempDir()})
-	expect.Contains(t, "Build's error", fmt.Sprint(err), "not a main package")
+	expect.Contains(t, "Build's error for testdata/library", fmt.Sprint(err), "not a main package")
 }
 
 func TestBuildStopsWhenCanceled(t *testing.T) {

@@ -17,15 +17,18 @@ func TestACourseIsPartOfThePageAndOfItsBuild(t *testing.T) {
 	if err != nil {
 		t.Fatalf("adding the course: %v", err)
 	}
-	value := regexp.MustCompile(`data-course="([^"<>]*)"`).FindSubmatch(site.Find(indexName).Data)[1]
+	m := regexp.MustCompile(`data-course="([^"<>]*)"`).FindSubmatch(site.Find(indexName).Data)
+	if m == nil {
+		t.Fatalf("want an escaped data-course attribute in the page, got:\n%s", site.Find(indexName).Data)
+	}
 	var got []Scenario
-	if err := json.Unmarshal([]byte(html.UnescapeString(string(value))), &got); err != nil || !slices.Equal(got, course) {
+	if err := json.Unmarshal([]byte(html.UnescapeString(string(m[1]))), &got); err != nil || !slices.Equal(got, course) {
 		t.Errorf("the page has the course %q (error %v), want %q", got, err, course)
 	}
 	if site.Build == plain.Build {
 		t.Errorf("after WithCourse, the build's name is still %v, want a new name, so that browsers drop their offline copy", site.Build)
 	}
-	expect.Contains(t, "the service worker", string(site.Find(workerName).Data), site.Build)
+	expect.Contains(t, "the service worker, which must name the new build", string(site.Find(workerName).Data), site.Build)
 }
 
 func TestThePageAcceptsACourseName(t *testing.T) {

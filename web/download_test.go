@@ -18,6 +18,8 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // downloads is a host that records the suffixes of the downloaded programs.
@@ -84,11 +86,13 @@ func TestEachHostSendsOneCompressedProgram(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			got := &downloads{host: c.host}
 			srv := serveUnderPath(t, got)
-			if msg := open(t, ctx, srv, ""); (msg == "") != (c.error == "") || !strings.Contains(msg, c.error) {
-				t.Fatalf("raftarium.ready gives the error %q, want %q", msg, c.error)
-			}
+			msg := open(t, ctx, srv, "")
 			if c.error != "" {
+				expect.Contains(t, "the error of raftarium.ready", msg, c.error)
 				return
+			}
+			if msg != "" {
+				t.Fatalf("raftarium.ready gives the error %q, want none", msg)
 			}
 			eval[bool](t, ctx, `navigator.serviceWorker.ready.then(() => true)`)
 			if got.String() != c.want {
@@ -129,15 +133,16 @@ func TestThePosterAndTheProgressBarPrecedeTheProgram(t *testing.T) {
 	}{
 		{1000, 600, "light", "1366 false"}, {1000, 600, "dark", "1366 true"}, {360, 700, "light", "390 false"}, {360, 700, "dark", "390 true"},
 	} {
-		if err := chromedp.Do(ctx, chromedp.EmulateViewport(c.width, c.height), func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
-			_, err = cdp.Call(ctx, tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
-				Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: c.scheme}},
-			})
-			return v, err
-		}, chromedp.Navigate(srv.URL+"/deep/path/")); err != nil {
-			t.Fatalf("%d x %d, %s: opening the page: %v", c.width, c.height, c.scheme, err)
-		}
-		got := eval[string](t, ctx, `(async () => {
+		t.Run(fmt.Sprintf("%dx%d %s", c.width, c.height, c.scheme), func(t *testing.T) {
+			if err := chromedp.Do(ctx, chromedp.EmulateViewport(c.width, c.height), func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
+				_, err = cdp.Call(ctx, tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+					Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: c.scheme}},
+				})
+				return v, err
+			}, chromedp.Navigate(srv.URL+"/deep/path/")); err != nil {
+				t.Fatalf("opening the page: %v", err)
+			}
+			got := eval[string](t, ctx, `(async () => {
 			const image = document.querySelector('#poster img');
 			await image.decode();
 			const bar = document.getElementById('loader-bar').getBoundingClientRect();
@@ -145,8 +150,7 @@ func TestThePosterAndTheProgressBarPrecedeTheProgram(t *testing.T) {
 			if (image.width !== innerWidth) return 'a poster of width ' + image.width;
 			return image.naturalWidth + ' ' + atob(image.currentSrc.split(',')[1]).includes('"true"');
 		})()`)
-		if got != c.want {
-			t.Errorf("%d x %d, %s: the poster's width and dark flag are %q, want %q", c.width, c.height, c.scheme, got, c.want)
-		}
+			expect.Equal(t, "the poster's width in pixels, and whether it is dark", got, c.want)
+		})
 	}
 }

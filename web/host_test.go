@@ -23,7 +23,7 @@ func TestServeRejectsForeignHostHeaders(t *testing.T) {
 	go func() { done <- Serve(ctx, ln, testSite(t, "x")) }()
 	_, port, err := net.SplitHostPort(ln.Addr().String())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("reading the listener's port: %v", err)
 	}
 	for host, want := range map[string]int{
 		"localhost:" + port:        http.StatusOK,
@@ -40,7 +40,7 @@ func TestServeRejectsForeignHostHeaders(t *testing.T) {
 	} {
 		req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+ln.Addr().String()+"/", nil)
 		if err != nil {
-			t.Fatal(err)
+			t.Fatalf("creating the request: %v", err)
 		}
 		req.Host = host
 		res, err := http.DefaultClient.Do(req)
@@ -53,7 +53,7 @@ func TestServeRejectsForeignHostHeaders(t *testing.T) {
 			t.Errorf("GET with Host %q: status %d, want %d (read error: %v)", host, res.StatusCode, want, err)
 		}
 		if want != http.StatusOK {
-			expect.Contains(t, host+": the refusal", string(body), host, "--addr")
+			expect.Contains(t, "the refusal of Host "+host, string(body), host, "--addr")
 		}
 	}
 	cancel()
@@ -65,7 +65,7 @@ func TestServeRejectsForeignHostHeaders(t *testing.T) {
 func TestWildcardListenerAcceptsAnyIPButOnlyItsOwnNames(t *testing.T) {
 	h := allowedHosts{names: []string{"localhost", "lectern"}, addr: netip.IPv4Unspecified()}
 	for host, want := range map[string]bool{"192.0.2.7:8777": true, "[2001:db8::1]:8777": true, "lectern:8777": true, "evil.example:8777": false, "": false} {
-		expect.Equal(t, fmt.Sprintf("accepts(%q)", host), h.accepts(host), want)
+		expect.Equal(t, fmt.Sprintf("the machine 'lectern', listening on 0.0.0.0, accepts Host %q", host), h.accepts(host), want)
 	}
 }
 
@@ -75,6 +75,9 @@ func TestAMachineIsKnownWithAndWithoutItsDomain(t *testing.T) {
 			t.Errorf("machineNames(%q) = %q, want %q", own, got, want)
 		}
 	}
+}
+
+func TestALinkLocalListenerAcceptsOnlyItsAddressWithOrWithoutAZone(t *testing.T) {
 	h := allowedHosts{addr: netip.MustParseAddr("fe80::1")}
 	for host, want := range map[string]bool{"[fe80::1%eth0]:8777": true, "[fe80::1]:8777": true, "[fe80::2]:8777": false} {
 		expect.Equal(t, "a listener on fe80::1 accepts "+host, h.accepts(host), want)

@@ -35,9 +35,10 @@ func TestInvalidAddressesAreRefused(t *testing.T) {
 	} {
 		_, err := Listen(t.Context(), addr)
 		var bad *AddrError
-		if !errors.As(err, &bad) || !strings.Contains(err.Error(), want) {
-			t.Errorf("Listen(%q): got %v, want an AddrError with %q", addr, err, want)
+		if !errors.As(err, &bad) {
+			t.Errorf("Listen(%q) returned %T (%v), want an *AddrError", addr, err, err)
 		}
+		expect.Contains(t, fmt.Sprintf("the error of Listen(%q)", addr), fmt.Sprint(err), want)
 	}
 }
 
@@ -61,12 +62,12 @@ func TestAListenerOnAllInterfacesHasAddressesToOpen(t *testing.T) {
 		_, port, _ := net.SplitHostPort(ln.Addr().String())
 		expect.Equal(t, addr+": local URL", local, "http://127.0.0.1:"+port+"/")
 		if IsLoopback(ln) && len(others) > 0 {
-			t.Errorf("%v: got the URLs %q for other machines, want none", addr, others)
+			t.Errorf("%v: got the URLs %q for other machines, want none for a loopback listener", addr, others)
 		}
 		for _, one := range others {
 			for _, unreachable := range []string{"0.0.0.0", "[::]", "127."} {
 				if strings.Contains(one, unreachable) {
-					t.Errorf("%v: got %v for other machines, want no %q in it", addr, one, unreachable)
+					t.Errorf("%v: got %v for other machines, want no %q in it, which they can't reach", addr, one, unreachable)
 				}
 			}
 		}

@@ -36,7 +36,7 @@ func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
 		w := httptest.NewRecorder()
 		site.ServeHTTP(w, httptest.NewRequest("GET", target, nil))
 		if w.Code != want {
-			t.Errorf("GET %s: status %d, want %d", target, w.Code, want)
+			t.Errorf("after index.html replaced old.html, GET %s: status %d, want %d", target, w.Code, want)
 		}
 	}
 }
@@ -71,12 +71,12 @@ func TestAnOnDemandManualKeepsNoPageInMemory(t *testing.T) {
 	w := httptest.NewRecorder()
 	site.ServeHTTP(w, httptest.NewRequest("GET", "/manual/a.html", nil))
 	expect.Equal(t, "the served a.html", w.Body.String(), text)
-	expect.DeepEqual(t, "the data that the site keeps of a.html", site.Find("manual/a.html").Data, nil)
+	expect.DeepEqual(t, "the bytes of a.html still in memory after serving it", site.Find("manual/a.html").Data, nil)
 
 	failure = errors.New("no such stop")
 	w = httptest.NewRecorder()
 	site.ServeHTTP(w, httptest.NewRequest("GET", "/manual/a.html", nil))
-	expect.Equal(t, "the status of a page that fails", w.Code, 500)
+	expect.Equal(t, "the HTTP status of a page whose generator fails", w.Code, 500)
 	if err := site.Write(dir); !errors.Is(err, failure) {
 		t.Errorf("Write with a page that fails returned %v, want %v", err, failure)
 	}

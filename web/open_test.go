@@ -17,7 +17,7 @@ import (
 // A terminal sends Ctrl+C to a process group, and a hangup to a session.
 func TestTheBrowserOutlivesTheCommand(t *testing.T) {
 	if runtime.GOOS == "darwin" {
-		t.Skip("the name of the opener is another there")
+		t.Skip("macOS doesn't use xdg-open")
 	}
 	dir := t.TempDir()
 	said, wait := filepath.Join(dir, "said"), filepath.Join(dir, "wait")
@@ -28,7 +28,7 @@ func TestTheBrowserOutlivesTheCommand(t *testing.T) {
 	}
 	browser := fmt.Sprintf("#!/bin/sh\nexec >%q\necho $$ $1\nread line <%q\necho $line\n", said, wait)
 	if err := os.WriteFile(filepath.Join(dir, "xdg-open"), []byte(browser), 0o700); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing the fake xdg-open: %v", err)
 	}
 	t.Setenv("PATH", dir)
 	t.Setenv("DISPLAY", ":1")
@@ -39,7 +39,7 @@ func TestTheBrowserOutlivesTheCommand(t *testing.T) {
 	}
 	f, err := os.Open(said)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the fake browser's output: %v", err)
 	}
 	defer f.Close()
 	lines := bufio.NewReader(f)
@@ -48,17 +48,19 @@ func TestTheBrowserOutlivesTheCommand(t *testing.T) {
 	if _, err := fmt.Fscanln(lines, &pid, &url); err != nil || url != "http://127.0.0.1:1/" {
 		t.Fatalf("the browser opened %q (error %v), want http://127.0.0.1:1/", url, err)
 	}
-	if group, err := syscall.Getpgid(pid); err != nil || group == syscall.Getpgrp() {
-		t.Errorf("the browser is in process group %d (%v), which Ctrl+C ends, want a group of its own", group, err)
+	if group, err := syscall.Getpgid(pid); err != nil {
+		t.Errorf("reading the browser's process group: %v", err)
+	} else if group == syscall.Getpgrp() {
+		t.Errorf("the browser shares our process group %d, which Ctrl+C ends, want a group of its own", group)
 	}
 	cancel()
 	in, err := os.OpenFile(wait, os.O_RDWR, 0) // opening it only for writing would wait for a reader
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("opening the fake browser's input: %v", err)
 	}
 	defer in.Close()
 	if _, err := in.WriteString("still here\n"); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing to the fake browser: %v", err)
 	}
 	if line, err := lines.ReadString('\n'); strings.TrimSpace(line) != "still here" {
 		t.Errorf("after the command has ended, the browser echoes %q (error %v), want \"still here\"", line, err)

@@ -23,11 +23,11 @@ func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 	other, overlay := filepath.Join(dir, "other.go"), filepath.Join(dir, "overlay.json")
 	text, err := json.Marshal(map[string]any{"Replace": map[string]string{filepath.Join(root, "web", "testdata", "broken", "main.go"): other}})
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("encoding the overlay: %v", err)
 	}
 	for name, text := range map[string][]byte{other: []byte("package main\n\nfunc main() { nameOfTheStudent() }\n"), overlay: text} {
 		if err := os.WriteFile(name, text, 0o644); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the overlay's files: %v", err)
 		}
 	}
 	o := Options{Module: moduleName, Package: moduleName + "/web/testdata/broken", Cache: t.TempDir()}
@@ -39,7 +39,7 @@ func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 			t.Setenv(SourceVariable, "")
 		}
 		if _, err := Build(t.Context(), o); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("overlay %v: got the error %v, want one that names %s", overlaid, err, want)
+			t.Errorf("building testdata/broken (main.go overlaid: %v): got %v, want a compiler error that names %s", overlaid, err, want)
 		}
 	}
 }
@@ -48,7 +48,7 @@ func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 func TestBuildErrorQuotesAToolchainThatIsTooOld(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module x\n\ngo 1.999\n"), 0o644); err != nil {
-		t.Fatal(err)
+		t.Fatalf("writing go.mod: %v", err)
 	}
 	t.Setenv("GOTOOLCHAIN", "local")
 	_, err := Build(t.Context(), Options{Dir: dir, Package: "./program", Cache: t.TempDir()})

@@ -127,11 +127,11 @@ func TestThePageInABrowser(t *testing.T) {
 	t.Run("the loader is gone and the canvas has the focus", func(t *testing.T) {
 		expect.Equal(t, "the loader is hidden", eval[bool](t, ctx, `document.getElementById('loader').hidden`), true)
 		expect.Equal(t, "the focused element", eval[string](t, ctx, `document.activeElement.tagName`), "CANVAS")
-		expect.Equal(t, "hash()", pageState(t, ctx).Hash, "from-the-site")
+		expect.Equal(t, "hash(), which defaults to the site's start address", pageState(t, ctx).Hash, "from-the-site")
 	})
 	t.Run("a file without an entry is kept from the program", func(t *testing.T) {
 		// A file that a script adds has no entry, and Ebitengine would stop at it.
-		if !eval[bool](t, ctx, `(() => {
+		if got := eval[string](t, ctx, `(() => {
 			const data = new DataTransfer();
 			data.items.add(new File(['servers 3'], 'a.txt'));
 			if (data.items[0].webkitGetAsEntry() !== null) throw new Error('it has an entry');
@@ -139,9 +139,9 @@ func TestThePageInABrowser(t *testing.T) {
 			let reached = false;
 			canvas.addEventListener('drop', () => { reached = true; }, { once: true, capture: true });
 			const open = canvas.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
-			return !open && !reached;
-		})()`) {
-			t.Error("the drop reaches the program or the browser's default action, want neither")
+			return reached ? 'the program' : open ? "the browser's default action" : '';
+		})()`); got != "" {
+			t.Errorf("the dropped file reaches %s, want the drop blocked", got)
 		}
 	})
 	t.Run("controls are in the accessibility tree and can be clicked", func(t *testing.T) {
@@ -171,7 +171,7 @@ func TestThePageInABrowser(t *testing.T) {
 		press("k", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 		press(kb.F6)
 		press(kb.Escape)
-		expect.Equal(t, "the keys that reach the program", pageState(t, ctx).Keys, "a;[;Escape;")
+		expect.Equal(t, "of a, [, Ctrl+K, F6 and Escape, the keys that reach the program", pageState(t, ctx).Keys, "a;[;Escape;")
 	})
 	t.Run("Tab stays while there is a further stop, and then leaves", func(t *testing.T) {
 		press(kb.Tab) // moves from the first of two controls
@@ -193,7 +193,7 @@ func TestThePageInABrowser(t *testing.T) {
 			const canvas = document.querySelector('canvas').getBoundingClientRect();
 			return [raftariumHost.ratio(), document.body.clientWidth, document.body.clientHeight, canvas.width, canvas.height].join(' ');
 		})`)
-		expect.Equal(t, "ratio, body size and canvas size", got, "2.5 1000 750 400 300")
+		expect.Equal(t, "pixel ratio, body width and height, canvas width and height", got, "2.5 1000 750 400 300")
 	})
 	t.Run("the body fits into the largest texture", func(t *testing.T) {
 		// A browser's limit need not be a power of two, but Ebitengine's is.
@@ -220,18 +220,18 @@ func TestThePageInABrowser(t *testing.T) {
 				return [document.body.clientWidth, document.body.clientHeight, Math.round(canvas.width), Math.round(canvas.height)].join(' ');
 			})`)
 			if want := fmt.Sprintf("%s %d %d", c.want, c.width, c.height); got != want {
-				t.Errorf("at the ratio %v, the body's and the canvas's sizes are %s, want %s", c.scale, got, want)
+				t.Errorf("at pixel ratio %v with textures of up to 4096 pixels, body width and height, canvas width and height: got %q, want %q", c.scale, got, want)
 			}
 		}
 	})
 	t.Run("the address and settings are kept", func(t *testing.T) {
 		if got := eval[string](t, ctx, `raftariumHost.setHash('s=one'), raftariumHost.setHash('s=two'),
 			new Promise((done) => setTimeout(() => done(location.hash + ' ' + raftariumHost.hash() + ' ' + history.length), 600))`); !strings.HasPrefix(got, "#s=two s=two ") {
-			t.Errorf("the address is %s, want the last hash, s=two, in both location.hash and hash()", got)
+			t.Errorf("after setting s=one and s=two, location.hash, hash() and history.length are %q, want the prefix \"#s=two s=two \"", got)
 		}
-		if !eval[bool](t, ctx, `raftariumHost.store('theme', 'dark') && raftariumHost.load('theme') === 'dark' && raftariumHost.load('none') === null`) {
-			t.Error("after store(theme, dark), load is wrong; want dark for theme and null for an unknown key")
-		}
+		expect.Equal(t, "store(theme, dark) succeeds", eval[bool](t, ctx, `!!raftariumHost.store('theme', 'dark')`), true)
+		expect.Equal(t, "load(theme)", eval[string](t, ctx, `raftariumHost.load('theme')`), "dark")
+		expect.Equal(t, "load of an unknown key, as JSON", eval[string](t, ctx, `JSON.stringify(raftariumHost.load('none'))`), "null")
 	})
 	t.Run("it opens again without a network", func(t *testing.T) {
 		eval[bool](t, ctx, `navigator.serviceWorker.ready.then(() => true)`)
@@ -281,7 +281,7 @@ func TestPageReportsErrors(t *testing.T) {
 		})
 	}
 	otherPage := func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "<!doctype html><h1>Welcome</h1>") }
-	before := func(js string) {
+	before := func(t *testing.T, js string) {
 		t.Helper()
 		if err := chromedp.Do(ctx, func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
 			_, err = cdp.Call(ctx, tab, pagedomain.AddScriptToEvaluateOnNewDocument, pagedomain.AddScriptToEvaluateOnNewDocumentParams{Source: js})
@@ -319,11 +319,14 @@ func TestPageReportsErrors(t *testing.T) {
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			if tt.before != "" {
-				before(tt.before)
+				before(t, tt.before)
 			}
 			msg := open(t, ctx, serveUnderPath(t, tt.h), tt.fragment)
-			if tt.want == "" && msg != "" || !strings.Contains(msg, tt.want) {
-				t.Fatalf("raftarium.ready gives the error %q, want %q", msg, tt.want)
+			if tt.want == "" && msg != "" {
+				t.Fatalf("raftarium.ready gives the error %q, want none", msg)
+			}
+			if !strings.Contains(msg, tt.want) {
+				t.Fatalf("raftarium.ready gives the error %q, want %q in it", msg, tt.want)
 			}
 			if text := eval[string](t, ctx, `document.getElementById('loader').innerText`); !strings.Contains(text, tt.want) {
 				t.Errorf("the page says %q, want %q in it", text, tt.want)

@@ -38,8 +38,8 @@ func TestPreviewTagsDescribeAPictureOfTheSite(t *testing.T) {
 	if err != nil {
 		t.Fatalf("decoding the og:image %q: %v", tags["image"], err)
 	}
-	expect.Equal(t, "og:image:width", tags["image:width"], strconv.Itoa(picture.Width))
-	expect.Equal(t, "og:image:height", tags["image:height"], strconv.Itoa(picture.Height))
+	expect.Equal(t, "og:image:width, compared with the PNG's", tags["image:width"], strconv.Itoa(picture.Width))
+	expect.Equal(t, "og:image:height, compared with the PNG's", tags["image:height"], strconv.Itoa(picture.Height))
 }
 
 func TestAPublishedSitesPreviewImageHasAnAbsoluteURL(t *testing.T) {
@@ -61,7 +61,7 @@ func TestAPublishedSitesPreviewImageHasAnAbsoluteURL(t *testing.T) {
 			t.Fatalf("WithURL(%q): %v", text, err)
 		}
 		if got, want := openGraph(s)["image"], folder+openGraph(plain)["image"]; got != want {
-			t.Errorf("%s: the picture is at %s, want %s", text, got, want)
+			t.Errorf("for a site published at %q, og:image is %q, want %q", text, got, want)
 		}
 	}
 }

@@ -34,6 +34,6 @@ func TestWithoutADesktopNoBrowserIsOpened(t *testing.T) {
 	t.Setenv("WAYLAND_DISPLAY", "")
 	t.Setenv("PATH", t.TempDir())
 	if err := OpenBrowser(t.Context(), "http://127.0.0.1:1/"); !errors.Is(err, ErrNoBrowser) {
-		t.Errorf("OpenBrowser returned %v, want %v", err, ErrNoBrowser)
+		t.Errorf("with no display and an empty PATH, OpenBrowser returned %v, want %v", err, ErrNoBrowser)
 	}
 }

@@ -19,7 +19,7 @@ func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
 	dir := t.TempDir()
 	save := func(name, text string) {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
-			t.Fatal(err)
+			t.Fatalf("saving a watched file: %v", err)
 		}
 	}
 	sites := map[string]*Site{"first": testSite(t, "first"), "the second": testSite(t, "second")}
@@ -36,9 +36,9 @@ func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
 		t.Helper()
 		answer := httptest.NewRecorder()
 		b.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/", nil))
-		expect.Equal(t, step+": status", answer.Code, http.StatusOK)
+		expect.Equal(t, step+": HTTP status", answer.Code, http.StatusOK)
 		if !strings.Contains(answer.Body.String(), want) {
-			t.Errorf("%s: got the page\n%.1500s\nwant %q in it", step, answer.Body, want)
+			t.Errorf("%s: want %q in the page, got:\n%.1500s", step, want, answer.Body)
 		}
 		b.builds.Wait()
 	}
@@ -81,7 +81,7 @@ func TestEachReloadOfAnErrorBuildsAgain(t *testing.T) {
 		b.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/", nil))
 		b.builds.Wait()
 		if !strings.Contains(answer.Body.String(), want) {
-			t.Fatalf("request %d got\n%.1500s\nwant %q", i+1, answer.Body, want)
+			t.Fatalf("reload %d (builds so far: %d; the first two fail): want %q in the page, got:\n%.1500s", i+1, builds, want, answer.Body)
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestEachReloadOfAnErrorBuildsAgain(t *testing.T) {
 func TestTheWatchedFoldersAreThoseOfTheProgram(t *testing.T) {
 	dir, err := filepath.EvalSymlinks(t.TempDir())
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("resolving the temporary folder: %v", err)
 	}
 	for name, text := range map[string]string{
 		"go.mod":         "module mine\n",
@@ -99,11 +99,11 @@ func TestTheWatchedFoldersAreThoseOfTheProgram(t *testing.T) {
 	} {
 		file := filepath.Join(dir, name)
 		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, []byte(text), 0o666)); err != nil {
-			t.Fatal(err)
+			t.Fatalf("writing the test module: %v", err)
 		}
 	}
 	got := Options{Dir: dir, Package: "mine"}.sourceFolders(t.Context())
 	if want := []string{filepath.Join(dir, "log"), dir}; !slices.Equal(got, want) {
-		t.Errorf("got the watched folders %q, want %q", got, want)
+		t.Errorf("got the watched folders %q, want %q: the main package and its import within the module", got, want)
 	}
 }

@@ -4,6 +4,7 @@ package paint
 
 import (
 	"image"
+	imagecolor "image/color"
 	"math"
 	"testing"
 
@@ -23,8 +24,11 @@ func TestRectangleFillsExactlyItsPixels(t *testing.T) {
 		for x := range 20 {
 			got := img.RGBAAt(x, y)
 			inside := image.Pt(x, y).In(image.Rect(4, 6, 12, 10))
-			if inside && (got.R != 0x33 || got.G != 0x66 || got.B != 0xcc || got.A != 0xff) || !inside && got.A != 0 {
-				t.Fatalf("pixel %v, %v (inside: %v) is %v, want opaque 3366cc inside and transparent outside", x, y, inside, got)
+			if want := (imagecolor.RGBA{R: 0x33, G: 0x66, B: 0xcc, A: 0xff}); inside && got != want {
+				t.Fatalf("pixel (%d, %d) inside the rectangle is %+v, want %+v", x, y, got, want)
+			}
+			if !inside && got.A != 0 {
+				t.Fatalf("pixel (%d, %d) outside the rectangle has the alpha %d, want 0", x, y, got.A)
 			}
 		}
 	}
@@ -115,7 +119,7 @@ func TestCachedShapesLookLikeTheirTriangles(t *testing.T) {
 	}
 	// The centres of circles move by up to an eighth of a pixel.
 	if differ > len(first.Pix)/2000 {
-		t.Errorf("%d of %d colour values differ once shapes are cached, the worst by %d, want at most %v to differ", differ, len(first.Pix), worst, len(first.Pix)/2000)
+		t.Errorf("%d of %d colour values differ by more than 24 once shapes are cached, the worst by %d, want at most %v to differ", differ, len(first.Pix), worst, len(first.Pix)/2000)
 	}
 }
 
@@ -128,10 +132,11 @@ func TestThePainterSurvivesNewScalesAndGrowsAFullAtlas(t *testing.T) {
 	p := NewPainter()
 	paintImage(p, &l, 200, 100, 1)
 	paintImage(p, &l, 200, 100, 2)
-	if p.atlas.packer.size <= initialAtlasSize || p.atlas.packer.full {
-		t.Errorf("the atlas has %d pixels a side (full: %v), want more than %v, and room left", p.atlas.packer.size, p.atlas.packer.full, initialAtlasSize)
+	if p.atlas.packer.size <= initialAtlasSize {
+		t.Errorf("after text in many sizes, the atlas is %d pixels wide, want more than the initial %v", p.atlas.packer.size, initialAtlasSize)
 	}
+	expect.Equal(t, "the atlas is still full after growing", p.atlas.packer.full, false)
 	img := paintImage(p, &l, 200, 100, math.NaN())
 	expect.Equal(t, "the scale after painting with NaN", p.scale, 1)
-	expect.Equal(t, "the image is empty", img.Rect.Empty(), false)
+	expect.Equal(t, "the image painted at scale NaN is empty", img.Rect.Empty(), false)
 }

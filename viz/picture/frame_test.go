@@ -21,14 +21,14 @@ func TestAnIframeIsOneASCIILineThatKeepsItsTexts(t *testing.T) {
 	if outer == nil {
 		t.Fatalf("got %q, want an iframe with a title and a srcdoc", frame)
 	}
-	expect.Equal(t, "the title", html.UnescapeString(outer[1]), words)
-	if strings.ContainsFunc(frame, func(r rune) bool { return r < ' ' || r > '~' }) {
-		t.Errorf("got %q, want only printable ASCII", frame)
+	expect.Equal(t, "the iframe's unescaped title", html.UnescapeString(outer[1]), words)
+	if i := strings.IndexFunc(frame, func(r rune) bool { return r < ' ' || r > '~' }); i >= 0 {
+		t.Errorf("the iframe contains %+.20q, want only printable ASCII", frame[i:])
 	}
 	inner := regexp.MustCompile(`href="([^"]*)".*<p dir="ltr">([^<]*)</p><svg .*>S1<.*Play`).FindStringSubmatch(html.UnescapeString(outer[2]))
 	if inner == nil {
 		t.Fatalf("got the srcdoc %q, want a link, a caption, a picture of S1 and Play", outer[2])
 	}
-	expect.Equal(t, "the link", html.UnescapeString(inner[1]), address)
-	expect.Equal(t, "the caption", html.UnescapeString(inner[2]), words)
+	expect.Equal(t, "the unescaped link in the srcdoc", html.UnescapeString(inner[1]), address)
+	expect.Equal(t, "the unescaped caption in the srcdoc", html.UnescapeString(inner[2]), words)
 }

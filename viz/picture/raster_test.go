@@ -34,7 +34,7 @@ func TestShapesCoverTheirAreas(t *testing.T) {
 			area += float64(pix[i]) / 255 / 4
 		}
 		if math.Abs(area-c.area) > c.area/100 {
-			t.Errorf("the shape %q covers %.1f square points, want %.1f", name, area, c.area)
+			t.Errorf("the shape %q covers %.1f square points, want %.1f within 1%%", name, area, c.area)
 		}
 	}
 }

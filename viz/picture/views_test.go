@@ -48,16 +48,23 @@ func TestEveryViewOfEveryScenarioIsDrawn(t *testing.T) {
 	words := map[string]string{"cluster": ">S1<", "logs": ">S1<", "space-time": "colour: term", "histories": "<text", "futures": "Differences at"}
 	for _, file := range scenarios.Library() {
 		sc, err := script.Parse(strings.NewReader(file.Text), file.Name)
-		if err != nil || sc.Config.For == 0 {
-			t.Fatalf("parsing %s gives %+v and the error %v, want a scenario with a duration and no error", file.Name, sc, err)
+		if err != nil {
+			t.Fatalf("parsing %s: %v", file.Name, err)
+		}
+		if sc.Config.For == 0 {
+			t.Fatalf("%s has no duration, want a 'for' line", file.Name)
 		}
 		for _, v := range picture.Views() {
-			switch svg, err := drawn(t, v, sc); {
-			case v.Name == "futures" && len(sc.Futures) == 0:
-				expect.Contains(t, file.Name+": the error with one future", fmt.Sprint(err), "needs two futures")
-			case err != nil || !strings.Contains(svg, words[v.Name]):
-				t.Errorf("view %v of %v: got %v bytes (error %v), want an SVG with %q", v.Name, file.Name, len(svg), err, words[v.Name])
-			}
+			t.Run(file.Name+"/"+v.Name, func(t *testing.T) {
+				switch svg, err := drawn(t, v, sc); {
+				case v.Name == "futures" && len(sc.Futures) == 0:
+					expect.Contains(t, "the error with one future", fmt.Sprint(err), "needs two futures")
+				case err != nil:
+					t.Errorf("%v, want a picture", err)
+				case !strings.Contains(svg, words[v.Name]):
+					t.Errorf("the SVG (%d bytes) lacks %q, want it in every picture of this view", len(svg), words[v.Name])
+				}
+			})
 		}
 	}
 }

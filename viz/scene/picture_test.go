@@ -54,12 +54,12 @@ func write(t *testing.T, name string, p *scenetest.Shot, w, h float32) {
 	t.Helper()
 	file, err := os.Create(name)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the picture's file: %v", err)
 	}
 	if err := draw.WriteSVG(file, &p.List, w, h, p.Theme().Background); err != nil {
 		t.Fatalf("writing %s: %v", name, err)
 	}
 	if err := file.Close(); err != nil {
-		t.Fatal(err)
+		t.Fatalf("closing the picture's file: %v", err)
 	}
 }

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -97,7 +98,7 @@ func TestTheInspectorAgreesWithTheRun(t *testing.T) {
 				}
 			}
 			if got != c.want {
-				t.Errorf("the inspector of %s: the row %q says %q, want %q", c.of.ID(), c.row, got, c.want)
+				t.Errorf("after %q, the inspector of %s: the row %q says %q, want %q", c.actions, c.of.ID(), c.row, got, c.want)
 			}
 		})
 	}
@@ -105,23 +106,26 @@ func TestTheInspectorAgreesWithTheRun(t *testing.T) {
 
 func TestSpaceTimeLabelsAFailedSwapWhereverThePlayheadIs(t *testing.T) {
 	for _, playhead := range []netsim.Time{190 * scenetest.Ms, 260 * scenetest.Ms} {
-		r := play(t, "servers 3", "at 200ms cas c1 x old new via s1", 270*time.Millisecond)
-		in := &scene.SpaceTime{Window: scene.Window{From: 180 * scenetest.Ms, To: 260 * scenetest.Ms}, Outline: &r.timeline}
-		in.Rows = r.timeline.Rows(chart.Sides{})
-		var tape chart.Tape
-		for end := r.Now(); !in.Events.Complete; {
-			in.Events = tape.Load(r.Run, end, in.Window.From, in.Window.To, 1<<20)
-		}
-		r.SeekTime(playhead)
-		for !r.Work(1 << 20) {
-		}
+		t.Run(fmt.Sprint("playhead at ", playhead), func(t *testing.T) {
+			r := play(t, "servers 3", "at 200ms cas c1 x old new via s1", 270*time.Millisecond)
+			in := &scene.SpaceTime{Window: scene.Window{From: 180 * scenetest.Ms, To: 260 * scenetest.Ms}, Outline: &r.timeline}
+			in.Rows = r.timeline.Rows(chart.Sides{})
+			var tape chart.Tape
+			for end := r.Now(); !in.Events.Complete; {
+				in.Events = tape.Load(r.Run, end, in.Window.From, in.Window.To, 1<<20)
+			}
+			r.SeekTime(playhead)
+			for !r.Work(1 << 20) {
+			}
 
-		fr := r.frame(scene.Thing{})
-		fr.SpaceTime(draw.Rect{W: 1200, H: 700}, in, new(scene.Plot))
-		expect.Equal(t, "the time after seeking", fr.View.Now, playhead)
-		if want := cluster.SwapResult(false); scenetest.Wrote(fr, "ok") || !scenetest.Wrote(fr, want) {
-			t.Errorf("at %v: got the labels %q, want %q in place of ok", playhead, scenetest.Written(fr), want)
-		}
+			fr := r.frame(scene.Thing{})
+			fr.SpaceTime(draw.Rect{W: 1200, H: 700}, in, new(scene.Plot))
+			expect.Equal(t, "the time after seeking", fr.View.Now, playhead)
+			if want := cluster.SwapResult(false); !scenetest.Wrote(fr, want) {
+				t.Errorf("got the labels %q, want %q for the failed swap", scenetest.Written(fr), want)
+			}
+			expect.Equal(t, "the number of 'ok' labels", scenetest.Count(fr, "ok"), 0)
+		})
 	}
 }
 
@@ -129,7 +133,9 @@ func TestAMissingSwapIsNotCalledAPut(t *testing.T) {
 	r := play(t, "servers 3", "at 100ms isolate s3; at 100ms cas c1 x \"\" a; at 200ms put c2 y b", 500*time.Millisecond)
 	fr := r.frame(scene.Thing{})
 	fr.Service(draw.Rect{W: 1200, H: 600}, 0)
-	if !scenetest.Wrote(fr, "C1 cas") || !scenetest.Wrote(fr, "C2 put") {
-		t.Errorf("got the labels %q, want 'C1 cas' and 'C2 put' among them", scenetest.Written(fr))
+	for _, want := range []string{"C1 cas", "C2 put"} {
+		if !scenetest.Wrote(fr, want) {
+			t.Errorf("the service view has the labels %q, want %q, which the isolated S3 has missed", scenetest.Written(fr), want)
+		}
 	}
 }

@@ -21,7 +21,7 @@ func TestTextsDoNotOverlap(t *testing.T) {
 		for i, a := range all {
 			for _, b := range all[:i] {
 				if over := a.Rect.Intersect(b.Rect); over.W > 0.5 && over.H > 0.5 {
-					t.Errorf("%q at %v lies over %q at %v, want the texts apart", a.Text, a.Rect, b.Text, b.Rect)
+					t.Errorf("%q at %+v lies over %q at %+v, want the texts apart", a.Text, a.Rect, b.Text, b.Rect)
 				}
 			}
 		}
@@ -33,7 +33,7 @@ func TestTextsStayInsideTheWindowAndTheirPanels(t *testing.T) {
 		window := draw.Rect{W: p.W, H: p.H}
 		for _, a := range scenetest.TextsOf(&p.List) {
 			if !plane.Inside(a.Rect, window) {
-				t.Errorf("%q at %v leaves the window, want it inside %v", a.Text, a.Rect, window)
+				t.Errorf("%q at %+v leaves the window, want it inside %+v", a.Text, a.Rect, window)
 			}
 			clip := a.Clip
 			if clip == p.Areas["inspector"] {
@@ -41,7 +41,7 @@ func TestTextsStayInsideTheWindowAndTheirPanels(t *testing.T) {
 			}
 			// The first and the last cell of a log may be partly visible.
 			if !clip.Empty() && !plane.Inside(a.Rect, clip) && strings.Trim(a.Text, "0123456789xyz+= -nopget") != "" {
-				t.Errorf("%q at %v is clipped, want it inside %v", a.Text, a.Rect, a.Clip)
+				t.Errorf("%q at %+v is clipped, want it inside %+v", a.Text, a.Rect, a.Clip)
 			}
 		}
 	})
@@ -62,7 +62,7 @@ func TestEachThingHasOneDescribedNode(t *testing.T) {
 		seen := map[string]bool{}
 		for _, n := range p.Tree.Nodes {
 			if n.ID == "" || n.Role == "" || n.Label == "" {
-				t.Errorf("got the node %+v, want an ID, a role and a label", n)
+				t.Errorf("a node has ID %q, role %q and label %q, want none empty", n.ID, n.Role, n.Label)
 			}
 			if seen[n.ID] {
 				t.Errorf("two nodes have the ID %q, want unique IDs", n.ID)
@@ -72,7 +72,7 @@ func TestEachThingHasOneDescribedNode(t *testing.T) {
 				t.Errorf("the image %s has no value, want a description", n.ID)
 			}
 			if !plane.Inside(n.Rect, draw.Rect{W: p.W, H: p.H}) {
-				t.Errorf("%s at %v leaves the window, want it inside %v x %v", n.ID, n.Rect, p.W, p.H)
+				t.Errorf("%s at %+v leaves the window, want it inside %v x %v", n.ID, n.Rect, p.W, p.H)
 			}
 		}
 		var want []string
@@ -128,13 +128,12 @@ func TestNodesDescribeTheirStateToScreenReaders(t *testing.T) {
 }
 
 func TestRedIsForViolationsAndCutsOnly(t *testing.T) {
-	for _, view := range []func() *scenetest.Cluster{scenetest.ElectionView, func() *scenetest.Cluster { return scenetest.EmptyView(5, 3) }} {
-		f := view()
+	for name, f := range map[string]*scenetest.Cluster{"an election": scenetest.ElectionView(), "an idle cluster": scenetest.EmptyView(5, 3)} {
 		p := scenetest.Take(&f.View, 1440, 900, scenetest.Options(&ui.Dark, scene.Thing{}), new(scene.Scratch))
 		red := ui.Dark.Danger &^ 0xff
 		for i := range p.List.Cmds {
 			if c := &p.List.Cmds[i]; c.Fill&^0xff == red && c.Fill&0xff != 0 || c.Stroke&^0xff == red && c.Stroke&0xff != 0 {
-				t.Errorf("got the red shape %+v, want no red without a cut or a violation", *c)
+				t.Errorf("%s has a red shape, want none without a cut or a violation: %+v", name, *c)
 			}
 		}
 	}
@@ -148,12 +147,20 @@ func TestAReusedScratchDrawsTheSameAsANewOne(t *testing.T) {
 			f := s.View()
 			a := scenetest.Take(&f.View, w.W, w.H, scenetest.Options(&ui.Dark, s.Selected), used)
 			b := scenetest.Take(&f.View, w.W, w.H, scenetest.Options(&ui.Dark, s.Selected), new(scene.Scratch))
-			if x, y := fmt.Sprint(a.List.Cmds), fmt.Sprint(b.List.Cmds); x != y {
-				t.Errorf("%s, %s: a reused Scratch changes the drawing commands, want the same as with a new one", s.Name, w.Name)
-			}
-			if x, y := fmt.Sprint(a.Tree.Nodes), fmt.Sprint(b.Tree.Nodes); x != y {
-				t.Errorf("%s, %s: a reused Scratch changes the tree's nodes, want the same as with a new one", s.Name, w.Name)
-			}
+			expectSameItems(t, s.Name+", "+w.Name+": drawing command", a.List.Cmds, b.List.Cmds)
+			expectSameItems(t, s.Name+", "+w.Name+": node", a.Tree.Nodes, b.Tree.Nodes)
+		}
+	}
+}
+
+// expectSameItems reports the first difference between the output of a reused Scratch and a new one.
+func expectSameItems[T any](t *testing.T, what string, reused, fresh []T) {
+	t.Helper()
+	expect.Equal(t, what+" count with a reused Scratch", len(reused), len(fresh))
+	for i := range min(len(reused), len(fresh)) {
+		if fmt.Sprint(reused[i]) != fmt.Sprint(fresh[i]) {
+			t.Errorf("%s %d with a reused Scratch:\n got %+v\nwant %+v", what, i, reused[i], fresh[i])
+			return
 		}
 	}
 }
@@ -162,19 +169,21 @@ func TestTinyAreasAreDrawnWithoutNaN(t *testing.T) {
 	for _, f := range []*scenetest.Cluster{scenetest.EmptyView(0, 0), scenetest.EmptyView(1, 0), scenetest.PartitionView(), scenetest.ConcurrentView(), scenetest.EmptyView(25, 100)} {
 		for _, size := range []draw.Rect{{}, {W: 1, H: 1}, {W: 60, H: 40}, {W: 40, H: 600}, {W: 600, H: 40}} {
 			for _, narrow := range []bool{false, true} {
-				fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Narrow: narrow, Labels: true}}
-				fr.Stage(size)
-				fr.Logs(size, scene.LogScroll{Follow: true})
-				fr.Service(size, 0)
-				fr.Inspector(size, 0)
-				fr.Narration(size, scenetest.EventLogLines(scenetest.Notes()), 0)
-				fr.Timeline(size, new(scene.Timeline), 0)
-				fr.Pill(size)
-				for i := range fr.List.Cmds {
-					if c := &fr.List.Cmds[i]; c.Center != c.Center || c.Rect != c.Rect || c.Radius != c.Radius {
-						t.Fatalf("%d servers in %v, narrow = %v: got the command %+v, want no NaN", len(f.View.Servers), size, narrow, *c)
+				t.Run(fmt.Sprintf("%d servers in %vx%v, narrow=%v", len(f.View.Servers), size.W, size.H, narrow), func(t *testing.T) {
+					fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Narrow: narrow, Labels: true}}
+					fr.Stage(size)
+					fr.Logs(size, scene.LogScroll{Follow: true})
+					fr.Service(size, 0)
+					fr.Inspector(size, 0)
+					fr.Narration(size, scenetest.EventLogLines(scenetest.Notes()), 0)
+					fr.Timeline(size, new(scene.Timeline), 0)
+					fr.Pill(size)
+					for i := range fr.List.Cmds {
+						if c := &fr.List.Cmds[i]; c.Center != c.Center || c.Rect != c.Rect || c.Radius != c.Radius {
+							t.Fatalf("a shape has Center %+v, Rect %+v and Radius %v, want no NaN", c.Center, c.Rect, c.Radius)
+						}
 					}
-				}
+				})
 			}
 		}
 	}
@@ -203,8 +212,9 @@ func TestEachCauseOfAViolationGetsOneRedMark(t *testing.T) {
 	without := diamonds(scenetest.Take(&f.View, 1440, 900, scene.Options{}, nil))
 	for _, cause := range []scene.Thing{scene.ThingServer(2), scene.ThingClient(1), scene.ThingCell(2, 19), scene.ThingMessage(f.View.InFlight[0].ID), scene.ThingMessage(f.View.Lost[0].ID)} {
 		p := scenetest.Take(&f.View, 1440, 900, scene.Options{Causes: []scene.Thing{cause}}, nil)
-		if n, words := diamonds(p)-without, p.Tree.Find(cause.ID()).Value; n != 1 || !strings.HasSuffix(words, "a cause of the violation") {
-			t.Errorf("as a cause, %s has %d red marks and says %q, want 1 mark and the suffix 'a cause of the violation'", cause.ID(), n, words)
+		expect.Equal(t, "red marks added by the cause "+cause.ID(), diamonds(p)-without, 1)
+		if words := p.Tree.Find(cause.ID()).Value; !strings.HasSuffix(words, "a cause of the violation") {
+			t.Errorf("%s is described as %q, want the suffix 'a cause of the violation'", cause.ID(), words)
 		}
 	}
 }

@@ -5,18 +5,21 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/scene"
 )
 
+type topics struct{ AboutProgress, AboutSessions bool }
+
 // topicsOf returns the results of AboutProgress and AboutSessions for a scenario file.
-func topicsOf(t *testing.T, text string) [2]bool {
+func topicsOf(t *testing.T, text string) topics {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(text), "topics.txt")
 	if err != nil {
 		t.Fatalf("parsing the scenario that begins %.100q: %v", text, err)
 	}
-	return [2]bool{scene.AboutProgress(sc), scene.AboutSessions(sc)}
+	return topics{scene.AboutProgress(sc), scene.AboutSessions(sc)}
 }
 
 func TestOnlyNotesAndQuestionsEnableTheProgressAndSessionColumns(t *testing.T) {
@@ -29,17 +32,13 @@ func TestOnlyNotesAndQuestionsEnableTheProgressAndSessionColumns(t *testing.T) {
 		`at 1s put c1 x "` + both + `"`: false,
 		`at 1s note "Look." # ` + both:  false,
 	} {
-		if got := topicsOf(t, "servers 3\n"+line+"\n"); got != [2]bool{want, want} {
-			t.Errorf("with the line %q, AboutProgress and AboutSessions are %v, want both %v", line, got, want)
-		}
+		expect.Equal(t, "the topics of the line `"+line+"`", topicsOf(t, "servers 3\n"+line+"\n"), topics{want, want})
 	}
 }
 
 func TestCommentsDoNotChangeTheColumnsOfAnyScenario(t *testing.T) {
 	for _, file := range scenarios.All() {
 		commented := file.Text + "\n  # matchIndex and the session table\n"
-		if got, want := topicsOf(t, commented), topicsOf(t, file.Text); got != want {
-			t.Errorf("%s: with a comment added, AboutProgress and AboutSessions are %v, want %v", file.Name, got, want)
-		}
+		expect.Equal(t, "the topics of "+file.Name+" with a comment on matchIndex and sessions", topicsOf(t, commented), topicsOf(t, file.Text))
 	}
 }

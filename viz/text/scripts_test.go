@@ -23,7 +23,7 @@ func TestTextWithoutSpacesWrapsBetweenCharacters(t *testing.T) {
 			for _, line := range lines {
 				r := []rune(line)
 				if got := Width(draw.Sans, 12, line); got > w+epsilon {
-					t.Errorf("%q is %v wide, want at most %v", line, got, w)
+					t.Errorf("the wrapped line %q is %v points wide, want at most %v", line, got, w)
 				}
 				if unicode.IsMark(r[0]) || strings.ContainsRune("，。）", r[0]) {
 					t.Errorf("width %v: got the lines %q, want no break before %q", w, lines, r[0])
@@ -54,7 +54,10 @@ func TestAllLinesHaveTheDirectionOfTheirParagraph(t *testing.T) {
 func TestALongParagraphEndsInAnEllipsis(t *testing.T) {
 	var l draw.List
 	Paragraph(&l, draw.Rect{W: 100, H: 30}, strings.Repeat("领导者", 300), draw.Sans, 10, 0xff)
-	if len(l.Cmds) != 2 || !strings.HasSuffix(l.Cmds[1].Text, Ellipsis) {
-		t.Errorf("got the lines %+v, want two, with an ellipsis at the end", l.Cmds)
+	if len(l.Cmds) != 2 {
+		t.Fatalf("900 characters in a box of 100 x 30 points are drawn as %d lines, want 2", len(l.Cmds))
+	}
+	if last := l.Cmds[1].Text; !strings.HasSuffix(last, Ellipsis) {
+		t.Errorf("the last line is %q, want an ellipsis at its end", last)
 	}
 }

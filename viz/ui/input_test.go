@@ -14,7 +14,7 @@ func pt(x, y float32) draw.Point { return draw.Point{X: x, Y: y} }
 func expectFlags(t *testing.T, step string, in Input, want flags) {
 	t.Helper()
 	for name, value := range want {
-		expect.Equal(t, step+": "+name, reflect.ValueOf(in).FieldByName(name).Bool(), value)
+		expect.Equal(t, step+": Input."+name, reflect.ValueOf(in).FieldByName(name).Bool(), value)
 	}
 }
 
@@ -68,9 +68,8 @@ func TestRestingFingerOpensTheMenuAndDoesNotClick(t *testing.T) {
 			at = i
 		}
 	}
-	if menus != 1 || at != longPressTicks {
-		t.Errorf("a resting finger opens %d menus, the last after %d ticks; want one after %d", menus, at, longPressTicks)
-	}
+	expect.Equal(t, "menus opened by a finger that rests for 60 ticks", menus, 1)
+	expect.Equal(t, "the tick at which the last menu opens", at, longPressTicks)
 	expectFlags(t, "lifting the finger", tr.Step(Devices{}), flags{"Click": false, "Released": true})
 	tr = Tracker{}
 	for i := range 60 {
@@ -103,7 +102,7 @@ func TestSecondFingerCancelsAndIsIgnored(t *testing.T) {
 		expectFlags(t, "the first finger stays", in, flags{"Pressed": false, "Click": false, "Released": false})
 	}
 	tr.Step(Devices{})
-	expect.Equal(t, "a new finger: Pressed", tr.Step(Devices{Fingers: []Finger{one}}).Pressed, true)
+	expect.Equal(t, "a new finger after both have lifted: Pressed", tr.Step(Devices{Fingers: []Finger{one}}).Pressed, true)
 }
 
 func TestKeyPressedIgnoresModifiedAndRepeatedKeys(t *testing.T) {
@@ -136,13 +135,13 @@ func TestTabGoesFromPanelToPanel(t *testing.T) {
 	got := ""
 	for i, want := range []string{"a1", "b1", "loose", "a1"} {
 		if got = NextFocus(tree, got, FocusNext); got != want {
-			t.Fatalf("Tab number %d moves the focus to %q, want %q", i+1, got, want)
+			t.Fatalf("Tab number %d moves the focus to %q, want %q, the next panel's first control", i+1, got, want)
 		}
 	}
 	got = ""
 	for i, want := range []string{"loose", "b1", "a1", "loose"} {
 		if got = NextFocus(tree, got, FocusPrev); got != want {
-			t.Fatalf("Shift+Tab number %d moves the focus to %q, want %q", i+1, got, want)
+			t.Fatalf("Shift+Tab number %d moves the focus to %q, want %q, the previous panel's first control", i+1, got, want)
 		}
 	}
 	expect.Equal(t, "the focus after a node that is gone", NextFocus(tree, "gone", FocusNext), "a1")
@@ -162,7 +161,7 @@ func TestArrowsMoveWithinThePanel(t *testing.T) {
 		{"a1", FocusDown, "a3"}, {"a4", FocusUp, "a1"}, // past the disabled a2
 	} {
 		if got := NextFocus(tree, c.from, c.dir); got != c.want {
-			t.Errorf("the %s arrow moves the focus from %q to %q, want %q", arrows[c.dir], c.from, got, c.want)
+			t.Errorf("the %s arrow moves the focus from %q to %q, want %q (a panel has buttons 1 2 above 3 4; a2 is disabled)", arrows[c.dir], c.from, got, c.want)
 		}
 	}
 }
@@ -174,7 +173,7 @@ func TestMenuKeepsTheFocus(t *testing.T) {
 		{ID: "m/a", Label: "A"}, {ID: "m/b", Label: "B", Disabled: true}, {ID: "m/c", Label: "C"}}})
 	got := NextFocus(tree, "behind", FocusDown)
 	if got != "m/a" {
-		t.Fatalf("the menu opens with the focus on %q, want m/a", got)
+		t.Fatalf("the down arrow moves the focus from behind the menu to %q, want its first item, m/a", got)
 	}
 	if got = NextFocus(tree, got, FocusDown); got != "m/c" {
 		t.Errorf("the down arrow moves the focus from m/a to %q, want m/c, past the disabled item", got)

@@ -47,7 +47,7 @@ func TestNodesForScreenReadersAreNestedAndInReadingOrder(t *testing.T) {
 		"bar", "bar/heading", "heading/Faults", "fold/faults", "button/crash", "button/heal",
 		"transport", "transport/heading", "button/rewind", "button/play", "button/help",
 	}; !slices.Equal(order, want) {
-		t.Errorf("the reading order is %q, want %q", order, want)
+		t.Errorf("the reading order is\n%q\nwant\n%q", order, want)
 	}
 	for id, in := range map[string]string{
 		"button/play": "transport", "button/crash": "bar", "fold/faults": "heading/Faults", "tab/b": "tabs", "tabs": "views",
@@ -60,7 +60,7 @@ func TestNodesForScreenReadersAreNestedAndInReadingOrder(t *testing.T) {
 	expect.Equal(t, "a folded section's Expanded", nodes["fold/faults"].Expanded, "false")
 	expect.Equal(t, "a folded section's Selected", nodes["fold/faults"].Selected, false)
 	expect.Equal(t, "a log entry's role", nodes["cell/1/1"].Role, "cell")
-	expect.Equal(t, "a log entry's rectangle at scale 2", nodes["cell/1/1"].Rect, [4]float32{500, 800, 120, 60})
+	expect.Equal(t, "a log entry's x, y, width and height at scale 2", nodes["cell/1/1"].Rect, [4]float32{500, 800, 120, 60})
 	expect.Equal(t, "the level of a panel's heading", nodes["transport/heading"].Level, 2)
 	expect.Equal(t, "the label of a panel's heading", nodes["transport/heading"].Label, "Time")
 	expect.Equal(t, "the level of a section's heading", nodes["heading/Faults"].Level, 3)
@@ -119,8 +119,10 @@ func TestACanceledGestureDoesNotClick(t *testing.T) {
 	in = tr.Step(Devices{Fingers: finger, Interrupted: true})
 	expectFlags(t, "an interrupted finger", in, flags{"Click": false, "Cancelled": true})
 	for range 2 * longPressTicks {
-		if in := tr.Step(Devices{Fingers: finger}); in.Menu || in.Pressed {
-			t.Fatalf("the interrupted finger stays: Menu = %v, Pressed = %v, want neither", in.Menu, in.Pressed)
+		if in := tr.Step(Devices{Fingers: finger}); in.Menu {
+			t.Fatal("a finger that stays down after an interruption opens the menu, want it ignored")
+		} else if in.Pressed {
+			t.Fatal("a finger that stays down after an interruption presses again, want it ignored")
 		}
 	}
 	tr.Step(Devices{})
@@ -131,7 +133,7 @@ func TestTheWheelScrollsOnlyAlongItsMainAxis(t *testing.T) {
 	var tr Tracker
 	for wheel, want := range map[draw.Point]draw.Point{pt(2, -9): pt(0, -9), pt(-9, 2): pt(-9, 0), {}: {}} {
 		if got := tr.Step(Devices{Wheel: wheel}).Wheel; got != want {
-			t.Errorf("a wheel movement of %v scrolls by %v, want %v", wheel, got, want)
+			t.Errorf("a wheel movement of %+v scrolls by %+v, want %+v", wheel, got, want)
 		}
 	}
 }

@@ -56,12 +56,12 @@ func TestTextOfEveryWidgetIsReadableOnItsOwnBackground(t *testing.T) {
 			c.Begin(&l, new(Tree))
 			enter(c)
 			drawAll(c, keepID)
-			for _, ground := range []draw.Color{theme.Background, theme.Panel, theme.Raised} {
+			for surface, ground := range map[string]draw.Color{"Background": theme.Background, "Panel": theme.Panel, "Raised": theme.Raised} {
 				n := 0
 				textOn(&l, ground, func(cmd *draw.Cmd, on draw.Color) {
 					n++
 					if got := contrast(over(cmd.Fill, on), on); got < readable {
-						t.Errorf("%s theme, %s, background %08x: %q has a contrast of %.2f on %08x, want at least %.1f", theme.Name, state, uint32(ground), cmd.Text, got, uint32(on), readable)
+						t.Errorf("%s theme, %s, over Theme.%s: the text %q has a contrast of %.2f on #%08x, want at least %.1f", theme.Name, state, surface, cmd.Text, got, uint32(on), readable)
 					}
 				})
 				if n < 30 {
@@ -128,11 +128,11 @@ func TestEveryTermColourStandsOutFromTheBackground(t *testing.T) {
 
 func TestPaletteIsReadableOnEverySurface(t *testing.T) {
 	for _, theme := range []*Theme{&Dark, &Light} {
-		for _, on := range []draw.Color{theme.Background, theme.Panel, theme.Raised} {
+		for surface, on := range map[string]draw.Color{"Background": theme.Background, "Panel": theme.Panel, "Raised": theme.Raised} {
 			for name, col := range map[string]draw.Color{"text": theme.Text, "dim": theme.Dim, "accent": theme.Accent,
 				"ok": theme.OK, "danger": theme.Danger, "warning": theme.Warning} {
 				if got := contrast(col, on); got < readable {
-					t.Errorf("%s theme: the colour %q on %08x has the contrast %.2f, want at least %.1f", theme.Name, name, uint32(on), got, readable)
+					t.Errorf("%s theme: the colour %q on Theme.%s has the contrast %.2f, want at least %.1f", theme.Name, name, surface, got, readable)
 				}
 			}
 		}
@@ -147,10 +147,13 @@ func TestContrastFollowsTheWCAGFormula(t *testing.T) {
 	if got := contrast(draw.RGB(0x777777), draw.RGB(0xffffff)); got < 4.47 || got > 4.49 {
 		t.Errorf("the contrast of #777 on white = %.3f, want 4.48", got)
 	}
+}
+
+func TestATranslucentColourBlendsWithItsBackground(t *testing.T) {
 	mixed := over(draw.RGB(0xff0000).Fade(0.5), draw.RGB(0))
-	expect.Equal(t, "the alpha of half red on black", mixed&0xff, 0xff)
+	expect.Equal(t, "the alpha of half-transparent red on black", mixed&0xff, 0xff)
 	if red := mixed >> 24; red < 126 || red > 129 {
-		t.Errorf("the red of half red on black = %d, want 126 to 129", red)
+		t.Errorf("the red channel of half-transparent red on black = %d, want 126 to 129", red)
 	}
 }
 

@@ -11,7 +11,10 @@ func TestParseReadsOpenStepAndPresent(t *testing.T) {
 	if got, err := Parse(want.Encode()); err != nil || got != want {
 		t.Errorf("Parse(%q) = %+v, %v; want %+v", want.Encode(), got, err, want)
 	}
-	got, err := Parse("#open=figure-7&step=-1&present")
-	expect.Equal(t, "step=-1 is an error", err != nil, true)
-	expect.Equal(t, "the fields beside step=-1", got, Start{Open: "figure-7", Present: true})
+	const invalid = "#open=figure-7&step=-1&present"
+	got, err := Parse(invalid)
+	if err == nil {
+		t.Errorf("Parse(%q) succeeded, want an error for the negative step", invalid)
+	}
+	expect.Equal(t, "the valid fields of "+invalid, got, Start{Open: "figure-7", Present: true})
 }

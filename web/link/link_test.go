@@ -35,8 +35,10 @@ func TestParseAcceptsAPercentEncodedScenario(t *testing.T) {
 func TestDamagedAddressesAreReported(t *testing.T) {
 	whole := Start{Scenario: scenario0}.Encode()
 	for _, fragment := range []string{whole[:len(whole)-8], "s=%zz", "at=soon", "at=-1s", "at=" + strings.Repeat("x", 1e6)} {
-		if got, err := Parse(fragment); err == nil || len(err.Error()) > 200 {
-			t.Errorf("%.100q was read as %+v, %.300v, want an error of at most 200 bytes", fragment, got, err)
+		if got, err := Parse(fragment); err == nil {
+			t.Errorf("Parse(%.100q) = %+v, want an error", fragment, got)
+		} else if n := len(err.Error()); n > 200 {
+			t.Errorf("Parse(%.100q) gives an error of %d bytes, want at most 200: %.300v", fragment, n, err)
 		}
 	}
 }
@@ -46,17 +48,19 @@ func TestParseLimitsTheTimeTo24Hours(t *testing.T) {
 		t.Errorf("at=24h: got %v (error %v), want %v", got.At, err, MaxAt)
 	}
 	got, err := Parse("at=1000h")
-	expect.Contains(t, "at=1000h: error", fmt.Sprint(err), "24h")
-	expect.Equal(t, "at=1000h: At", got.At, 0)
+	expect.Contains(t, "the error of Parse(at=1000h)", fmt.Sprint(err), "24h")
+	expect.Equal(t, "the time from the refused at=1000h", got.At, 0)
 }
 
 func TestParseKeepsValidFieldsBesideAnInvalidOne(t *testing.T) {
 	for fragment, want := range map[string]Start{
 		"s=servers%203&at=abc": {Scenario: "servers 3"}, "s=%zz&at=1s": {At: time.Second}, "s=%zz&at=abc": {},
 	} {
-		if got, err := Parse(fragment); err == nil || got != want {
-			t.Errorf("Parse(%q) = %+v, %v; want %+v and an error", fragment, got, err, want)
+		got, err := Parse(fragment)
+		if err == nil {
+			t.Errorf("Parse(%q) succeeded, want an error for the invalid field", fragment)
 		}
+		expect.Equal(t, "the valid fields of "+fragment, got, want)
 	}
 }
 
@@ -64,16 +68,16 @@ func TestParseLimitsTheUnpackedSize(t *testing.T) {
 	var b bytes.Buffer
 	w, err := flate.NewWriter(&b, flate.BestCompression)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("creating the compressor: %v", err)
 	}
 	zeros := make([]byte, 1<<20)
 	for range 17 {
 		if _, err := w.Write(zeros); err != nil {
-			t.Fatal(err)
+			t.Fatalf("compressing the zeros: %v", err)
 		}
 	}
 	if err := w.Close(); err != nil {
-		t.Fatal(err)
+		t.Fatalf("closing the compressor: %v", err)
 	}
 	_, err = Parse("s=" + base64.RawURLEncoding.EncodeToString(b.Bytes()))
 	expect.Contains(t, "the error for 17 MiB of zeros", fmt.Sprint(err), "longer")
@@ -114,7 +118,7 @@ func TestMomentLinkRoundTripsAndDetectsTruncation(t *testing.T) {
 		}
 		for n := len("digest=0"); n < len(text); n++ {
 			if _, err := Parse(text[:n]); err == nil || !strings.Contains(err.Error(), "cut off") {
-				t.Fatalf("Parse(%q) gives the error %v, want one that says it is cut off", text[:n], err)
+				t.Fatalf("a link cut to %d of %d bytes gives the error %v, want \"cut off\" in it; the link: %q", n, len(text), err, text[:n])
 			}
 		}
 	}
@@ -125,7 +129,7 @@ func TestDenseFormatIsUnchanged(t *testing.T) {
 	got, err := Parse("s=.1I0AA.w5Z6YGGBHApQ5UZcAA")
 	expect.Equal(t, "error from parsing a stored dense link", err, nil)
 	expect.Equal(t, "the stored dense link's scenario", got.Scenario, "servers 5\nclients 5\nat 1.755s event 312 crash s2\n")
-	expect.Equal(t, "the dictionary's checksum", crc32.ChecksumIEEE([]byte(dictionary)), 0x682a9b18)
+	expect.Equal(t, "the CRC-32 of the dictionary, which published links depend on", crc32.ChecksumIEEE([]byte(dictionary)), 0x682a9b18)
 }
 
 func TestParseIgnoresFragmentsAddedByBrowsersAndOtherSites(t *testing.T) {

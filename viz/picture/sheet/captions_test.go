@@ -77,9 +77,9 @@ func TestACaptionSaysWhenAnOldEntryReachesAMajority(t *testing.T) {
 		var v cluster.View
 		s.View(&v)
 		if e := v.Server(3).Raft.Entry(2); e == nil || e.Term != 2 {
-			t.Errorf("at the caption (%v), S3's entry 2 is %+v, want one of term 2", v.Now, e)
+			t.Errorf("at the caption %q (%v), S3's entry 2 is %+v, want one of term 2", want, v.Now, e)
 		}
-		expect.Equal(t, "S4's entry 2 at the caption", v.Server(4).Raft.Entry(2), nil)
+		expect.Equal(t, "S4's entry 2 when the caption counts only 3 copies", v.Server(4).Raft.Entry(2), nil)
 	})
 	if told == 0 {
 		t.Errorf("no caption is %q, want it at least once in lesson 6", want)
@@ -91,7 +91,7 @@ func TestCaptionsReportEventsWithoutRevealingHiddenParts(t *testing.T) {
 		options      scene.Options
 		want, absent []string
 	}{
-		"all": {
+		"nothing hidden": {
 			want:   []string{"S1 wins term 1 once it has 2 of 3 votes.", "S1 committed C1's Put", "S2 has refused to vote for S3 in term 2: both logs", "S2 wins term 3", "S2 crashes"},
 			absent: []string{"author", "violat", "Press", "rule", "times out early"},
 		},
@@ -106,20 +106,22 @@ func TestCaptionsReportEventsWithoutRevealingHiddenParts(t *testing.T) {
 			absent:  []string{"wins", "term"},
 		},
 	} {
-		all := strings.Join(captionsOf(t, c.options), "\n")
-		rest := all
-		for _, want := range c.want {
-			var found bool
-			if _, rest, found = strings.Cut(rest, want); !found {
-				t.Errorf("%s: want %q in the captions, after the texts expected before it, got:\n%s", name, want, all)
-				break
+		t.Run(name, func(t *testing.T) {
+			all := strings.Join(captionsOf(t, c.options), "\n")
+			rest := all
+			for _, want := range c.want {
+				var found bool
+				if _, rest, found = strings.Cut(rest, want); !found {
+					t.Errorf("%q is missing or too early, want the captions %q in that order, got:\n%s", want, c.want, all)
+					break
+				}
 			}
-		}
-		for _, absent := range c.absent {
-			if strings.Contains(all, absent) {
-				t.Errorf("%v: want no %q in the captions:\n%v", name, absent, all)
+			for _, absent := range c.absent {
+				if strings.Contains(all, absent) {
+					t.Errorf("want no %q in the captions, got:\n%v", absent, all)
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -156,7 +158,7 @@ at 300ms note The end.
 	playWithCaptions(t, text, scene.Options{}, func(_ *cluster.Session, caption string) { all += caption + "\n" })
 	for caption, want := range map[string]bool{`asks to set x to "a"`: true, `asks to set x to "b"`: false, `has set x to "b"`: true} {
 		if got := strings.Contains(all, caption); got != want {
-			t.Errorf("after Puts of a and then b, some caption contains %q: got %v, want %v", caption, got, want)
+			t.Errorf("after Puts of a and then b, some caption contains %q: got %v, want %v; captions: %q", caption, got, want, slices.Compact(strings.Split(all, "\n")))
 		}
 	}
 }

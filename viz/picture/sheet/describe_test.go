@@ -32,6 +32,9 @@ func TestADescriptionHasTheFactsOfItsLesson(t *testing.T) {
 		if err := sheet.Walk(t.Context(), builtin.Code(), sc, func(m *sheet.Moment) { descriptions = append(descriptions, m.Description()) }); err != nil {
 			t.Fatalf("walking through the stops of %s: %v", c.lesson, err)
 		}
+		if len(descriptions) < c.step {
+			t.Fatalf("%s has %d stops, want at least %d", c.lesson, len(descriptions), c.step)
+		}
 		for _, want := range c.want {
 			if got := descriptions[c.step-1]; !strings.Contains(got, want) {
 				t.Errorf("stop %d of %s has the description %q, want %q in it", c.step, c.lesson, got, want)

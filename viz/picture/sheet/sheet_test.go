@@ -53,37 +53,39 @@ func pages(t *testing.T, text string) (front, back string) {
 
 func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 	for _, lesson := range scenarios.Library()[1:15] {
-		front, back := pages(t, lesson.Text)
-		front, back = html.UnescapeString(front), html.UnescapeString(back)
-		stops, err := lecture.Stops(code, parse(t, lesson.Text))
-		if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
-			t.Fatalf("%s: %d pictures for %d stops (error: %v), want one for each", lesson.Name, n, len(stops), err)
-		}
-		expect.Equal(t, lesson.Name+": the front has the task", strings.Contains(front, stops[len(stops)-1].Text), true)
-		expect.Equal(t, lesson.Name+": the front has the legend", strings.Contains(front, "solid cell: its server knows"), true)
-		for page := range strings.SplitSeq(front, "<section") {
-			if _, rest, _ := strings.Cut(page, `class="question`); strings.Count(rest, "<svg") > 1 {
-				t.Errorf("%s: a question's page has %d pictures from the question on, want at most its own", lesson.Name, strings.Count(rest, "<svg"))
+		t.Run(lesson.Name, func(t *testing.T) {
+			front, back := pages(t, lesson.Text)
+			front, back = html.UnescapeString(front), html.UnescapeString(back)
+			stops, err := lecture.Stops(code, parse(t, lesson.Text))
+			if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
+				t.Fatalf("the sheet has %d pictures for %d stops (error: %v), want one for each", n, len(stops), err)
 			}
-		}
-		secrets := append(lesson.Hints(), "✓")
-		for i, stop := range stops {
-			if stop.Ask == nil {
-				continue
+			expect.Equal(t, fmt.Sprintf("the task %q is on the front", stops[len(stops)-1].Text), strings.Contains(front, stops[len(stops)-1].Text), true)
+			expect.Equal(t, "the legend 'solid cell: its server knows' is on the front", strings.Contains(front, "solid cell: its server knows"), true)
+			for page := range strings.SplitSeq(front, "<section") {
+				if _, rest, _ := strings.Cut(page, `class="question`); strings.Count(rest, "<svg") > 1 {
+					t.Errorf("a question's page has %d pictures from the question on, want at most its own", strings.Count(rest, "<svg"))
+				}
 			}
-			if !strings.Contains(front, stop.Ask.Question) {
-				t.Errorf("%s: the front lacks %q, want every question there", lesson.Name, stop.Ask.Question)
+			secrets := append(lesson.Hints(), "✓")
+			for i, stop := range stops {
+				if stop.Ask == nil {
+					continue
+				}
+				if !strings.Contains(front, stop.Ask.Question) {
+					t.Errorf("the front lacks the question %q, want every question there", stop.Ask.Question)
+				}
+				secrets = append(secrets, stops[i+1].Text)
+				for _, c := range stop.Ask.Choices {
+					secrets = append(secrets, c.Reply)
+				}
 			}
-			secrets = append(secrets, stops[i+1].Text)
-			for _, c := range stop.Ask.Choices {
-				secrets = append(secrets, c.Reply)
+			for _, s := range secrets {
+				expect.Equal(t, fmt.Sprintf("the hint or answer %q is on the front", s), strings.Contains(front, s), false)
+				expect.Equal(t, fmt.Sprintf("the hint or answer %q is on the back", s), strings.Contains(back, s), true)
 			}
-		}
-		for _, s := range secrets {
-			expect.Equal(t, fmt.Sprintf("%v: %q is on the front", lesson.Name, s), strings.Contains(front, s), false)
-			expect.Equal(t, fmt.Sprintf("%v: %q is on the back", lesson.Name, s), strings.Contains(back, s), true)
-		}
-		expect.Equal(t, lesson.Name+": the front has the remark \"no majority\"", strings.Contains(front, ">no majority<"), false)
+			expect.Equal(t, "the front gives away an answer with the remark \"no majority\"", strings.Contains(front, ">no majority<"), false)
+		})
 	}
 }
 
@@ -91,8 +93,8 @@ func TestPicturesShowTheViewOfTheHeader(t *testing.T) {
 	const steps = "workload none\nclients 1\nat 1ms put c1 x a\nat 1s note Done\n"
 	plain, _ := pages(t, steps)
 	service, _ := pages(t, "# Title\n# view: service\n"+steps)
-	expect.Equal(t, "the default view shows sessions", strings.Contains(strings.ToLower(plain), "session"), false)
-	expect.Equal(t, "the service view shows sessions", strings.Contains(strings.ToLower(service), "session"), true)
+	expect.Equal(t, "without a view header, the sheet mentions sessions", strings.Contains(strings.ToLower(plain), "session"), false)
+	expect.Equal(t, "with '# view: service', the sheet mentions sessions", strings.Contains(strings.ToLower(service), "session"), true)
 }
 
 func TestEachStopShowsItsOwnFuture(t *testing.T) {
@@ -101,7 +103,7 @@ func TestEachStopShowsItsOwnFuture(t *testing.T) {
 	if !found {
 		t.Fatal("the front lacks future 2's note \"Two\", want the stops of both futures")
 	}
-	expect.Equal(t, "future 1 shows a crash", strings.Contains(one, "crashed"), false)
+	expect.Equal(t, "future 1 shows the crash that only future 2 has", strings.Contains(one, "crashed"), false)
 	expect.Equal(t, "future 2 shows S2's crash", strings.Contains(two, "S2: crashed"), true)
 }
 
@@ -114,7 +116,7 @@ func TestTextsAreEscapedAndFailuresShown(t *testing.T) {
 
 func TestNewFailsOnTooManyStopsOrAnInterrupt(t *testing.T) {
 	if _, err := sheet.New(t.Context(), code, parse(t, strings.Repeat("at 1ms note Again\n", 10_000))); err == nil || !strings.Contains(err.Error(), "10000 stops") {
-		t.Errorf("got the error %v, want one about 10000 stops", err)
+		t.Errorf("New with 10000 notes: got the error %v, want one about 10000 stops", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -144,7 +146,7 @@ func TestANoteFramesItsEntryAndAQuestionDoesNot(t *testing.T) {
 		`ask "Is entry 2 safe?" right "Yes" "So." | "No" "Why?"`: false,
 	} {
 		front, _ := pages(t, run+"at 200ms "+stop+"\n")
-		expect.Equal(t, stop+": the picture counts the copies", strings.Contains(front, ">on 2 of 3<"), counts)
+		expect.Equal(t, "at the stop `"+stop+"`, the picture says 'on 2 of 3'", strings.Contains(front, ">on 2 of 3<"), counts)
 	}
 }
 
@@ -168,7 +170,7 @@ at 1s note Break it.
 		}
 	}
 	for _, secret := range []string{"<li>Crash S2</li><li>Wait</li>", "Servers vote once."} {
-		expect.Equal(t, secret+" is on the front", strings.Contains(front, secret), false)
-		expect.Equal(t, secret+" is on the back", strings.Contains(back, secret), true)
+		expect.Equal(t, "the solution's '"+secret+"' is on the front", strings.Contains(front, secret), false)
+		expect.Equal(t, "the solution's '"+secret+"' is on the back", strings.Contains(back, secret), true)
 	}
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // The tests use only the embedded fonts. A missing glyph still has its place in the line.
-func TestLettersAreInVisualOrder(t *testing.T) {
+func TestLettersWithoutGlyphsAreOrderedVisuallyButNotMeasured(t *testing.T) {
 	f := fonts{fontMap: embedded()}
 	for line, want := range map[string]string{
 		"S1 אב 12 גד.":         ".דג 12 בא S1",
@@ -47,9 +47,12 @@ func TestALineStandsOnItsBaselineAndFillsItsWidth(t *testing.T) {
 		}
 	}
 	if box := image.Rect(0, -30, int(w*40), 0); !ink.In(box) {
-		t.Errorf("the pixels of HEH cover %v, want it within %v", ink, box)
+		t.Errorf("the pixels of HEH cover %v, want them within %v (the baseline is y = 0)", ink, box)
 	}
-	if ink.Dx() < int(w*40)-8 || ink.Dy() < 28 {
-		t.Errorf("the pixels of HEH span %v x %v, want at least %v x 28", ink.Dx(), ink.Dy(), int(w*40)-8)
+	if least := int(w*40) - 8; ink.Dx() < least {
+		t.Errorf("HEH at size 40 is %d pixels wide, want at least %d", ink.Dx(), least)
+	}
+	if ink.Dy() < 28 {
+		t.Errorf("HEH at size 40 is %d pixels high, want at least 28", ink.Dy())
 	}
 }

@@ -9,28 +9,35 @@ import (
 	"raftarium/viz/text"
 )
 
-func TestLongValuesShowTheirEndAndLongNamesBothEnds(t *testing.T) {
+func TestValueEndFitsAndKeepsTheEnd(t *testing.T) {
 	var cv canvas.Canvas
-	for _, c := range []struct{ value, want string }{
-		{"short", "short"},
-		{strings.Repeat("a", 200) + "öz", "öz"},
+	for _, c := range []struct{ name, value, want string }{
+		{`"short"`, "short", "short"},
+		{`200 a's + "öz"`, strings.Repeat("a", 200) + "öz", "öz"},
 	} {
 		got := cv.ValueEnd([]byte(c.value), draw.Sans, 60)
 		if !strings.HasSuffix(got, c.want) {
-			t.Errorf("ValueEnd(%q) = %q, want the suffix %q", c.value, got, c.want)
+			t.Errorf("ValueEnd(%s) = %q, want the suffix %q", c.name, got, c.want)
 		}
 		if w := cv.Width(got, draw.Sans, canvas.Small); w > 60 {
-			t.Errorf("ValueEnd(%q) = %q is %v wide, want at most 60", c.value, got, w)
+			t.Errorf("ValueEnd(%s) = %q is %v points wide, want at most 60", c.name, got, w)
 		}
 		if cut := got != c.value; cut != strings.HasPrefix(got, text.Ellipsis) {
-			t.Errorf("ValueEnd(%q) = %q, want a leading ellipsis exactly if it is shortened", c.value, got)
+			t.Errorf("ValueEnd(%s) = %q, want a leading ellipsis if and only if it is shortened", c.name, got)
 		}
 	}
+}
+
+func TestFitEndsKeepsBothEndsOfALongName(t *testing.T) {
+	var cv canvas.Canvas
 	got := cv.FitEnds("averylongname41", draw.Sans, canvas.Small, 60)
-	if !strings.HasSuffix(got, text.Ellipsis+"me41") || got[0] != 'a' {
-		t.Errorf("FitEnds(averylongname41) = %q, want the prefix a and the suffix …me41", got)
+	if !strings.HasPrefix(got, "a") {
+		t.Errorf("FitEnds(averylongname41) = %q, want the prefix \"a\"", got)
+	}
+	if want := text.Ellipsis + "me41"; !strings.HasSuffix(got, want) {
+		t.Errorf("FitEnds(averylongname41) = %q, want the suffix %q", got, want)
 	}
 	if w := cv.Width(got, draw.Sans, canvas.Small); w > 60 {
-		t.Errorf("FitEnds(averylongname41) = %q is %v wide, want at most 60", got, w)
+		t.Errorf("FitEnds(averylongname41) = %q is %v points wide, want at most 60", got, w)
 	}
 }

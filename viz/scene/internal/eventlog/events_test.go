@@ -24,7 +24,7 @@ func TestTheNewestNoteFitsASmallEventLog(t *testing.T) {
 		said := ""
 		for _, p := range scenetest.TextsOf(fr.List)[1:] {
 			if p.Rect.Y+p.Rect.H > high || p.Rect.X+p.Rect.W > 220 {
-				t.Errorf("%q is at %v, want it inside the event log of 220 x %v", p.Text, p.Rect, high)
+				t.Errorf("%q is at %+v, want it inside the event log of 220 x %v", p.Text, p.Rect, high)
 			}
 			said += p.Text + " "
 		}
@@ -33,7 +33,7 @@ func TestTheNewestNoteFitsASmallEventLog(t *testing.T) {
 		}
 		cut := strings.Contains(said, text.Ellipsis)
 		if !cut && !strings.Contains(said, "for term 3") {
-			t.Errorf("height %v: the event log says %q, want the whole newest note or an ellipsis", high, said)
+			t.Errorf("height %v: the event log says %q, want the whole newest note %q or an ellipsis", high, said, note.Text)
 		}
 		if !cut {
 			whole++
@@ -56,8 +56,9 @@ func TestTheEventLogEndsWithAFullPage(t *testing.T) {
 		t.Fatalf("NarrationEnd = %d for %d notes, want 1 to %d", end, len(notes), len(notes)-3)
 	}
 	want := fr.Narration(area, scenetest.EventLogLines(notes), end)
-	if want < 3 || want != len(notes)-end {
-		t.Errorf("the last page shows %d notes, and %d are left, want all of those, and at least 3", want, len(notes)-end)
+	expect.Equal(t, "notes on the last page, which should show all that remain", want, len(notes)-end)
+	if want < 3 {
+		t.Errorf("the last page shows %d notes, want at least 3", want)
 	}
 	if got := fr.Narration(area, scenetest.EventLogLines(notes), len(notes)+5); got != want {
 		t.Errorf("scrolled past the end, the event log shows %d notes, want the last page's %d", got, want)

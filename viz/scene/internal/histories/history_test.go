@@ -41,8 +41,10 @@ func TestHistoriesSayWhenTheCheckerGivesUp(t *testing.T) {
 	if get == nil {
 		t.Fatal("the Get has no node, want history/operation/17")
 	}
-	if strings.Contains(get.Value, "order") || strings.Contains(get.Value, "contradiction") {
-		t.Errorf("the Get says %q, want no claim of an order or a contradiction", get.Value)
+	for _, claim := range []string{"order", "contradiction"} {
+		if strings.Contains(get.Value, claim) {
+			t.Errorf("the Get is described as %q, want no %q, because the checker gave up", get.Value, claim)
+		}
 	}
 }
 
@@ -83,8 +85,11 @@ func TestALinearizableKeyIsGreenOnlyWithoutAViolation(t *testing.T) {
 	} {
 		f := historyOf(j, check.Violation{Property: property})
 		got := f.Tree.Find("history/finding").Label
-		if green := slices.ContainsFunc(f.List.Cmds, isGreen); green || !strings.HasPrefix(got, want) {
-			t.Errorf("with a violation of %q, the heading is %q (green: %v), want the prefix %q and no green", property, got, green, want)
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("with a violation of %q, the heading is %q, want the prefix %q", property, got, want)
+		}
+		if i := slices.IndexFunc(f.List.Cmds, isGreen); i >= 0 {
+			t.Errorf("with a violation of %q, the text %q is green, want no green", property, f.List.Cmds[i].Text)
 		}
 	}
 }

@@ -3,7 +3,6 @@ package inspector_test
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -30,23 +29,23 @@ func TestTheInspectorOfEachThingFitsItsPanel(t *testing.T) {
 		things = append(things, scene.ThingMessage(f.View.InFlight[i].ID))
 	}
 	for _, th := range things {
-		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: th}}
-		area := draw.Rect{X: 100, Y: 50, W: 316, H: 2000}
-		height := fr.Inspector(area, 0)
-		if height < 60 || height > area.H {
-			t.Errorf("the inspector of %q is %v high, want 60 to %v", th.ID(), height, area.H)
-		}
-		for _, p := range scenetest.TextsOf(fr.List) {
-			if m := text.Missing(p.Text); len(m) > 0 {
-				t.Errorf("%q: %q needs %q, want only glyphs that the embedded fonts have", th.ID(), p.Text, m)
+		t.Run("selected="+th.ID(), func(t *testing.T) {
+			fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: th}}
+			area := draw.Rect{X: 100, Y: 50, W: 316, H: 2000}
+			height := fr.Inspector(area, 0)
+			if height < 60 || height > area.H {
+				t.Errorf("the inspector is %v points high, want 60 to %v", height, area.H)
 			}
-			if !plane.Inside(p.Rect, area) {
-				t.Errorf("%q: %q is at %v, want it inside the panel %v", th.ID(), p.Text, p.Rect, area)
+			for _, p := range scenetest.TextsOf(fr.List) {
+				if m := text.Missing(p.Text); len(m) > 0 {
+					t.Errorf("the text %q needs %q, want only glyphs that the embedded fonts have", p.Text, m)
+				}
+				if !plane.Inside(p.Rect, area) {
+					t.Errorf("the text %q is at %+v, want it inside the panel %+v", p.Text, p.Rect, area)
+				}
 			}
-		}
-		if again := fr.Inspector(area, 40); again != height {
-			t.Errorf("%q: the height after scrolling is %v, want it to stay %v", th.ID(), again, height)
-		}
+			expect.Equal(t, "the height in points after scrolling", fr.Inspector(area, 40), height)
+		})
 	}
 }
 
@@ -70,7 +69,7 @@ func TestTheQuorumOfAnInspectedServerCountsVotersOnly(t *testing.T) {
 		want string
 	}{{1, "S1 S2 S3 S4 · 4 of 6"}, {7, "S1 S2 S3 S4 · 4 of 6"}} {
 		got := rowsOf(f, scene.ThingServer(c.id))["reaches"]
-		expect.Equal(t, fmt.Sprint("the row 'reaches' of ", c.id), got, c.want)
+		expect.Equal(t, fmt.Sprint("with S5 and S6 down, S7 a learner and S8 no member, the row 'reaches' of ", c.id), got, c.want)
 	}
 }
 
@@ -105,9 +104,11 @@ func TestTheInspectorEndsWithItsLastRow(t *testing.T) {
 		}
 		return out
 	}
-	if end, past := rows(1e6), rows(2e6); len(end) < 4 || strings.Join(end, "|") != strings.Join(past, "|") {
-		t.Errorf("at its end the inspector shows %q, and past it %q, want the same rows, and at least 4", end, past)
+	end := rows(1e6)
+	if len(end) < 4 {
+		t.Errorf("scrolled to its end, the inspector shows the rows %q, want at least 4", end)
 	}
+	expect.DeepEqual(t, "the rows after scrolling past the end", rows(2e6), end)
 }
 
 func TestTimesInTheInspectorAreLinks(t *testing.T) {
@@ -126,7 +127,7 @@ func TestTimesInTheInspectorAreLinks(t *testing.T) {
 		var got []canvas.Position
 		for _, n := range fr.Tree.Nodes {
 			if event, at, ok := fr.Scratch.Instant(n.ID); ok != (n.Role == ui.RoleButton) {
-				t.Errorf("the inspector of %q: %q is a %s; link: %v, want all links and nothing else to be buttons", thing.ID(), n.Label, n.Role, ok)
+				t.Errorf("the inspector of %q: %q has the role %s (links to a time: %v), want a button if and only if it links", thing.ID(), n.Label, n.Role, ok)
 			} else if ok {
 				got = append(got, canvas.Position{Event: event, At: at})
 			}

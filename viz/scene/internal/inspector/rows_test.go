@@ -30,7 +30,7 @@ func rowsOf(f *scenetest.Cluster, of scene.Thing) map[string]string {
 func TestASelectedCellShowsItsServer(t *testing.T) {
 	f := scenetest.PartitionView()
 	if got, want := rowsOf(f, scene.ThingCell(2, 19)), rowsOf(f, scene.ThingServer(2)); !maps.Equal(got, want) {
-		t.Errorf("a cell of S2 has the rows %v, want those of S2: %v", got, want)
+		t.Errorf("a cell of S2 has the rows\n%q\nwant S2's rows\n%q", got, want)
 	}
 }
 
@@ -72,8 +72,10 @@ func TestReadsWithoutTheLogAreExplained(t *testing.T) {
 	f.View.Reads, leader.Raft.Reads, leader.KV.Reading = kv.ReadsByLog, 0, nil
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: scene.ThingServer(2)}}
 	fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
-	if got := scenetest.JoinedText(fr.List); strings.Contains(got, "lease") || strings.Contains(got, "GETS") {
-		t.Errorf("with reads through the log, the leader's inspector says %q, want no lease and no pending Gets", got)
+	for _, word := range []string{"lease", "GETS"} {
+		if got := scenetest.JoinedText(fr.List); strings.Contains(got, word) {
+			t.Errorf("with reads through the log, want no %q in the leader's inspector, got:\n%s", word, got)
+		}
 	}
 }
 

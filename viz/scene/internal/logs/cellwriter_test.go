@@ -12,20 +12,22 @@ import (
 
 func TestShortRowsShowATermOnceBeforeItsLetters(t *testing.T) {
 	for _, width := range []float32{360, 390, 430} {
-		fr := divergedLogs().Frame(scene.Options{Narrow: true})
-		fr.Logs(draw.Rect{W: width, H: 150}, scene.LogScroll{Follow: true})
-		var row []string
-		for i := 7; i <= 11; i++ {
-			cell := fr.Tree.Find(fmt.Sprint("cell/1/", i)).Rect
-			for _, c := range fr.List.Cmds {
-				if c.Op == draw.OpText && cell.Contains(c.Center) {
-					row = append(row, c.Text)
+		t.Run(fmt.Sprint("width ", width), func(t *testing.T) {
+			fr := divergedLogs().Frame(scene.Options{Narrow: true})
+			fr.Logs(draw.Rect{W: width, H: 150}, scene.LogScroll{Follow: true})
+			var row []string
+			for i := 7; i <= 11; i++ {
+				cell := fr.Tree.Find(fmt.Sprint("cell/1/", i)).Rect
+				for _, c := range fr.List.Cmds {
+					if c.Op == draw.OpText && cell.Contains(c.Center) {
+						row = append(row, c.Text)
+					}
 				}
 			}
-		}
-		if got, want := strings.Join(row, " "), "3 · I J G H"; got != want {
-			t.Errorf("at a width of %v, S1's cells 7 to 11 read %q, want %q", width, got, want)
-		}
+			if got, want := strings.Join(row, " "), "3 · I J G H"; got != want {
+				t.Errorf("S1's cells 7 to 11 read %q, want %q (the term, a no-op and four letters)", got, want)
+			}
+		})
 	}
 }
 
@@ -44,7 +46,7 @@ func checkDashes(t *testing.T, name string, list *draw.List) {
 		case c.Op == draw.OpText && inside.Contains(c.Center) && !patch.Contains(c.Center):
 			r := scenetest.TextsOf(&draw.List{Cmds: list.Cmds[i : i+1]})[0].Rect
 			if r.X < inside.X || r.X+r.W > inside.X+inside.W {
-				t.Fatalf("%s: %q at %v touches its cell's dashes, want it within %v", name, c.Text, r, inside)
+				t.Fatalf("%s: %q at %+v touches its cell's dashes, want it within %+v", name, c.Text, r, inside)
 			}
 		}
 	}
@@ -60,7 +62,7 @@ func TestOnAPhoneNoTextTouchesTheDashesOfItsCell(t *testing.T) {
 				f.Log(1, scenetest.Log(spec), 0)
 
 				for _, area := range []draw.Rect{{W: 320, H: 125}, {W: 390, H: 148}, {W: 358, H: 200}, {W: 390, H: 300}} {
-					name := fmt.Sprintf("%q in %v", spec, area)
+					name := fmt.Sprintf("the log %q (term:command) in %+v", spec, area)
 					fr := f.Frame(scene.Options{Narrow: true, Whole: true})
 					fr.Logs(area, scene.LogScroll{Follow: true})
 					checkDashes(t, name, fr.List)
@@ -82,9 +84,11 @@ func TestAllCellsOfATableUseTheSameTermFormat(t *testing.T) {
 					spelled++
 				}
 			}
-			mayBeSpelled := grid.CellHeight >= 32 && spelled == min(int(grid.Columns), 5)
-			if spelled > 0 && !mayBeSpelled {
-				t.Errorf("%v x %v: got the row %q, want the word \"term\" below every command or nowhere", width, height, textsInRow(fr, 1))
+			if spelled > 0 && grid.CellHeight < 32 {
+				t.Errorf("%v x %v: cells %v points high spell out \"term\", want that only from 32 points on", width, height, grid.CellHeight)
+			}
+			if all := min(int(grid.Columns), 5); spelled > 0 && spelled != all {
+				t.Errorf("%v x %v: %d cells of the row %q spell out \"term\", want all %d or none", width, height, spelled, textsInRow(fr, 1), all)
 			}
 			tablesByForm[spelled > 0]++
 		}

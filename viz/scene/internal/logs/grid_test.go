@@ -25,15 +25,17 @@ func TestLogGridFollowsAndScrolls(t *testing.T) {
 	expect.Equal(t, "following: entry 1 is shown", fr.Tree.Find("cell/2/1") != nil, false)
 	fr.Tree.Reset()
 	g = fr.Logs(area, scene.LogScroll{First: 2})
-	expect.Equal(t, "scrolled by two: entry 3 is shown", fr.Tree.Find("cell/2/3") != nil, true)
 	expect.Equal(t, "scrolled by two: entry 2 is shown", fr.Tree.Find("cell/2/2") != nil, false)
-	expect.Equal(t, "scrolled by two: First", g.First, 2)
+	expect.Equal(t, "scrolled by two: LogGrid.First", g.First, 2)
 	n := fr.Tree.Find("cell/2/3")
+	if n == nil {
+		t.Fatal("scrolled by two: entry 3 is hidden, want it in the first column")
+	}
 	if n.Rect.X != g.Cells.X {
-		t.Errorf("scrolled by two: the first cell begins at %v, want %v", n.Rect.X, g.Cells.X)
+		t.Errorf("scrolled by two: the first cell begins at x = %v, want the grid's left edge, %v", n.Rect.X, g.Cells.X)
 	}
 	g = fr.Logs(area, scene.LogScroll{First: 1e6})
-	expect.Equal(t, "scrolled past the end: First", g.First, g.MaxFirst())
+	expect.Equal(t, "scrolled past the end: LogGrid.First", g.First, g.MaxFirst())
 }
 
 func TestLogCostDoesNotGrowWithTheLog(t *testing.T) {
@@ -67,12 +69,12 @@ func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
 			}
 		}
 		if len(said) < 5 || len(bars) < 2 {
-			t.Fatalf("%v wide: %d cell texts and %d commit bars, want at least 5 and 2", w, len(said), len(bars))
+			t.Fatalf("%v points wide: %d cell texts and %d commit bars, want at least 5 and 2", w, len(said), len(bars))
 		}
 		for _, s := range said {
 			for _, b := range bars {
 				if !s.Intersect(b).Empty() {
-					t.Errorf("%v wide: the text at %v overlaps the commit bar at %v, want them apart", w, s, b)
+					t.Errorf("%v points wide: the text at %+v overlaps the commit bar at %+v, want them apart", w, s, b)
 				}
 			}
 		}
@@ -93,11 +95,14 @@ func TestTheLeadersRowIsAlwaysShown(t *testing.T) {
 					seen[c.Text]++
 				}
 			}
-			if len(seen) != g.Rows || g.Rows >= 25 {
-				t.Fatalf("S%d leads, from row %d on: got the labels %v for %d rows, want one per row, and fewer than 25", leader, top, seen, g.Rows)
+			if g.Rows >= 25 {
+				t.Fatalf("S%d leads, from row %d on: %d rows fit, want fewer than 25, so that the test has hidden rows", leader, top, g.Rows)
+			}
+			if len(seen) != g.Rows {
+				t.Fatalf("S%d leads, from row %d on: got the label counts %v, want a different label for each of %d rows", leader, top, seen, g.Rows)
 			}
 			if seen[fmt.Sprint("S", leader)] != 1 {
-				t.Fatalf("from row %d on: got the labels %v, want the leader S%d once", top, seen, leader)
+				t.Fatalf("from row %d on: got the label counts %v, want the leader S%d once", top, seen, leader)
 			}
 		}
 	}

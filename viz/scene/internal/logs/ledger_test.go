@@ -43,8 +43,10 @@ func TestCommittedCellsStayCommittedAfterACrash(t *testing.T) {
 			"cell/2/18": false, // stored on two of five
 			"cell/4/15": false, // an entry of an old leader that was replaced
 		} {
-			if said := got[cell]; said == "" || strings.Contains(said, "not known to be committed") == committed {
-				t.Errorf("%s crashed: %s is described as %q, want a description with committed = %v", name, cell, said, committed)
+			if said := got[cell]; said == "" {
+				t.Errorf("%s crashed: %s (server/index) has no description, want one", name, cell)
+			} else if strings.Contains(said, "not known to be committed") == committed {
+				t.Errorf("%s crashed after index 17 was committed: %s (server/index) says %q, want committed = %v", name, cell, said, committed)
 			}
 		}
 	}
@@ -59,6 +61,6 @@ func TestAnEntryInThePlaceOfACommittedOneIsNotCommitted(t *testing.T) {
 	got := cells(f)
 	expect.Contains(t, "S5's no-op at the committed index 13", got["cell/5/13"], "not known to be committed")
 	if said := got["cell/3/13"]; said == "" || strings.Contains(said, "not known to be committed") {
-		t.Errorf("S3's entry 13 says %q, want it described as committed", said)
+		t.Errorf("S3's entry 13 says %q, want it described as committed, despite S5's conflicting entry", said)
 	}
 }

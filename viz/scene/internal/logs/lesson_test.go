@@ -54,14 +54,16 @@ func TestARefusalShowsItsComparison(t *testing.T) {
 	}
 	f.Server(3).Refusal = cluster.Refusal{From: 1, Term: 4, PrevIndex: 3, PrevTerm: 3, OwnTerm: 2}
 	expect.Contains(t, "the rows of S1 and S3 after S3's refusal", row(lesson, 1)+" "+row(lesson, 3), "Sent to S3 prevLogIndex 3, prevLogTerm 3", "Its entry 3 has term 2, not 3")
-	for _, o := range []scene.Options{{}, {Lesson: true, LogsFirst: true, Asking: true}, {Lesson: true, Narrow: true}} {
+	for name, o := range map[string]scene.Options{"outside a lesson": {}, "during a question": {Lesson: true, LogsFirst: true, Asking: true}, "on a phone": {Lesson: true, Narrow: true}} {
 		if got := row(o, 3); strings.Contains(got, "Refused") {
-			t.Errorf("with %+v, the row says %q, want no refusal", o, got)
+			t.Errorf("%s, S3's row says %q, want no 'Refused'", name, got)
 		}
 	}
 	f.Server(2).Refusal = cluster.Refusal{From: 1, Term: 4, PrevIndex: 10, PrevTerm: 3}
-	if got := row(lesson, 1) + " " + row(lesson, 2); strings.Contains(got, "Sent") || !strings.Contains(got, "It has no entry 10") {
-		t.Errorf("with two refusals, the rows say %q, want 'It has no entry 10' and no 'Sent'", got)
+	got := row(lesson, 1) + " " + row(lesson, 2)
+	expect.Contains(t, "the rows of S1 and S2 after S2 has refused too", got, "It has no entry 10")
+	if strings.Contains(got, "Sent") {
+		t.Errorf("with two refusals, the rows of S1 and S2 say %q, want no 'Sent'", got)
 	}
 }
 
@@ -83,7 +85,7 @@ func TestARefusedVoteNamesTheOwnerOfTheLaterLog(t *testing.T) {
 		f.Server(2).Refusal = cluster.Refusal{From: 3, LastIndex: c.lastIndex, LastTerm: c.lastTerm, OwnLastIndex: 2, OwnLastTerm: 3}
 		fr, _ := logsOf(f, scene.Options{Lesson: true, LogsFirst: true}, laptopLogs)
 		if row := strings.Join(textsInRow(fr, 2), " "); !strings.Contains(row, "No vote for S3 "+c.want) {
-			t.Errorf("for a candidate whose log ends at index %d in term %d, S2's row says %q, want the reason %q", c.lastIndex, c.lastTerm, row, c.want)
+			t.Errorf("for a candidate whose log ends at index %d in term %d (rules off: %q), S2's row says %q, want the reason %q", c.lastIndex, c.lastTerm, c.without, row, c.want)
 		}
 	}
 }
@@ -107,8 +109,10 @@ func TestNextIndexIsATriangleBelowItsCell(t *testing.T) {
 		row := textsInRow(fr, 2)
 		expect.Equal(t, fmt.Sprint("a triangle is below nextIndex ", next), triangle, true)
 		expect.Equal(t, fmt.Sprint("a dot is below matchIndex 2, with nextIndex ", next), dot, true)
-		if !slices.Contains(row, "match 2") || !slices.Contains(row, fmt.Sprint("next ", next)) {
-			t.Errorf("S2's row has %q, want 'match 2' and 'next %d'", row, next)
+		for _, want := range []string{"match 2", fmt.Sprint("next ", next)} {
+			if !slices.Contains(row, want) {
+				t.Errorf("S2's row has the texts %q, want %q among them", row, want)
+			}
 		}
 	}
 }
@@ -123,7 +127,7 @@ func TestANarrowCellKeepsTheFirstLetterOfItsValue(t *testing.T) {
 			fr.Logs(area, scene.LogScroll{})
 		}
 		if row := textsInRow(fr, 1); !slices.ContainsFunc(row, func(s string) bool { return strings.Contains(s, "Z") }) {
-			t.Errorf("in %v, the row has %q, want the Z of name=Zoe", area, row)
+			t.Errorf("in %+v, the row has %q, want the Z of name=Zoe", area, row)
 		}
 	}
 }
@@ -138,7 +142,7 @@ func TestExamColumnsHaveAPositiveWidthInAnyArea(t *testing.T) {
 			o := scene.Options{Type: scale, Answer: answer}
 			o.Subject.Index = 1
 			if _, grid := logsOf(f, o, draw.Rect{W: width, H: 300}); grid.Pitch <= 0 {
-				t.Errorf("at a width of %v and a scale of %v, the pitch is %v, want a positive one", width, scale, grid.Pitch)
+				t.Errorf("at a width of %v and a scale of %v, the column pitch is %v points, want a positive one", width, scale, grid.Pitch)
 			}
 		}
 	}

@@ -18,18 +18,21 @@ func TestCompactedEntriesAreDrawnAsOneBlock(t *testing.T) {
 	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
 	g := fr.Logs(draw.Rect{W: 1400, H: 213}, scene.LogScroll{})
 	if g.Last != 19 {
-		t.Errorf("the longest log ends at %d, want 19", g.Last)
+		t.Errorf("the longest log ends at index %d, want 19", g.Last)
 	}
 	block, cell := fr.Tree.Find("snapshot/2"), fr.Tree.Find("cell/2/9")
-	if block == nil || cell == nil {
-		t.Fatalf("S2 has the snapshot block %v and the entry 9 %v, want both", block, cell)
+	if block == nil {
+		t.Fatal("S2 has no snapshot block, want the node snapshot/2")
+	}
+	if cell == nil {
+		t.Fatal("S2's first entry after the snapshot is missing, want the node cell/2/9")
 	}
 	expect.Equal(t, "the node of S2's compacted entry 8", fr.Tree.Find("cell/2/8"), nil)
 	expect.Equal(t, "the block's description", block.Value, "replaces entries 1 to 8, 320 bytes")
 	expect.Equal(t, "the block's left edge", block.Rect.X, g.Cells.X)
-	expect.Equal(t, "the distance from that edge to entry 9", cell.Rect.X-block.Rect.X, 8*g.Pitch)
+	expect.Equal(t, "points from the block's left edge to entry 9 (8 columns)", cell.Rect.X-block.Rect.X, 8*g.Pitch)
 	if end := block.Rect.X + block.Rect.W; end > cell.Rect.X {
-		t.Errorf("the block ends at %v, want it before entry 9 at %v", end, cell.Rect.X)
+		t.Errorf("the block ends at x = %v, want it before entry 9 at x = %v", end, cell.Rect.X)
 	}
 	expect.Equal(t, "the block of S4, which has no snapshot yet", fr.Tree.Find("snapshot/4"), nil)
 	expect.Equal(t, "S4's entry 5 is shown", fr.Tree.Find("cell/4/5") != nil, true)
@@ -61,7 +64,7 @@ func TestACrashedServersCompactedEntriesAreNotDrawnAsMissing(t *testing.T) {
 	logs.Draw(&cv, &f.View, draw.Rect{W: 400, H: 100}, logs.In{Pair: logs.Pair{Last: 6, Shared: 5}})
 	for _, c := range cv.List.Cmds {
 		if c.Dash > 0 {
-			t.Errorf("got the dashed shape %+v, want none, because dashes suggest missing entries", c)
+			t.Errorf("got a dashed shape at %+v, want none, because dashes suggest missing entries", c.Rect)
 		}
 	}
 }

@@ -71,7 +71,7 @@ func TestCellsAreSolidUpToTheirServersCommitIndex(t *testing.T) {
 			cell := fr.Tree.Find(scene.ThingCell(s.ID, e.Index).ID())
 			solid := slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Rect == cell.Rect && c.Fill == ui.Dark.Term(e.Term) })
 			if solid != (s.Up && e.Index <= s.Raft.Commit) {
-				t.Errorf("%s with up = %v and commit index %d: the cell is drawn with solid = %v, want %v", cell.ID, s.Up, s.Raft.Commit, solid, !solid)
+				t.Errorf("entry %d of %v (up: %v, commit index %d) is drawn solid: got %v, want %v", e.Index, s.ID, s.Up, s.Raft.Commit, solid, !solid)
 			}
 		}
 	}
@@ -107,7 +107,7 @@ func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
 		for _, note := range []string{doomed, neverCommitted, conflicting} {
 			if got := textsInRow(fr, 3); strings.Contains(strings.Join(got, " "), note) != (note == c.want) {
-				t.Errorf("%s: S3's row has %q, want %q in it: %v", name, got, note, note == c.want)
+				t.Errorf("%s: S3's row %q has the note %q: got %v, want %v", name, got, note, note != c.want, note == c.want)
 			}
 		}
 	}
@@ -117,11 +117,13 @@ func TestAnOpenQuestionHidesConflictsAndClusterWideCommits(t *testing.T) {
 	fr, _ := logsOf(twoLeaders(), scene.Options{Asking: true}, laptopLogs)
 	for _, c := range fr.List.Cmds {
 		if c.Stroke == ui.Dark.Warning || c.Fill == ui.Dark.Warning {
-			t.Errorf("%+v has the warning colour, want no warning during a question", c)
+			t.Errorf("a shape has the warning colour, want no warning during a question: %+v", c)
 		}
 	}
-	if a, b := fr.Tree.Find("cell/5/7").Value, fr.Tree.Find("cell/3/7").Value; !strings.HasSuffix(a, "2, beyond this server's commit index") || !strings.HasSuffix(b, "1, beyond this server's commit index") {
-		t.Errorf("during a question, entry 7 of S5 and of S3 say %q and %q, want each to end with its term and 'beyond this server's commit index'", a, b)
+	for id, want := range map[string]string{"cell/5/7": "2, beyond this server's commit index", "cell/3/7": "1, beyond this server's commit index"} {
+		if got := fr.Tree.Find(id).Value; !strings.HasSuffix(got, want) {
+			t.Errorf("during a question, %s (server/index) says %q, want the suffix %q", id, got, want)
+		}
 	}
 }
 
@@ -137,15 +139,15 @@ func TestAnOpenQuestionMarksOnlyCommitsThatAServerKnowsOf(t *testing.T) {
 	}
 	f := twoLeaders()
 	all := ticks(f, false)
-	if got := ticks(f, true); got != all || all <= 2 {
-		t.Errorf("during a question, %d of %d indexes keep their commit check marks, want all (and more than 2), because a server knows of those commits", got, all)
+	if all <= 2 {
+		t.Fatalf("without a question, %d indexes are marked committed, want more than 2", all)
 	}
+	expect.Equal(t, "indexes marked committed during a question, when S1 knows of all commits", ticks(f, true), all)
 	for i := range f.View.Servers { // as after a restart
 		f.View.Servers[i].Raft.Commit = 2
 	}
-	if asked, answered := ticks(f, true), ticks(f, false); asked != 2 || answered != all {
-		t.Errorf("with every commit index at 2, there are %d commit check marks during the question and %d after it, want 2 and %d", asked, answered, all)
-	}
+	expect.Equal(t, "indexes marked committed during a question, with every commit index at 2", ticks(f, true), 2)
+	expect.Equal(t, "indexes marked committed after the question, with every commit index at 2", ticks(f, false), all)
 }
 
 func TestLettersFitAPhoneAndALaptop(t *testing.T) {
@@ -158,12 +160,12 @@ func TestLettersFitAPhoneAndALaptop(t *testing.T) {
 	}{{burst, phoneLogs, "DABCE"}, {twoLeaders(), laptopLogs, "DABCEGHIJ"}} {
 		fr, g := logsOf(c.f, scene.Options{}, c.area)
 		row := textsInRow(fr, 1)
-		expect.Equal(t, fmt.Sprint("the logs are scrolled in ", c.area), g.First > 0, false)
-		expect.Equal(t, fmt.Sprint("the number of rows in ", c.area), g.Rows, 5)
-		expect.Equal(t, fmt.Sprint("S1's commit index in ", c.area), row[1], fmt.Sprint(c.f.Server(1).Raft.Commit))
+		expect.Equal(t, fmt.Sprintf("the logs are scrolled in %+v", c.area), g.First > 0, false)
+		expect.Equal(t, fmt.Sprintf("the number of rows in %+v", c.area), g.Rows, 5)
+		expect.Equal(t, fmt.Sprintf("S1's commit index in %+v", c.area), row[1], fmt.Sprint(c.f.Server(1).Raft.Commit))
 		for _, letter := range strings.Split(c.letters, "") {
 			if !slices.Contains(row, letter) {
-				t.Fatalf("in %v, S1's row has %q, want %s in it", c.area, row, letter)
+				t.Fatalf("in %+v, S1's row has %q, want %s in it", c.area, row, letter)
 			}
 		}
 	}
@@ -205,10 +207,10 @@ func TestTheLegendHasOnlyTheMarksInUse(t *testing.T) {
 			f.Server(1).Durable--
 		}
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
-		said, name := scenetest.JoinedText(fr.List), fmt.Sprintf("with an entry missing from S1's disk = %v, ", hatched)
-		expect.Contains(t, name+"the texts", said, conflicting)
-		expect.Equal(t, name+"the legend says 'not on disk'", strings.Contains(said, "not on disk"), hatched)
-		expect.Equal(t, name+"the legend says 'duplicate'", strings.Contains(said, "duplicate"), false)
+		said, name := scenetest.JoinedText(fr.List), fmt.Sprintf(" (S1 has an unsaved entry: %v)", hatched)
+		expect.Contains(t, "the logs' texts"+name, said, conflicting)
+		expect.Equal(t, "the legend says 'not on disk'"+name, strings.Contains(said, "not on disk"), hatched)
+		expect.Equal(t, "the legend says 'duplicate'"+name, strings.Contains(said, "duplicate"), false)
 	}
 }
 
@@ -232,8 +234,11 @@ func TestLogsUnderLoadShowTheFollowersToo(t *testing.T) {
 	f.Log(1, all, 470)
 	f.Log(2, all[:460], 455)
 	fr, g := logsOf(f, scene.Options{}, laptopLogs)
-	if row := textsInRow(fr, 2); g.First >= 455 || !slices.Contains(row, "455") {
-		t.Errorf("the visible columns start after index %v and S2's row has %q, want S2's commit index 455 among the columns and in the row", g.First, row)
+	if g.First >= 455 {
+		t.Errorf("the visible columns start after index %v, want S2's commit index 455 among them", g.First)
+	}
+	if row := textsInRow(fr, 2); !slices.Contains(row, "455") {
+		t.Errorf("S2's row has the texts %q, want its commit index 455 among them", row)
 	}
 	if n := len(fr.List.Cmds); n > 200 {
 		t.Errorf("logs of 500 entries take %d drawing commands, want at most 200", n)
@@ -254,9 +259,9 @@ func TestFigure7FitsEveryArea(t *testing.T) {
 	f.Lead(1, 8)
 	for _, area := range []draw.Rect{laptopLogs, phoneLogs, {W: 360, H: 125}, {W: 510, H: 390}} {
 		fr, g := logsOf(f, scene.Options{Whole: true, Progress: true}, area)
-		expect.Equal(t, fmt.Sprint("the number of rows in ", area), g.Rows, 7)
-		expect.Equal(t, fmt.Sprint("S7's first entry is shown in ", area), fr.Tree.Find("cell/7/1") != nil, true)
-		expect.Equal(t, fmt.Sprint("S7's last entry is shown in ", area), fr.Tree.Find("cell/7/12") != nil, true)
+		expect.Equal(t, fmt.Sprintf("the number of rows in %+v", area), g.Rows, 7)
+		expect.Equal(t, fmt.Sprintf("S7's first entry is shown in %+v", area), fr.Tree.Find("cell/7/1") != nil, true)
+		expect.Equal(t, fmt.Sprintf("S7's last entry is shown in %+v", area), fr.Tree.Find("cell/7/12") != nil, true)
 	}
 }
 
@@ -270,9 +275,9 @@ func TestLogsAndServiceAreLegible(t *testing.T) {
 			for _, r := range []draw.Rect{laptopLogs, phoneLogs, {W: 510, H: 390}, {W: 340, H: 125}, {W: 1330, H: 480}, {W: 390, H: 440}} {
 				r.W, r.H = scaled(o, r.W), scaled(o, r.H)
 				fr, _ := logsOf(f, o, r)
-				checkLegible(t, fmt.Sprintf("logs of %s in %v, Whole = %v", name, r, o.Whole), fr, r)
+				checkLegible(t, fmt.Sprintf("logs of %s in %+v, Whole = %v", name, r, o.Whole), fr, r)
 				if fr.List.Reset(); r.H > scaled(o, 400) && fr.Service(r, 0) == 0 {
-					checkLegible(t, fmt.Sprintf("service of %s in %v, Whole = %v", name, r, o.Whole), fr, r)
+					checkLegible(t, fmt.Sprintf("service of %s in %+v, Whole = %v", name, r, o.Whole), fr, r)
 				}
 			}
 		}
@@ -283,13 +288,13 @@ func checkLegible(t *testing.T, name string, fr *scene.Frame, r draw.Rect) {
 	t.Helper()
 	for _, c := range fr.List.Cmds {
 		if c.Op == draw.OpText && c.Size < scaled(fr.Options, 12)-0.01 {
-			t.Errorf("%s: %q has size %v, want at least %v", name, c.Text, c.Size, scaled(fr.Options, 12))
+			t.Errorf("%s: %q has font size %v, want at least %v", name, c.Text, c.Size, scaled(fr.Options, 12))
 		}
 	}
 	all := scenetest.TextsOf(fr.List)
 	for i, a := range all {
 		if !plane.Inside(a.Rect, r) {
-			t.Errorf("%s: %q is at %v, want it inside the area", name, a.Text, a.Rect)
+			t.Errorf("%s: %q is at %+v, want it inside the area", name, a.Text, a.Rect)
 		}
 		for _, b := range all[:i] {
 			if over := a.Rect.Intersect(b.Rect); over.W > 0.5 && over.H > 0.5 {
@@ -325,6 +330,6 @@ func TestTheLegendOfALiveRunStandsStillDuringACommit(t *testing.T) {
 		return fr.List.Cmds[i].Center
 	}
 	if before, after := placeOfLastItem(1), placeOfLastItem(2); before != after {
-		t.Errorf("the commit moves the legend's last item from %v to %v, want it to stay", before, after)
+		t.Errorf("the commit moves the legend's last item from %+v to %+v, want it to stay", before, after)
 	}
 }

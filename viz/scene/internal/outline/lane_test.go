@@ -38,7 +38,7 @@ func randomRun(t *testing.T, seed uint64) *script.Scenario {
 
 	sc, err := script.Parse(strings.NewReader(text.String()), "random")
 	if err != nil {
-		t.Fatalf("seed %d: parsing the generated scenario: %v", seed, err)
+		t.Fatalf("parsing the generated scenario: %v", err)
 	}
 	return sc
 }
@@ -56,7 +56,7 @@ func observedLanes(t *testing.T, sc *script.Scenario) []outline.Lane {
 	}
 	run, err := travel.Open(builtin.Code(), sc, travel.Options{Cluster: cluster.Options{Narrate: true}, Observe: observe})
 	if err != nil {
-		t.Fatalf("seed %d: opening the observed run: %v", sc.Config.Seed, err)
+		t.Fatalf("opening the observed run: %v", err)
 	}
 	for !run.Advance(netsim.Time(sc.Config.For), 1<<20) {
 	}
@@ -67,7 +67,7 @@ func observedLanes(t *testing.T, sc *script.Scenario) []outline.Lane {
 func realLanes(t *testing.T, sc *script.Scenario) map[raft.ID][]outline.Span {
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 	if err != nil {
-		t.Fatalf("seed %d: opening the reference run: %v", sc.Config.Seed, err)
+		t.Fatalf("opening the reference run: %v", err)
 	}
 	lanes := map[raft.ID][]outline.Span{}
 	var v cluster.View
@@ -90,27 +90,29 @@ func sameState(a, b outline.Span) bool { return a.Role == b.Role && a.Term == b.
 
 func TestLanesShowEveryStateThatLastedLongEnoughToBeSeen(t *testing.T) {
 	for seed := range uint64(slow.Count(2, 12)) {
-		sc := randomRun(t, seed)
-		end := netsim.Time(sc.Config.For)
-		lanes := observedLanes(t, sc)
-		truth := realLanes(t, sc)
-		if got := len(truth[1]); got <= outline.MaxSpans {
-			t.Fatalf("seed %d: S1 has %d states, want more than %d, to overflow its lane", seed, got, outline.MaxSpans)
-		}
-
-		for id, states := range truth {
-			// A lane that has never overflowed must show even the briefest state.
-			visible := netsim.Time(time.Nanosecond)
-			if len(states) > outline.MaxSpans {
-				visible = end/outline.LaneResolution + 1
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			sc := randomRun(t, seed)
+			end := netsim.Time(sc.Config.For)
+			lanes := observedLanes(t, sc)
+			truth := realLanes(t, sc)
+			if got := len(truth[1]); got <= outline.MaxSpans {
+				t.Fatalf("S1 has %d states, want more than %d, to overflow its lane", got, outline.MaxSpans)
 			}
-			all := outline.Lane{Spans: states}
-			for i, want := range states {
-				if to := all.End(i, end); to-want.From >= visible {
-					checkSpan(t, fmt.Sprintf("seed %d, S%d", seed, id), &lanes[id-1], want, to, end)
+
+			for id, states := range truth {
+				// A lane that has never overflowed must show even the briefest state.
+				visible := netsim.Time(time.Nanosecond)
+				if len(states) > outline.MaxSpans {
+					visible = end/outline.LaneResolution + 1
+				}
+				all := outline.Lane{Spans: states}
+				for i, want := range states {
+					if to := all.End(i, end); to-want.From >= visible {
+						checkSpan(t, fmt.Sprintf("S%d", id), &lanes[id-1], want, to, end)
+					}
 				}
 			}
-		}
+		})
 	}
 }
 
@@ -119,9 +121,9 @@ func checkSpan(t *testing.T, name string, lane *outline.Lane, want outline.Span,
 	t.Helper()
 	i := slices.Index(lane.Spans, want)
 	if i < 0 {
-		t.Fatalf("%s: the lane lacks %+v, which lasted until %v, want a span for every state of that length", name, want, to)
+		t.Fatalf("%s: the timeline's lane lacks the state %+v, which lasted until %v, want a span for every state of that length", name, want, to)
 	}
 	if got := lane.End(i, end); got != to {
-		t.Fatalf("%s: %+v ends at %v, want %v", name, want, got, to)
+		t.Fatalf("%s: the lane's span %+v ends at %v, want %v, as in the run", name, want, got, to)
 	}
 }

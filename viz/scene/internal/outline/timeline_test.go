@@ -42,13 +42,13 @@ func TestTheTimelineOfALongRunStaysSmall(t *testing.T) {
 	for i := range outline.Lanes(&tl) {
 		spans := outline.Lanes(&tl)[i].Spans
 		if len(spans) > outline.MaxSpans {
-			t.Errorf("S%d has %d spans, want at most %d", i+1, len(spans), outline.MaxSpans)
+			t.Errorf("S%d's lane has %d spans, want at most %d", i+1, len(spans), outline.MaxSpans)
 		}
 		for k := 1; k < len(spans); k++ {
 			if spans[k].From <= spans[k-1].From {
-				t.Fatalf("S%d: spans %d and %d are %+v, want increasing start times", i+1, k-1, k, spans[k-1:k+1])
+				t.Fatalf("S%d's span %d starts at %v, want it after the previous span's start, %v", i+1, k, spans[k].From, spans[k-1].From)
 			}
 		}
 	}
-	expect.Equal(t, "the number of terms", outline.Terms(&tl), 5000)
+	expect.Equal(t, "the number of terms after 5000 elections", outline.Terms(&tl), 5000)
 }

@@ -47,12 +47,14 @@ func TestWrongAndLaggingValuesAreMarked(t *testing.T) {
 			late++
 		}
 	}
-	expect.Equal(t, "values outlined as wrong", wrong, 1)
-	expect.Equal(t, "values dashed as lagging", late, 2)
+	expect.Equal(t, "values outlined as wrong (S3 has x=132 in place of 123)", wrong, 1)
+	expect.Equal(t, "values dashed as lagging (S2 is behind on x and y)", late, 2)
 	const want = "3 bytes, ends in 123, differs on 2 servers"
-	if n := fr.Tree.Find("key/x"); n == nil || n.Value != want {
-		t.Errorf("the node of x is %+v, want the value %q", n, want)
+	n := fr.Tree.Find("key/x")
+	if n == nil {
+		t.Fatal("the key x has no node, want key/x")
 	}
+	expect.Equal(t, "the description of the key x", n.Value, want)
 }
 
 func TestLongValuesKeepTheirEnd(t *testing.T) {
@@ -71,7 +73,7 @@ func TestLongValuesKeepTheirEnd(t *testing.T) {
 				found = true
 			}
 			if p.Rect.X+p.Rect.W > w {
-				t.Errorf("width %v: %q reaches %v, want it inside the panel", w, p.Text, p.Rect.X+p.Rect.W)
+				t.Errorf("width %v: %q reaches x = %v, want it inside the panel", w, p.Text, p.Rect.X+p.Rect.W)
 			}
 		}
 		if !found {

@@ -28,9 +28,11 @@ func TestAClientsCardStatesItsOperationsOutcome(t *testing.T) {
 			c.Completed, c.LastOp.Kind, c.Last.Value = 1, kv.Get, []byte("old")
 		},
 	} {
-		f := scenetest.EmptyView(3, 1)
-		change(f, f.Client(1))
-		expectText(t, f.Staged(scene.Options{}), want)
+		t.Run(want, func(t *testing.T) {
+			f := scenetest.EmptyView(3, 1)
+			change(f, f.Client(1))
+			expectText(t, f.Staged(scene.Options{}), want)
+		})
 	}
 }
 
@@ -62,7 +64,7 @@ func TestHoveringOverAClientHighlightsItsLetterInEveryMessage(t *testing.T) {
 		return n
 	}
 	fr := f.Staged(scene.Options{Hover: scene.ThingClient(1)})
-	expect.Equal(t, "drawn copies of C1's letter A", scenetest.Count(fr, "A"), 5)
+	expect.Equal(t, "drawn copies of C1's letter A (on its card and in 4 messages)", scenetest.Count(fr, "A"), 5)
 	expect.Equal(t, "drawn copies of C2's letter B", scenetest.Count(fr, "B"), 1)
 	expect.Equal(t, "highlights with the pointer on C1", rings(fr), 5)
 	expect.Equal(t, "highlights without the pointer", rings(f.Staged(scene.Options{})), 0)

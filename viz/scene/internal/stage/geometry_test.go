@@ -24,11 +24,14 @@ func TestFirstServerIsAtTheTopAndTheyGoClockwise(t *testing.T) {
 	p5, _ := g.ServerPos(5)
 	for i := 2; i <= 5; i++ {
 		if p, _ := g.ServerPos(raft.ID(i)); p.Y <= p1.Y {
-			t.Errorf("S%d is at %v, want it below S1 at %v", i, p, p1)
+			t.Errorf("S%d is at %+v, want it below S1 at %+v", i, p, p1)
 		}
 	}
-	if p2.X <= p1.X || p5.X >= p1.X {
-		t.Errorf("S5, S1 and S2 are at x = %v, %v and %v, want them from left to right", p5.X, p1.X, p2.X)
+	if p2.X <= p1.X {
+		t.Errorf("S2 is at x = %v, want it right of S1 at %v", p2.X, p1.X)
+	}
+	if p5.X >= p1.X {
+		t.Errorf("S5 is at x = %v, want it left of S1 at %v", p5.X, p1.X)
 	}
 	if _, ok := g.ServerPos(6); ok {
 		t.Error("ServerPos(6) finds a position, want none in a cluster of five")
@@ -42,7 +45,7 @@ func TestALassoEnclosesServers(t *testing.T) {
 	q, _ := g.ServerPos(3)
 	loop := []draw.Point{{X: p.X - 60, Y: p.Y - 60}, {X: q.X + 60, Y: q.Y - 60}, {X: q.X + 60, Y: q.Y + 60}, {X: p.X - 60, Y: p.Y + 60}}
 	if got := g.Enclosed(loop); !slices.Equal(got, []raft.ID{3, 4}) {
-		t.Errorf("the loop encloses %v, want S3 and S4", got)
+		t.Errorf("a loop around S3 and S4 encloses %v, want just those two", got)
 	}
 	if got := g.Enclosed(loop[:2]); len(got) > 0 {
 		t.Errorf("a line encloses %v, want no server", got)
@@ -70,11 +73,11 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 					f.Send("c1", a, random.IntN(101), &kv.Request{Command: kv.Command{Op: scenetest.AppendOp("x", "W")}})
 				}
 				fr := f.Frame(scene.Options{Narrow: area.W < 400, Labels: true, Live: true, Type: map[float32]float32{950: 1.4, 630: 1.6}[area.W]})
-				g, name := fr.Stage(area), fmt.Sprintf("sides %v, clients %v, area %v", sizes, clients, area)
+				g, name := fr.Stage(area), fmt.Sprintf("sides of %v servers, %d clients (%d shared), area %+v", sizes, clients[0], clients[1], area)
 				scenetest.CheckTexts(t, name, fr, area)
 				for i, p := range g.Servers() {
 					if disc := plane.SquareWithin(p.At, 2*g.Radius-1, area.Inset(-99)); !plane.Inside(disc, p.Island) {
-						t.Errorf("%s: %v is at %v, want it inside its island %v", name, p.Server, disc, p.Island)
+						t.Errorf("%s: %v is at %+v, want it inside its island %+v", name, p.Server, disc, p.Island)
 					}
 					for _, q := range g.Servers()[:i] {
 						if plane.Distance(p.At, q.At) < 2*g.Radius {
@@ -86,8 +89,14 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 					}
 				}
 				for _, c := range g.Clients() {
-					if offIsland := !c.Island.Empty() && !plane.Inside(c.Card, c.Island.Inset(-1)); !c.Card.Empty() && (g.Covers(c.Card) || offIsland) {
-						t.Errorf("%s: the card of %v is at %v, want it on its island %v and clear of all servers", name, c.Client, c.Card, c.Island)
+					if c.Card.Empty() {
+						continue
+					}
+					if g.Covers(c.Card) {
+						t.Errorf("%s: the card of %v at %+v covers a server, want it clear of all servers", name, c.Client, c.Card)
+					}
+					if !c.Island.Empty() && !plane.Inside(c.Card, c.Island.Inset(-1)) {
+						t.Errorf("%s: the card of %v is at %+v, want it on its island %+v", name, c.Client, c.Card, c.Island)
 					}
 				}
 			}
@@ -100,9 +109,9 @@ func TestFiveServersAreLargeOnALaptop(t *testing.T) {
 		for _, shared := range []int{0, 4, 5} {
 			for _, area := range []draw.Rect{scenetest.Laptop, {W: 660, H: 465}} {
 				fr := scenetest.Divided(5, shared, sizes...).Frame(scene.Options{})
-				name := fmt.Sprintf("sides %v with %d shared clients in %v", sizes, shared, area)
+				name := fmt.Sprintf("sides of %v servers with %d shared clients in %+v", sizes, shared, area)
 				if g := fr.Stage(area); g.Radius < 45 {
-					t.Errorf("%s: a server's radius is %v, want at least 45", name, g.Radius)
+					t.Errorf("%s: a server's radius is %v points, want at least 45", name, g.Radius)
 				}
 				expect.Equal(t, name+": the number of 'follower' labels", scenetest.Count(fr, "follower"), 5)
 				expect.Equal(t, name+": the number of 'term 1' labels", scenetest.Count(fr, "term 1"), 5)
@@ -116,21 +125,25 @@ func TestMessagesPassAroundServers(t *testing.T) {
 		g := scenetest.Arrange(&scenetest.Divided(5, 0, sizes...).View, scenetest.Laptop, scene.Options{})
 		for _, c := range g.Clients() {
 			for _, s := range g.Servers() {
-				_, length, at := g.Path(c.Endpoint, s.Endpoint)
-				if length == 0 {
-					t.Fatalf("sides %v: there is no path from %v to %v, want one", sizes, c.Client, s.Server)
-				}
-				for d := float32(0); d < length-2; d += 2 {
-					if c.Side == s.Side && !c.Island.Empty() && !c.Island.Contains(at(d)) {
-						t.Fatalf("sides %v: the path from %v to %v leaves their island at %v, want it inside %v", sizes, c.Client, s.Server, at(d), c.Island)
+				t.Run(fmt.Sprintf("sides of %v servers, %v to %v", sizes, c.Client, s.Server), func(t *testing.T) {
+					_, length, at := g.Path(c.Endpoint, s.Endpoint)
+					if length == 0 {
+						t.Fatal("there is no path, want one")
 					}
-					if p := at(d); g.Nearest(p) < g.Radius || !scenetest.Laptop.Contains(p) {
-						t.Fatalf("sides %v: the path from %v to %v passes %v, want it on the stage and outside all servers", sizes, c.Client, s.Server, p)
+					for d := float32(0); d < length-2; d += 2 {
+						if c.Side == s.Side && !c.Island.Empty() && !c.Island.Contains(at(d)) {
+							t.Fatalf("the path passes %+v, want it inside its endpoints' island %+v", at(d), c.Island)
+						}
+						if p := at(d); g.Nearest(p) < g.Radius {
+							t.Fatalf("at %+v, the path is %v points from a server's centre, want at least the radius %v", p, g.Nearest(p), g.Radius)
+						} else if !scenetest.Laptop.Contains(p) {
+							t.Fatalf("the path passes %+v, want it inside the stage %+v", p, scenetest.Laptop)
+						}
+						if step := plane.Distance(at(d), at(d+2)); step > 6 {
+							t.Fatalf("the path jumps by %v points at %+v, want at most 6", step, at(d))
+						}
 					}
-					if step := plane.Distance(at(d), at(d+2)); step > 6 {
-						t.Fatalf("sides %v: the path from %v to %v jumps by %v at %v, want at most 6", sizes, c.Client, s.Server, step, at(d))
-					}
-				}
+				})
 			}
 		}
 	}
@@ -145,7 +158,7 @@ func TestASliceCrossesLinks(t *testing.T) {
 	}
 	for _, none := range [][]draw.Point{nil, {{X: 300, Y: 300}}, {{X: 240, Y: 50}, {X: 250, Y: 60}}} {
 		if got := g.CrossedLinks(none); len(got) > 0 {
-			t.Errorf("the line %v crosses the links %v, want none", none, got)
+			t.Errorf("the line %+v crosses the links %v, want none", none, got)
 		}
 	}
 }

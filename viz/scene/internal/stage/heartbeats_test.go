@@ -22,7 +22,7 @@ func TestAMentionedHeartbeatLeavesACrossUntilTheNextOne(t *testing.T) {
 
 		hasCross := slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Op == draw.OpLine })
 		if hasCross != mentioned {
-			t.Errorf("with Focus.Heartbeats = %v, a lost heartbeat has a cross: got %v, want %v", mentioned, hasCross, mentioned)
+			t.Errorf("with Focus.Heartbeats = %v, a heartbeat lost 45 ms ago (interval 50 ms) has a cross: got %v, want %v", mentioned, hasCross, mentioned)
 		}
 	}
 }

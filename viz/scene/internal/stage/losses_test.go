@@ -1,6 +1,7 @@
 package stage_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -41,7 +42,7 @@ func TestACutLinkIsMarkedWithOnePerpendicularBar(t *testing.T) {
 		pts := fr.List.Points(c)
 		e := plane.Direction(pts[0], pts[len(pts)-1])
 		if across := e.X*d.X + e.Y*d.Y; across < -0.01 || across > 0.01 {
-			t.Errorf("the cut's mark runs along %v, want it at a right angle to the link's direction %v", pts, d)
+			t.Errorf("the cut's mark has the direction %+v, want it at a right angle to the link's %+v", e, d)
 		}
 		bars++
 	}
@@ -53,13 +54,18 @@ func TestACutLinkIsMarkedWithOnePerpendicularBar(t *testing.T) {
 func TestACrossIsNeverHalfBehindAServer(t *testing.T) {
 	for done := 0; done <= 100; done += 5 {
 		for _, to := range []string{"s1", "s3", "c1"} {
-			_, g, spots := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
-				f.Lose("s2", to, done, 10, "loss", &raft.AppendEntries{Term: 1})
+			t.Run(fmt.Sprintf("lost at %d%% of the way to %s", done, to), func(t *testing.T) {
+				_, g, spots := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
+					f.Lose("s2", to, done, 10, "loss", &raft.AppendEntries{Term: 1})
+				})
+				if len(spots) == 0 {
+					t.Fatal("the lost message isn't drawn, want a cross")
+				}
+				near := g.Nearest(spots[0].At)
+				if least := g.Radius + 6*g.Unit(); near < least {
+					t.Errorf("the cross is %v points from a server's centre, want at least %v", near, least)
+				}
 			})
-			near := g.Nearest(spots[0].At)
-			if least := g.Radius + 6*g.Unit(); near < least {
-				t.Errorf("lost at %d %% on its way to %s, the cross is %v from a server's centre, want at least %v", done, to, near, least)
-			}
 		}
 	}
 }
@@ -78,7 +84,7 @@ func TestOnlyTheLatestLossAtAPlaceIsShown(t *testing.T) {
 		ages = append(ages, int64(fr.View.Now-s.Message.LostAt)/int64(scenetest.Ms))
 	}
 	if !slices.Equal(ages, []int64{20, 30, 10}) {
-		t.Errorf("losses of %v ms ago are shown, want 20, 30 and 10", ages)
+		t.Errorf("losses of %v ms ago are shown, want [20 30 10], the latest at each of three places", ages)
 	}
 	first := fr.View.Lost[0].ID
 	fr, _, spots = lostStage(scenetest.Options(&ui.Dark, scene.ThingMessage(first)), func(f *scenetest.Cluster) {
@@ -102,7 +108,7 @@ func TestAtMostFourLossesAreLabelled(t *testing.T) {
 			if c.Op == draw.OpText && c.Text == "lost" {
 				words++
 				if alpha := c.Fill & 0xff; alpha > 140 { // a third of its time is left, as for its cross
-					t.Errorf("%d losses: the label of a loss 200 ms ago has the alpha %d, want at most 140", n, alpha)
+					t.Errorf("%d losses: the label of a loss 200 ms ago has the alpha %d, want it faded to at most 140", n, alpha)
 				}
 			}
 		}
@@ -119,16 +125,13 @@ func TestLabelsSideBySideCanBeToldApart(t *testing.T) {
 		for _, l := range mem.Labels() {
 			said[l] = true
 		}
-		var labels []draw.Rect
-		for _, a := range scenetest.TextsOf(&p.List) {
-			if said[a.Text] && plane.Inside(a.Rect, p.Areas["stage"]) && a.Clip == p.Areas["stage"] {
-				labels = append(labels, a.Rect)
-			}
-		}
-		for i, a := range labels {
-			for _, b := range labels[:i] {
-				if a.Y < b.Y+b.H && b.Y < a.Y+a.H && a.X < b.X+b.W+4 && b.X < a.X+a.W+4 {
-					t.Errorf("labels at %v and %v run together, want a gap of at least 4", a, b)
+		labels := slices.DeleteFunc(scenetest.TextsOf(&p.List), func(a scenetest.Placed) bool {
+			return !said[a.Text] || !plane.Inside(a.Rect, p.Areas["stage"]) || a.Clip != p.Areas["stage"]
+		})
+		for i, label := range labels {
+			for _, other := range labels[:i] {
+				if a, b := label.Rect, other.Rect; a.Y < b.Y+b.H && b.Y < a.Y+a.H && a.X < b.X+b.W+4 && b.X < a.X+a.W+4 {
+					t.Errorf("the labels %q at %+v and %q at %+v run together, want a gap of at least 4 points", label.Text, a, other.Text, b)
 				}
 			}
 		}

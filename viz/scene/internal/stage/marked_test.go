@@ -35,11 +35,11 @@ func TestTheArrowOfAMarkedMessageReachesItsReceiverAndAvoidsOtherServers(t *test
 		for id := raft.ID(1); id <= servers; id++ {
 			centre, _ := g.ServerPos(id)
 			if d := plane.Distance(arrow[len(arrow)-1], centre); id == receiver && d > 1.5*g.Radius {
-				t.Errorf("the arrow ends %v from %v, want it at its rim, within %v of its centre", d, id, 1.5*g.Radius)
+				t.Errorf("the arrow ends %v points from the centre of its receiver %v, want at most %v", d, id, 1.5*g.Radius)
 			}
 			for _, p := range arrow {
 				if plane.Distance(p, centre) < g.Radius {
-					t.Errorf("the arrow to %v passes through %v at %v, want it outside all servers", receiver, id, p)
+					t.Errorf("the arrow to %v passes through %v at %+v, want it outside all servers", receiver, id, p)
 				}
 			}
 		}

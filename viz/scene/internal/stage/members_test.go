@@ -19,8 +19,10 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 		"cell/4/3": "configuration of S1 S2 S4–S6 +S9, term 1, committed",
 		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not known to be committed",
 	} {
-		if n := p.Tree.Find(id); n == nil || n.Value != want {
-			t.Errorf("the node %s is %+v, want the value %q", id, n, want)
+		if n := p.Tree.Find(id); n == nil {
+			t.Errorf("no node %s, want one that says %q", id, want)
+		} else {
+			expect.Equal(t, "the description of "+id, n.Value, want)
 		}
 	}
 	said := map[string]bool{}

@@ -31,9 +31,11 @@ func TestEachSideOfAPartitionShowsItsVoterCount(t *testing.T) {
 			f.View.Config = raft.Config{Outgoing: []raft.ID{1, 2, 3}, Voters: []raft.ID{1, 2, 3, 4, 5}}
 		},
 	} {
-		f := scenetest.Split(5, []int{1, 3}, []int{2, 4, 5})
-		change(f)
-		expectText(t, f.Staged(scene.Options{}), want)
+		t.Run(want, func(t *testing.T) {
+			f := scenetest.Split(5, []int{1, 3}, []int{2, 4, 5})
+			change(f)
+			expectText(t, f.Staged(scene.Options{}), want)
+		})
 	}
 }
 
@@ -43,7 +45,7 @@ func TestClientsAreDrawnOnTheirSideOfAPartition(t *testing.T) {
 	expect.Equal(t, "the sides", fmt.Sprint(g.Sides()), "[[s3 s4 s5 c1 c3] [s1 s2 c2]]")
 	for id, want := range map[string]int{"client/1": 0, "client/2": 1, "client/4": -1, "server/1": 1} {
 		if got := g.SideAt(fr.Tree.Find(id).Rect.Center()); got != want {
-			t.Errorf("%s is on side %d, want %d", id, got, want)
+			t.Errorf("%s is on side %d, want %d (0 is the majority, 1 the minority, -1 neither)", id, got, want)
 		}
 	}
 	expectText(t, fr, "reach all sides") // explains the place of C4
@@ -60,7 +62,7 @@ func TestABridgeIsDrawnAsCutLinksWithoutSides(t *testing.T) {
 		}
 	}
 	expect.DeepEqual(t, "the sides with S3 as a bridge", g.Sides(), nil)
-	expect.Equal(t, "the number of red links", lines, 4)
+	expect.Equal(t, "the number of red links after cutting S1 and S2 from S4 and S5", lines, 4)
 }
 
 func TestAMessageToTheOtherSideEndsAtTheLine(t *testing.T) {
@@ -73,7 +75,7 @@ func TestAMessageToTheOtherSideEndsAtTheLine(t *testing.T) {
 	_, mem := drawStage(fr, scenetest.Laptop)
 	for _, spot := range mem.Spots() {
 		if !nearALine(partitionLines(fr), spot.At, 8) {
-			t.Errorf("the message from %v ends at %v, want it within 8 points of the partition's line %v", spot.Message.From, spot.At, partitionLines(fr))
+			t.Errorf("the message from %v ends at %+v, want it within 8 points of the partition's line %v", spot.Message.From, spot.At, partitionLines(fr))
 		}
 	}
 	if n := len(mem.Spots()); n != 4 {
@@ -92,12 +94,12 @@ func TestServersGlideSmoothlyToTheirSideOfAPartition(t *testing.T) {
 		fr := parted.Staged(scene.Options{Glide: &glide})
 		scenetest.CheckTexts(t, "gliding", fr, scenetest.Laptop)
 		if step := plane.Distance(last, place(fr)); step > plane.Distance(from, to)/10 {
-			t.Errorf("S1 moves by %v in one tick, want at most a tenth of the whole distance %v", step, plane.Distance(from, to))
+			t.Errorf("S1 moves by %v points in one tick, want at most a tenth of the whole distance %v", step, plane.Distance(from, to))
 		}
 		last = place(fr)
 	}
 	if last != to {
-		t.Errorf("after the glide, S1 is at %v, want its position in the partition, %v", last, to)
+		t.Errorf("after the glide, S1 is at %+v, want its position in the partition, %+v", last, to)
 	}
 	// The side of S1 becomes the larger one, and keeps its place.
 	if g := scenetest.Divided(0, 0, 3, 2).Frame(scene.Options{Glide: &glide}).Stage(scenetest.Laptop); g.Servers()[0].Side != 1 {
@@ -131,7 +133,7 @@ func TestAnIslandKeepsTheOrderOfItsServersFromLeftToRight(t *testing.T) {
 					for k, q := range islands {
 						wasLeft := ring[i].At.X < ring[k].At.X-1
 						if p.Side == q.Side && wasLeft && p.At.X > q.At.X+1 {
-							t.Errorf("%v | %v in %v: %v is right of %v, want it on the left, as in the ring", a, b, area, p.Server, q.Server)
+							t.Errorf("sides %v | %v in %+v: %v is right of %v, want it on the left, as in the ring", a, b, area, p.Server, q.Server)
 						}
 					}
 				}
@@ -173,7 +175,7 @@ func TestNoTextOfAPartitionTouchesTheCutOrACross(t *testing.T) {
 			eachSplit(5, func(a, b []int) {
 				fr := electionIn(random, a, b).Frame(scene.Options{Narrow: area == scenetest.OnPhone, Labels: true, Live: true})
 				_, mem := drawStage(fr, area)
-				scenetest.CheckMarks(t, fmt.Sprintf("sides %v | %v in %v", a, b, area), fr.List)
+				scenetest.CheckMarks(t, fmt.Sprintf("sides %v | %v in %+v", a, b, area), fr.List)
 
 				labels += scenetest.Count(fr, "vote? term 1")
 				for _, spot := range mem.Spots() {
@@ -190,8 +192,9 @@ func TestNoTextOfAPartitionTouchesTheCutOrACross(t *testing.T) {
 		}
 	}
 	// To leave things out must remain the exception. A cross has two lines.
-	if crosses != 2*losses || labels < losses/2 {
-		t.Errorf("got %d crosses and %d labels for %d losses, want a cross for each loss and at least half as many labels", crosses/2, labels, losses)
+	expect.Equal(t, fmt.Sprintf("red strokes for %d losses, two per cross", losses), crosses, 2*losses)
+	if labels < losses/2 {
+		t.Errorf("%d vote requests are labelled, want at least %d, half the number of losses", labels, losses/2)
 	}
 }
 
@@ -205,8 +208,12 @@ func TestAGlidingCardCoversNoPartOfAHeading(t *testing.T) {
 		g := fr.Stage(scenetest.OnPhone)
 		for _, text := range scenetest.TextsOf(fr.List) {
 			underCard := slices.ContainsFunc(g.Clients(), func(c stage.Place) bool { return plane.Overlap(c.Card, text.Rect) })
-			if strings.Contains(text.Text, " of 5") && (underCard || g.Covers(text.Rect)) {
-				t.Errorf("a gliding card or server covers the heading %q at %v, want it clear or hidden", text.Text, text.Rect)
+			isHeading := strings.Contains(text.Text, " of 5")
+			if isHeading && underCard {
+				t.Errorf("a gliding client card covers the heading %q at %+v, want it clear or hidden", text.Text, text.Rect)
+			}
+			if isHeading && g.Covers(text.Rect) {
+				t.Errorf("a gliding server covers the heading %q at %+v, want it clear or hidden", text.Text, text.Rect)
 			}
 		}
 	}

@@ -58,15 +58,17 @@ func TestTheLineEnclosesTheMinorityWhereServersKeepTheirPlaces(t *testing.T) {
 
 			for i, s := range g.Servers() {
 				if s.At != before[i].At {
-					t.Errorf("%s: %v has moved from %v to %v, want it to stay", name, s.Server, before[i].At, s.At)
+					t.Errorf("%s: the partition moved %v from %+v to %+v, want it to stay", name, s.Server, before[i].At, s.At)
 				}
 				got := slices.ContainsFunc(lines, func(line []draw.Point) bool { return plane.InPolygon(s.At, line) })
 				if want := slices.Contains(minority, int(s.Server)); got != want {
 					t.Errorf("%s: the partition line encloses %v: got %v, want %v", name, s.Server, got, want)
 				}
 			}
-			if at := mem.Spots()[0].At; !nearALine(lines, at, 2) {
-				t.Errorf("%s: the lost message ends at %v, want it on the partition line", name, at)
+			if len(mem.Spots()) == 0 {
+				t.Errorf("%s: the lost message isn't drawn, want it on the partition line", name)
+			} else if at := mem.Spots()[0].At; !nearALine(lines, at, 2) {
+				t.Errorf("%s: the lost message ends at %+v, want it within 2 points of the partition line", name, at)
 			}
 			said := strings.Join(scenetest.Written(fr), " ")
 			if want := fmt.Sprintf("Minority: %d of 5", len(minority)); !strings.Contains(said, want) {
@@ -86,7 +88,7 @@ func TestALeaderHasTheTagNoMajorityOnlyOutsideAPartition(t *testing.T) {
 			f.Lead(1, 1)
 			f.Server(1).Quorum = false
 			if got := scenetest.Wrote(f.Staged(o), "no majority"); got == partitioned {
-				t.Errorf("in turns: %v, partitioned: %v: S1 has the tag 'no majority': got %v, want %v", o.InTurns, partitioned, got, !partitioned)
+				t.Errorf("with InTurns = %v and partitioned = %v, a leader without a quorum has the tag 'no majority': got %v, want %v", o.InTurns, partitioned, got, !partitioned)
 			}
 		}
 	}
@@ -112,7 +114,7 @@ func TestNoMessageCoversAHeading(t *testing.T) {
 					}
 					passing++
 					if i > patch {
-						t.Errorf("in turns: %v, sides %v | %v: a message at %v covers the heading at %v, want it drawn behind the heading", o.InTurns, a, b, c.Center, heading)
+						t.Errorf("InTurns = %v, sides %v | %v: a message at %+v covers the heading at %+v, want it drawn behind the heading", o.InTurns, a, b, c.Center, heading)
 					}
 				}
 			}

@@ -44,10 +44,10 @@ func TestStandardScenesAreLegibleAndTheirServersCanBeClicked(t *testing.T) {
 		for _, area := range []draw.Rect{scenetest.Laptop, scenetest.Details, scenetest.OnPhone, scenetest.InLesson} {
 			f := s.View().Frame(scene.Options{Labels: true, Live: true, Narrow: area.W < 400})
 			g := f.Stage(area)
-			scenetest.CheckTexts(t, fmt.Sprint(s.Name, " in ", area), f, area)
+			scenetest.CheckTexts(t, fmt.Sprintf("%s in %+v", s.Name, area), f, area)
 			for _, p := range g.Servers() {
 				if n := f.Tree.At(p.At); len(g.Servers()) <= 9 && (n == nil || f.Scratch.Thing(n.ID) != scene.ThingServer(p.Server)) {
-					t.Errorf("%s in %v: a click on %v hits %v, want that server", s.Name, area, p.Server, n)
+					t.Errorf("%s in %+v: a click on %v hits %+v, want that server", s.Name, area, p.Server, n)
 				}
 			}
 		}
@@ -79,12 +79,14 @@ func TestThumbnailsStayInsideAndHaveNoText(t *testing.T) {
 				discs++
 			}
 			switch {
-			case c.Op == draw.OpText || c.Op == draw.OpClip:
-				t.Errorf("%s: got the command %+v, want no text and no clipping", s.Name, c)
+			case c.Op == draw.OpText:
+				t.Errorf("%s: the thumbnail says %q, want no text", s.Name, c.Text)
+			case c.Op == draw.OpClip:
+				t.Errorf("%s: the thumbnail clips to %+v, want no clipping", s.Name, c.Rect)
 			case c.Op == draw.OpRect && !plane.Inside(c.Rect, r):
-				t.Errorf("%s: got the rectangle %v, want it inside %v", s.Name, c.Rect, r)
+				t.Errorf("%s: got the rectangle %+v, want it inside %+v", s.Name, c.Rect, r)
 			case slices.ContainsFunc(l.Points(&c), func(p draw.Point) bool { return !r.Contains(p) }):
-				t.Errorf("%s: got the points %v, want them inside %v", s.Name, l.Points(&c), r)
+				t.Errorf("%s: got the points %+v, want them inside %+v", s.Name, l.Points(&c), r)
 			}
 		}
 		if discs < len(v.Servers) {
@@ -118,7 +120,7 @@ func TestOnlyALiveStageHasControls(t *testing.T) {
 	for _, live := range []bool{false, true} {
 		f := scenetest.PartitionView().Staged(scene.Options{Live: live})
 		expect.Equal(t, fmt.Sprint("S5 has a Restart button with Live = ", live), f.Tree.Find("restart/5") != nil, live)
-		expect.Equal(t, fmt.Sprint("the hint is shown with Live = ", live), scenetest.Wrote(f, "Drag a server or a client to the other side"), live)
+		expect.Equal(t, fmt.Sprint("the hint 'Drag a server…' is shown with Live = ", live), scenetest.Wrote(f, "Drag a server or a client to the other side"), live)
 	}
 }
 
@@ -148,10 +150,10 @@ func TestEachRoleHasItsOwnShape(t *testing.T) {
 	}
 	arcs := func(c *draw.Cmd) bool { return c.Op == draw.OpArc && c.Stroke == ui.Dark.Term(7) }
 	if n := count(2, arcs); n != 0 {
-		t.Errorf("the leader has %d election timers, want 0", n)
+		t.Errorf("the leader has %d election timer arcs, want 0", n)
 	}
 	if n := count(1, arcs); n != 1 {
-		t.Errorf("a follower has %d election timers, want 1", n)
+		t.Errorf("the follower S1 has %d election timer arcs, want 1", n)
 	}
 	if n := count(5, func(c *draw.Cmd) bool { return c.Dash > 0 && c.Stroke == ui.Dark.Down }); n != 1 {
 		t.Errorf("the crashed S5 has %d grey dashed rings, want 1", n)
@@ -168,38 +170,42 @@ func TestEachRoleHasItsOwnShape(t *testing.T) {
 func TestServersMessagesAndLinksAreEasyToHit(t *testing.T) {
 	scenetest.Each(t, func(t *testing.T, p *scenetest.Shot, f *scenetest.Cluster) {
 		for _, touch := range []bool{false, true} {
-			o := p.Frame.Options
-			o.Touch = touch
-			p := scenetest.Take(&f.View, p.W, p.H, o, new(scene.Scratch))
-			g, mem := drawStage(f.Frame(p.Frame.Options), p.Areas["stage"])
-			for _, n := range p.Tree.Nodes {
-				least := float32(24)
-				kind := p.Frame.Scratch.Thing(n.ID).Kind
-				if touch && kind != scene.Message {
-					least = 44
+			t.Run(fmt.Sprint("touch=", touch), func(t *testing.T) {
+				o := p.Frame.Options
+				o.Touch = touch
+				p := scenetest.Take(&f.View, p.W, p.H, o, new(scene.Scratch))
+				g, mem := drawStage(f.Frame(p.Frame.Options), p.Areas["stage"])
+				for _, n := range p.Tree.Nodes {
+					least := float32(24)
+					kind := p.Frame.Scratch.Thing(n.ID).Kind
+					if touch && kind != scene.Message {
+						least = 44
+					}
+					if (kind == scene.Message || kind == scene.Server || kind == scene.Link) && (n.Rect.W < least || n.Rect.H < least) {
+						t.Errorf("%s is only %v by %v points, want at least %v each way", n.ID, n.Rect.W, n.Rect.H, least)
+					}
 				}
-				if (kind == scene.Message || kind == scene.Server || kind == scene.Link) && (n.Rect.W < least || n.Rect.H < least) {
-					t.Errorf("touch %v: %s is only %v by %v, want at least %v each way", touch, n.ID, n.Rect.W, n.Rect.H, least)
+				for _, spot := range mem.Spots() {
+					m, at := spot.Message, spot.At
+					if g.Nearest(at) < g.Radius {
+						continue // it is behind a server
+					}
+					if n := p.Tree.At(at); n == nil || p.Frame.Scratch.Thing(n.ID).Kind != scene.Message {
+						t.Errorf("a click on message %d hits %+v, want a message", m.ID, n)
+					}
 				}
-			}
-			for _, spot := range mem.Spots() {
-				m, at := spot.Message, spot.At
-				if g.Nearest(at) < g.Radius {
-					continue // it is behind a server
+				if len(f.View.InFlight) > stage.MaxLettered {
+					return // a crowd has messages everywhere
 				}
-				if n := p.Tree.At(at); n == nil || p.Frame.Scratch.Thing(n.ID).Kind != scene.Message {
-					t.Errorf("touch %v: a click on message %d hits %+v, want a message", touch, m.ID, n)
+				for _, s := range f.View.Servers {
+					at, _ := g.ServerPos(s.ID)
+					if n := p.Tree.At(at); n == nil || p.Frame.Scratch.Thing(n.ID).Kind != scene.Server {
+						t.Errorf("a click on %v hits %+v, want a server", s.ID, n)
+					} else if want := scene.ThingServer(s.ID).ID(); len(f.View.Servers) < 10 && n.ID != want {
+						t.Errorf("a click on %v hits %s, want %s", s.ID, n.ID, want)
+					}
 				}
-			}
-			if len(f.View.InFlight) > stage.MaxLettered {
-				continue // a crowd has messages everywhere
-			}
-			for _, s := range f.View.Servers {
-				at, _ := g.ServerPos(s.ID)
-				if n := p.Tree.At(at); n == nil || p.Frame.Scratch.Thing(n.ID).Kind != scene.Server || len(f.View.Servers) < 10 && n.ID != scene.ThingServer(s.ID).ID() {
-					t.Errorf("touch %v: a click on %v hits %+v, want that server, or any server among ten or more", touch, s.ID, n)
-				}
-			}
+			})
 		}
 	})
 }

@@ -1,9 +1,11 @@
 package stage_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
@@ -22,8 +24,13 @@ func TestHighlightingASubjectMovesNoNodeAndCoversNoText(t *testing.T) {
 				o.Subject = scene.Subject{Server: 1, Operation: scene.ThingOperation(1, 1), Index: index, Copies: 2, Voters: len(f.View.Servers)}
 				marked := scenetest.Take(&f.View, w.W, w.H, o, new(scene.Scratch))
 				nodes := slices.DeleteFunc(slices.Clone(marked.Tree.Nodes), func(n ui.Node) bool { return n.ID == "logs/copies" })
-				if !slices.EqualFunc(nodes, plain.Tree.Nodes, func(a, b ui.Node) bool { return a.ID == b.ID && a.Rect == b.Rect }) {
-					t.Errorf("%s, %s: the subject at index %d moves nodes, want the same nodes and places as without it", s.Name, w.Name, index)
+				name := fmt.Sprintf("%s, %s, index %d highlighted", s.Name, w.Name, index)
+				expect.Equal(t, name+": the number of nodes besides the badge", len(nodes), len(plain.Tree.Nodes))
+				for i := range min(len(nodes), len(plain.Tree.Nodes)) {
+					if got, want := nodes[i], plain.Tree.Nodes[i]; got.ID != want.ID || got.Rect != want.Rect {
+						t.Errorf("%s: got %s at %+v, want %s at %+v, as without the highlight", name, got.ID, got.Rect, want.ID, want.Rect)
+						break
+					}
 				}
 				badge := marked.Tree.Find("logs/copies")
 				if badge == nil {
@@ -32,14 +39,14 @@ func TestHighlightingASubjectMovesNoNodeAndCoversNoText(t *testing.T) {
 				badges++
 				for _, p := range scenetest.TextsOf(&marked.List) {
 					if p.Text != badge.Value && !p.Rect.Intersect(badge.Rect).Empty() {
-						t.Errorf("%s, %s: the badge of index %d covers %q, want it clear of all texts", s.Name, w.Name, index, p.Text)
+						t.Errorf("%s: the badge %q covers %q, want it clear of all texts", name, badge.Value, p.Text)
 					}
 				}
 			}
 		}
 	}
 	if badges < len(scenetest.Standard)*len(scenetest.Windows) {
-		t.Errorf("only %d pictures have a badge, want at least %d", badges, len(scenetest.Standard)*len(scenetest.Windows))
+		t.Errorf("only %d pictures have a copy-count badge, want at least %d", badges, len(scenetest.Standard)*len(scenetest.Windows))
 	}
 }
 
@@ -66,7 +73,7 @@ func TestSelectionAndHoverOverrideTheSubjectsHighlight(t *testing.T) {
 		"a server and a letter":      {scene.Options{Subject: subject}, 2},
 		"another server is selected": {scene.Options{Subject: subject, Selected: scene.ThingServer(2)}, 2},
 		"the server is selected":     {scene.Options{Subject: subject, Selected: scene.ThingServer(3)}, 1},
-		"the pointer is on it":       {scene.Options{Subject: subject, Hover: scene.ThingServer(3)}, 1},
+		"the server is hovered":      {scene.Options{Subject: subject, Hover: scene.ThingServer(3)}, 1},
 		"another letter is selected": {scene.Options{Subject: subject, Selected: scene.ThingClient(2)}, 1},
 	} {
 		if got := accented(f.Staged(c.options)); got != c.marks {

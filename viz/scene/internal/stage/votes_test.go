@@ -19,9 +19,10 @@ func TestAJointCandidateCountsOldAndNewVotersByItsOwnConfiguration(t *testing.T)
 	s.Raft.Role, s.Raft.Votes = raft.Candidate, []raft.ID{1, 4, 5}
 	const want = "old 1/3, new 3/5"
 	f := v.Staged(scene.Options{})
-	for _, text := range []string{f.ServerWords(s), strings.Join(scenetest.Written(f), "|")} {
-		if !strings.Contains(text, want) || strings.Contains(text, "learner") {
-			t.Errorf("S4 is described as %q, want %q in it, and not 'learner'", text, want)
+	for what, text := range map[string]string{"S4's description": f.ServerWords(s), "the stage's texts": strings.Join(scenetest.Written(f), "|")} {
+		expect.Contains(t, what, text, want)
+		if strings.Contains(text, "learner") {
+			t.Errorf("%s: got %q, want no 'learner', because S4 is a voter in its own configuration", what, text)
 		}
 	}
 }
@@ -32,6 +33,6 @@ func TestVotersAreMarkedUntilTheLeaderCommits(t *testing.T) {
 	leader.Role, leader.Term, leader.Vote, voter.Term, voter.Vote, voter.Leader = raft.Leader, 2, 1, 2, 1, 1
 	for commit, want := range []int{1, 1, 0} {
 		v.Log(1, scenetest.Log("1:no-op 2:no-op 2:x=1"), commit)
-		expect.Equal(t, fmt.Sprint("tags 'voted for S1' at commit index ", commit), scenetest.Count(v.Staged(scene.Options{}), "voted for S1"), want)
+		expect.Equal(t, fmt.Sprint("tags 'voted for S1' at commit index ", commit, " (the leader's term starts at index 2)"), scenetest.Count(v.Staged(scene.Options{}), "voted for S1"), want)
 	}
 }

@@ -18,7 +18,7 @@ func TestParseThingReadsOnlyValidIDs(t *testing.T) {
 	}
 	for _, id := range []string{"", "server", "server/", "server/x", "server/99", "cell/3", "cell/3/x", "link/s1", "link/s1/q2", "button/crash", "client/-1", "message/1/2"} {
 		if got := scene.ParseThing(id); got != (scene.Thing{}) {
-			t.Errorf("ParseThing(%q) = %+v, want the zero Thing", id, got)
+			t.Errorf("ParseThing(%q) = %+v, want the zero Thing for an invalid ID", id, got)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package timeline_test
 
 import (
+	"fmt"
 	"reflect"
 	"strings"
 	"testing"
@@ -70,9 +71,8 @@ func TestALeadersLineEndsExactlyWhenItStopsLeading(t *testing.T) {
 			f.View.Now, f.View.Events = 800*scenetest.Ms, 80
 			tl.Observe(&f.View)
 			from, to := thickLine(f, tl, 800*scenetest.Ms)
-			if from != 300*scenetest.Ms || to != c.over {
-				t.Errorf("on the timeline, S2 leads from %v to %v, want 300ms to %v", from, to, c.over)
-			}
+			expect.Equal(t, "the start of S2's leadership on the timeline", from, 300*scenetest.Ms)
+			expect.Equal(t, "the end of S2's leadership on the timeline", to, c.over)
 		})
 	}
 }
@@ -113,13 +113,13 @@ func TestGoingBackInTimeLeavesTheTimelineUnchanged(t *testing.T) {
 		t.Errorf("after going back to 100ms, the leader's line goes from %v to %v, want 300ms to 500ms", from, to)
 	}
 	if _, again := runWithLeader(); !reflect.DeepEqual(tl, again) {
-		t.Errorf("after observing the past again, the timeline is %+v, want %+v", tl, again)
+		t.Errorf("after observing the past again, the timeline is\n%+v\nwant it unchanged:\n%+v", tl, again)
 	}
 
 	// Another future has the events up to its beginning.
 	other := tl.Until(10, 100*scenetest.Ms)
 	if from, to := thickLine(f, other, 100*scenetest.Ms); to != 0 {
-		t.Errorf("before its election the leader has a line from %v to %v, want none", from, to)
+		t.Errorf("in a future that forks before the election, the leader has a line from %v to %v, want none", from, to)
 	}
 	other.Add(cluster.Note{ID: 12, At: 120 * scenetest.Ms, Kind: cluster.NoteLeader, Server: 1, Term: 1})
 	if from, _ := thickLine(f, tl, 100*scenetest.Ms); from != 300*scenetest.Ms {
@@ -160,17 +160,20 @@ func TestAFuturesNameDoesNotCoverItsStrip(t *testing.T) {
 		f := &p.Frame
 		strip, area := f.Timeline(p.Areas["timeline"], &p.Outline, 0), draw.Rect{W: w, H: f.Options.FutureHeight()}
 		for tenths := range netsim.Time(10) {
-			p.List.Reset()
-			f.Future(area, &strip, &p.Outline, f.View.Now*tenths/10, name)
-			label := scenetest.TextsOf(&p.List)[0]
-			if label.Text != name || !plane.Inside(label.Rect, area) {
-				t.Errorf("width %v, fork at %d/10 of the run: the name is %q at %v, want %q inside %v", w, int(tenths), label.Text, label.Rect, name, area)
-			}
-			for _, c := range p.List.Cmds {
-				if c.Op == draw.OpRect && !c.Rect.Intersect(label.Rect).Empty() {
-					t.Errorf("width %v, fork at %d/10 of the run: the name at %v covers the strip at %v, want them apart", w, int(tenths), label.Rect, c.Rect)
+			t.Run(fmt.Sprintf("width %v, fork at %d%% of the run", w, 10*int(tenths)), func(t *testing.T) {
+				p.List.Reset()
+				f.Future(area, &strip, &p.Outline, f.View.Now*tenths/10, name)
+				label := scenetest.TextsOf(&p.List)[0]
+				expect.Equal(t, "the drawn name", label.Text, name)
+				if !plane.Inside(label.Rect, area) {
+					t.Errorf("the name is at %+v, want it inside %+v", label.Rect, area)
 				}
-			}
+				for _, c := range p.List.Cmds {
+					if c.Op == draw.OpRect && !c.Rect.Intersect(label.Rect).Empty() {
+						t.Errorf("the name at %+v covers the strip at %+v, want them apart", label.Rect, c.Rect)
+					}
+				}
+			})
 		}
 	}
 }
@@ -186,7 +189,10 @@ func TestALongNameOfAFutureStaysBesideItsStrip(t *testing.T) {
 	f.Future(draw.Rect{W: 1440, H: f.Options.FutureHeight()}, &strip, &p.Outline, from, name)
 
 	label := scenetest.TextsOf(&p.List)[0]
-	if end := label.Rect.X + label.Rect.W; end > strip.X(from) || !strings.HasSuffix(label.Text, "…") {
-		t.Errorf("%q ends at %v, want an ellipsis before the strip at %v", label.Text, end, strip.X(from))
+	if end := label.Rect.X + label.Rect.W; end > strip.X(from) {
+		t.Errorf("the name ends at x = %v, want it before the strip at x = %v", end, strip.X(from))
+	}
+	if !strings.HasSuffix(label.Text, "…") {
+		t.Errorf("the name is drawn as %q, want it shortened with an ellipsis", label.Text)
 	}
 }

@@ -12,7 +12,7 @@ func TestEachPropertyHasItsOwnAdvice(t *testing.T) {
 	for _, p := range check.Properties() {
 		advice := verdict.Advice(p)
 		if other, taken := owners[advice]; taken {
-			t.Errorf("%q and %q both get the advice %q, want one each", other, p, advice)
+			t.Errorf("%q and %q both get the advice %q, want different advice for each property", other, p, advice)
 		}
 		owners[advice] = p
 	}

@@ -3,10 +3,11 @@ package verdict
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 )
 
-func TestTheVerdictsSummaryNamesTheFailedProperty(t *testing.T) {
+func TestEachVerdictHasASummaryAndAStatus(t *testing.T) {
 	statusNames := map[status]string{passed: "passed", undecided: "undecided", failed: "failed"}
 	for _, c := range []struct {
 		v      check.Verdict
@@ -20,8 +21,10 @@ func TestTheVerdictsSummaryNamesTheFailedProperty(t *testing.T) {
 		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown, Judged: []check.Property{check.LogMatching}}, "no violation · 2 of 13", undecided},
 		{check.Verdict{Violations: []check.Violation{{Property: check.LogMatching}}}, "log matching violated", failed},
 	} {
-		if words, status := describeVerdict(&c.v); words != c.words || status != c.status {
-			t.Errorf("describeVerdict(%+v) = %q, %v, want %q, %v", c.v, words, statusNames[status], c.words, statusNames[c.status])
-		}
+		t.Run(c.words, func(t *testing.T) {
+			words, status := describeVerdict(&c.v)
+			expect.Equal(t, "the verdict's summary", words, c.words)
+			expect.Equal(t, "the verdict's status", statusNames[status], statusNames[c.status])
+		})
 	}
 }

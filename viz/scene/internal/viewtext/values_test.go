@@ -10,11 +10,11 @@ import (
 	"raftarium/viz/scene/internal/viewtext"
 )
 
-func TestLongValuesShowThatTheyAreCut(t *testing.T) {
+func TestOnlyLongValuesShowThatTheyAreCut(t *testing.T) {
 	op := scenetest.AppendOp("x", strings.Repeat("a", 40))
 	var w viewtext.Builder
-	expect.Equal(t, "ShortOp of an Append of 40 letters", w.Begin().ShortOp(&op).End(), "x+=…"+strings.Repeat("a", 12))
-	expect.Equal(t, "Op of an Append of 40 letters", w.Begin().Op(&op).End(), "append x …"+strings.Repeat("a", 24))
+	expect.Equal(t, "ShortOp of an Append of 40 letters (keeps the last 12)", w.Begin().ShortOp(&op).End(), "x+=…"+strings.Repeat("a", 12))
+	expect.Equal(t, "Op of an Append of 40 letters (keeps the last 24)", w.Begin().Op(&op).End(), "append x …"+strings.Repeat("a", 24))
 	op = kv.Op{Kind: kv.Put, Key: "y", Value: "short"}
 	expect.Equal(t, "ShortOp of a short Put", w.Begin().ShortOp(&op).End(), "y=short")
 }
