@@ -142,11 +142,11 @@ var electionClaims = []claim{
 		}},
 	{name: "ignored vote request", pattern: `S# (?:leads term #|recently heard from a leader, S#|may have heard from a leader recently), and ignores S#'s (pre-)?vote request`,
 		happened: func(p *player, m match) bool {
-			id, from := m.server(1), m.server(5)
+			id, from := m.server(1), m.server(4)
 			vote := delivered(p, from, id, func(*raft.RequestVote) bool { return true })
 			preVote := delivered(p, from, id, func(*raft.PreVote) bool { return true })
 			heard := m[3] == "" || delivered(p, m.server(3), id, func(*raft.AppendEntries) bool { return true }).ID != 0
-			return (m[4] == "" && p.isRecent(vote) || m[4] != "" && p.isRecent(preVote)) && heard && !slices.Contains(p.view.Without, "leader-stickiness")
+			return (m[5] == "" && p.isRecent(vote) || m[5] != "" && p.isRecent(preVote)) && heard && !slices.Contains(p.view.Without, "leader-stickiness")
 		},
 		holds: func(p *player, m match) bool { return m[2] == "" || p.leads(m.server(1), m.term(2)) }},
 }

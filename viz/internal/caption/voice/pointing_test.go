@@ -176,8 +176,8 @@ func (p *player) checkProposal(words string) {
 	step, ok := proposals[p.sentence.Next]
 	isNewFault := slices.Contains([]voice.Step{voice.Partition, voice.Crash, voice.LoseReply}, p.sentence.Next)
 	isPausedMember := func(s *cluster.ServerView) bool { return s.Up && s.Paused && s.Standing != cluster.Outside }
-	isRemovedCandidate := func(s *cluster.ServerView) bool {
-		return running(s) && s.Standing == cluster.Outside && s.Raft.Role == raft.Candidate
+	isRemovedCandidate := func(s cluster.ServerView) bool {
+		return running(&s) && s.Standing == cluster.Outside && s.Raft.Role == raft.Candidate
 	}
 	switch {
 	case ok && !step.helps(p):
@@ -192,7 +192,7 @@ func (p *player) checkProposal(words string) {
 		p.fail("the proposal resumes %v, want a paused server", p.sentence.Target)
 	case p.invite && isNewFault && p.count(isPausedMember) > 0:
 		p.fail("the caption proposes another fault while a server is paused, want no new fault")
-	case isNewFault && p.count(isRemovedCandidate) > 0:
+	case isNewFault && slices.ContainsFunc(p.view.Servers, isRemovedCandidate):
 		p.fail("the caption proposes another fault while a removed server campaigns, want no new fault")
 	case !ok || (!p.invite && p.sentence.Next != voice.TimeOut):
 		if words != "" {
