@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/raft"
 	"raftarium/raft/core"
 )
@@ -231,6 +232,9 @@ func TestMessagesAreNoLargerThanDocumented(t *testing.T) {
 			}
 		})
 	}
+	if subtests.Filtered() {
+		return
+	}
 	if full < 12 {
 		t.Errorf("all seeds together sent %d appends that were over half full, want at least 12 to exercise the limit", full)
 	}
@@ -319,6 +323,9 @@ func TestExampleLoadsTheSavedState(t *testing.T) {
 				}
 			}
 		})
+	}
+	if subtests.Filtered() {
+		return
 	}
 	if cuts < 5 {
 		t.Errorf("all seeds together truncated a log %d times, want at least 5 to exercise loading", cuts)

@@ -152,7 +152,7 @@ func init() {
 }
 
 // TestSnapshotsBreakNothingWhileAllRulesHold checks the same runs with all rules on. There must be
-// no violation, and snapshots must have been taken and sent.
+// no violation, and the final leader must have a snapshot.
 func TestSnapshotsBreakNothingWhileAllRulesHold(t *testing.T) {
 	slow.Test(t, "makes many random runs")
 	for name, by := range map[string]func(uint64) (script.Config, []script.Step){

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -138,7 +139,7 @@ func TestVotesForACandidateFollowFromTheCurrentLogs(t *testing.T) {
 			}
 		})
 	}
-	if 4*ballots < 25*allRuns {
+	if 4*ballots < 25*allRuns && !subtests.Filtered() {
 		t.Errorf("%d answers in %d runs name a candidate, want at least %d to check", ballots, allRuns, (25*allRuns+3)/4)
 	}
 }

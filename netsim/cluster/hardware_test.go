@@ -8,6 +8,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -47,6 +48,9 @@ func TestTornWriteKeepsOnlyWholeRecords(t *testing.T) {
 			}
 			expect.Contains(t, "narration", text(s, 0), want, "S1 crashes during a write")
 		})
+	}
+	if subtests.Filtered() {
+		return
 	}
 	for n := 1; n <= 4; n++ {
 		if got[n] == 0 {
@@ -146,7 +150,7 @@ func TestDiskAndClockFaultsAreSafeAndHeal(t *testing.T) {
 			})
 		}
 		for _, verb := range map[script.Fault][]string{script.FaultDisk: {"tear", "fill", "free", "disk"}, script.FaultClock: {"clock"}}[family] {
-			if verbs[verb] == 0 {
+			if verbs[verb] == 0 && !subtests.Filtered() {
 				t.Errorf("faults %s: want a %q action, got only %v", family, verb, verbs)
 			}
 		}

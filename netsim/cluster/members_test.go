@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
@@ -93,7 +94,7 @@ func TestTheJudgeAcceptsDemotionsDuringFaults(t *testing.T) {
 			demoted += strings.Count(onStage(s), "learner")
 		})
 	}
-	if demoted < seeds {
+	if demoted < seeds && !subtests.Filtered() {
 		t.Errorf("%d runs end with %d learners in all, want at least %[1]d to show that demotions happen", seeds, demoted)
 	}
 }

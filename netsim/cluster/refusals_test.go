@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -60,7 +61,7 @@ func TestRefusalInTheViewMatchesTheRequestAndTheLog(t *testing.T) {
 			}
 		})
 	}
-	if len(kinds) != 3 {
+	if len(kinds) != 3 && !subtests.Filtered() {
 		t.Errorf("the runs have only the refusals %v, want three kinds: of a vote, and of an AppendEntries with and without an entry at PrevIndex", kinds)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/raft"
 )
 
@@ -310,7 +311,7 @@ func TestAppendsToALaggingFollowerRespectTheByteLimit(t *testing.T) {
 			}
 		})
 	}
-	if appends == 0 {
+	if appends == 0 && !subtests.Filtered() {
 		t.Error("the leader sent the lagging s3 no append, want some to check")
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
@@ -47,6 +48,9 @@ func TestCorrectCodePassesLongRuns(t *testing.T) {
 				}
 			}
 		})
+	}
+	if subtests.Filtered() {
+		return
 	}
 	// The checkers must reach a verdict on the runs of a hunt.
 	if len(unknown) > seeds/10 {

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/internal/testutil/testdata/hunted"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -202,7 +203,7 @@ func TestAMinimisedHuntMarksOnlyItsOwnRule(t *testing.T) {
 			}
 		})
 	}
-	if marked == 0 {
+	if marked == 0 && !subtests.Filtered() {
 		t.Error("no hunt has a marked event, want some to check")
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lesson"
@@ -79,7 +80,7 @@ func TestStoriesAgreeWithTheRun(t *testing.T) {
 			}
 		})
 	}
-	if lost == 0 {
+	if lost == 0 && !subtests.Filtered() {
 		t.Error("no run lost an entry, want at least one, so that lost entries' stories are checked")
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim"
 )
 
@@ -127,7 +128,7 @@ func TestFutureNameListsOrCountsEachDifferingAction(t *testing.T) {
 			}
 		})
 	}
-	if most <= maxClauses {
+	if most <= maxClauses && !subtests.Filtered() {
 		t.Errorf("the random futures differ in at most %d actions, want more than %d, so that a name has to count some", most, maxClauses)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -75,7 +76,7 @@ func TestTheMessageThatArrivesFirstIsClearlyNearest(t *testing.T) {
 			}
 		})
 	}
-	if compared == 0 {
+	if compared == 0 && !subtests.Filtered() {
 		t.Error("no messages race to one server, want the requests for votes of chapter 2")
 	}
 }

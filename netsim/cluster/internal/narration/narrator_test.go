@@ -10,6 +10,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -148,6 +149,9 @@ at 4s cas c1 x old new
 				}
 			}
 		})
+	}
+	if subtests.Filtered() {
+		return
 	}
 	for says, pattern := range statements {
 		if !seen[says] && slow.On() {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/raft"
 )
 
@@ -129,7 +130,7 @@ func TestLogsOfARunAreNeverImpossible(t *testing.T) {
 			}
 		})
 	}
-	if decided < runs*99/100 {
+	if decided < runs*99/100 && !subtests.Filtered() {
 		t.Errorf("only %d of %d sets of logs are decided, want at least 99%%", decided, runs)
 	}
 }

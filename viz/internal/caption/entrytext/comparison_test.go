@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -285,6 +286,9 @@ func TestACardsComparisonAndAnswerAgreeWithTheTrace(t *testing.T) {
 		try("bug "+bug.Name, bug.Scenario)
 	}
 
+	if subtests.Filtered() {
+		return
+	}
 	t.Log(len(code.RuleNames()), "rules,", len(code.Bugs), "bugs:", seen)
 	wanted := []string{
 		"Vote < No", "Vote > Yes", "Vote == Yes", "Vote =< No", "Vote => Yes", "Vote ≠ No", "Vote < Yes", "Vote ≠ Yes",

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/travel"
@@ -96,6 +97,9 @@ func TestCardsRowsAndCaptionsAboutEntriesAreTrueInGeneratedRuns(t *testing.T) {
 				w.pass(200*time.Millisecond, 1)
 			}
 		})
+	}
+	if subtests.Filtered() {
+		return
 	}
 
 	for _, name := range slices.Sorted(maps.Keys(counts)) {

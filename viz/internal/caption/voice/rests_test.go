@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/caption/voice"
 )
@@ -99,6 +100,9 @@ func TestCaptionsAreTrueWithSeveralLeadersAndRetriedEntries(t *testing.T) {
 				p.playSteps("resume all; restart all; heal; 700ms")
 			}
 		})
+	}
+	if subtests.Filtered() {
+		return
 	}
 	for _, name := range []string{"moved clients", "win beside an old leader", "two leaders", "commit"} {
 		if used[name] == 0 {

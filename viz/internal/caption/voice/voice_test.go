@@ -10,6 +10,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/caption/voice"
 )
@@ -137,6 +138,9 @@ func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 				}
 			}
 		})
+	}
+	if subtests.Filtered() {
+		return
 	}
 	t.Logf("%d stalls, %d remedies, sentences by claim: %v", stalls, followed, used)
 	for _, c := range slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, snapshotClaims) {

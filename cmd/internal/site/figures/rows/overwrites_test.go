@@ -9,6 +9,7 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -76,7 +77,7 @@ func TestEachOverwrittenEntryIsDrawnOnceBelowItsColumn(t *testing.T) {
 			}
 		})
 	}
-	if checked < 80 {
+	if checked < 80 && !subtests.Filtered() {
 		t.Errorf("the runs have %d overwritten entries, want at least 80 to check", checked)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -41,7 +42,7 @@ func TestEachSentenceIsTrueOfItsRun(t *testing.T) {
 			return
 		}
 	}
-	if want := len(claims) / 2; len(used) < want {
+	if want := len(claims) / 2; len(used) < want && !subtests.Filtered() {
 		t.Errorf("the runs cover %d of the %d sentence patterns in claims_test.go, want at least %d", len(used), len(claims), want)
 	}
 }
