@@ -18,6 +18,7 @@ var commands = []kv.Command{
 	{Client: 1, Seq: 9, Op: kv.Op{Kind: kv.Get, Key: "x"}, Session: 200, Lowest: 8},
 	{Client: 1, Seq: 9, Op: kv.Op{Kind: kv.Get, Key: "x"}, Lowest: 1<<64 - 1},
 	{Client: 1, Seq: 300, Op: kv.Op{Kind: kv.CompareAndSwap, Key: "x", Old: "a", Value: "b"}},
+	{Client: 1, Seq: 300, Op: kv.Op{Kind: kv.Append, Key: "x", Value: "a"}}, // takes AppendTo's fast path
 	{Client: 128, Seq: 300, Op: kv.Op{Kind: kv.Append, Key: strings.Repeat("k", 200), Value: "\x00\xff"}},
 }
 
@@ -54,7 +55,7 @@ func TestDecodeNamesTheFieldThatIsWrong(t *testing.T) {
 		{"unknown kind in a session", "\x01\x01\x87\x01\x00\x00\x00", "kind"},
 		{"no session", "\x01\x01\x81", "session"},
 		{"no lowest number", "\x01\x01\x81\x07", "lowest"},
-		{"session flag with zero fields", "\x01\x01\x81\x00\x00\x00\x00", "left out"},
+		{"session flag although both of its fields are 0", "\x01\x01\x81\x00\x00\x00\x00", "left out"},
 		{"no key", "\x01\x01\x01", "key's length"},
 		{"short key", "\x01\x01\x01\x02x", "key is cut short"},
 		{"huge key", "\x01\x01\x01\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01x", "key is cut short"},

@@ -60,11 +60,11 @@ func twelve(t *testing.T, stated suite.Test) {
 	listed, _ := suite.Named(t.Name())
 	stated.Name, stated.What = t.Name(), listed.What
 	if fmt.Sprint(stated) != fmt.Sprint(listed) { // the text has the address of the scenario's function
-		stated.What = fmt.Sprintf("changed scenario, %d servers and %d clients", stated.Servers, stated.Clients)
 		// Other implementations get the twelve from suite.Tests, so the slow run needs both equal.
 		if slow.On() {
 			t.Errorf("%s differs from its scenario in suite.Tests:\n got %+v\nwant %+v", t.Name(), stated, listed)
 		}
+		stated.What = fmt.Sprintf("changed scenario, %d servers and %d clients", stated.Servers, stated.Clients)
 	}
 	judge(t, stated)
 }

@@ -53,7 +53,7 @@ func TestSecondEntryOfASwapGetsTheFirstResult(t *testing.T) {
 	})
 }
 
-func TestSnapshotKeepsTheResultsOfAWindow(t *testing.T) {
+func TestSnapshotKeepsTheResultsOfAClientsConcurrentSwaps(t *testing.T) {
 	for results := range 8 { // one bit for each of three operations
 		t.Run(fmt.Sprintf("swaps succeed=%v,%v,%v", results&1 != 0, results&2 != 0, results&4 != 0), func(t *testing.T) {
 			a, b := newSessionRig(t, 2), newSessionRig(t, 2)

@@ -14,10 +14,10 @@ func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
 		header, steps string
 		client        int
 	}{
-		"armed before the request": {"", "at 1s lose reply\nat 1s fire 3 x from Y", 1},
-		"of one client":            {"", "at 1s lose reply c3\nat 1s fire 3 x from Y", 3},
-		"in flight":                {"", "at 1s fire 3 x from Y\nat 1s when value x Y lose reply", 1},
-		"after a registration":     {"sessions 5\n", "at 1s lose reply\nat 1s fire 3 x from Y", 1},
+		"the first reply to a later request": {"", "at 1s lose reply\nat 1s fire 3 x from Y", 1},
+		"the reply to a named client":        {"", "at 1s lose reply c3\nat 1s fire 3 x from Y", 3},
+		"a reply that is already in flight":  {"", "at 1s fire 3 x from Y\nat 1s when value x Y lose reply", 1},
+		"after a registration":               {"sessions 5\n", "at 1s lose reply\nat 1s fire 3 x from Y", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := playAndCheck(t, fmt.Sprintf("%s%sat 0s timeout s1\n%s\nat 1.1s expect c%d waits\nat 2s expect value x YZAa", staged, c.header, c.steps, c.client))
@@ -32,7 +32,7 @@ func TestALostReplyIsAnsweredFromTheSessionTable(t *testing.T) {
 			}
 			expect.Equal(t, "event that repeated the write (0 for none)", l.Repeated, 0)
 			expect.Equal(t, "the client still waits", l.Waits, false)
-			expect.Equal(t, "another reply is to be lost", s.LosesReply(), false)
+			expect.Equal(t, "`lose reply` is still waiting for a reply to drop", s.LosesReply(), false)
 			for _, want := range []string{"S1's reply to C%d is lost", ", a follower, answers C%d from its session table"} {
 				expect.Contains(t, "narration", text(s, 0), fmt.Sprintf(want, c.client))
 			}
@@ -91,7 +91,7 @@ func TestAStoredFileWithLostRepliesKeepsItsMeaning(t *testing.T) {
 		t.Fatalf("reading the sample: %v", err)
 	}
 	s := playAndCheck(t, string(file))
-	expect.Equal(t, "format", s.Scenario().Format(), 4)
+	expect.Equal(t, "the scenario's format version", s.Scenario().Format(), 4)
 	expect.Equal(t, "replies from the session table", s.Stats().AnsweredFromSession, 2)
 }
 

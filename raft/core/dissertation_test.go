@@ -132,7 +132,7 @@ func TestRejoiningServerDoesNotDeposeTheLeader(t *testing.T) {
 }
 
 // Dissertation, section 4.2.3.
-func TestFollowerOfALiveLeaderIgnoresVoteRequests(t *testing.T) {
+func TestALiveLeaderAndItsFollowerIgnoreVoteRequests(t *testing.T) {
 	requests := []raft.Message{
 		&raft.RequestVote{Term: 9, LastIndex: 9, LastTerm: 9},
 		&raft.PreVote{Term: 9, LastIndex: 9, LastTerm: 9},
@@ -172,7 +172,7 @@ func TestEachLeaderMessageRenewsStickiness(t *testing.T) {
 			found = found || timer == want
 		}
 		if !found {
-			t.Errorf("after %+v, the timers are %+v, want %+v among them", m, n.out.Timers, want)
+			t.Errorf("after %+v, the timers are %+v, want the stickiness timer %+v among them", m, n.out.Timers, want)
 		}
 	}
 	b.give(n, 3, &raft.AppendEntries{Term: 0})
@@ -276,5 +276,5 @@ func TestLeaderWithAFullDiskStillSendsEntries(t *testing.T) {
 	b.propose(n, 1)
 	b.propose(n, 1)
 	b.step(n, &raft.Deliver{From: 2, Msg: &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2}, DiskFull: true})
-	expect.Equal(t, "Save that the append waits for (0 if none)", b.firstSend(n).After, 0)
+	expect.Equal(t, "the disk write that the AppendEntries waits for (0 if none)", b.firstSend(n).After, 0)
 }

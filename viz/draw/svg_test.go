@@ -84,7 +84,7 @@ func TestSVGHoldsEveryCommandInOrder(t *testing.T) {
 		}
 	}
 	expect.Contains(t, "the SVG's text", text, "a < b & \"c\" →\ufffd")
-	expect.Equal(t, "the number of the star's points", len(strings.Fields(attr(es[10], "points"))), 10)
+	expect.Equal(t, "the number of the star's vertices", len(strings.Fields(attr(es[10], "points"))), 10)
 }
 
 func TestSVGTextIsAsWideAsInTheEmbeddedFace(t *testing.T) {

@@ -61,7 +61,7 @@ func crowd(tb testing.TB) *shell.Shell {
 			return s
 		}
 	}
-	tb.Fatal("fewer than 300 messages are in flight after each of 400 rounds of timeouts, want at least 300")
+	tb.Fatal("setup: fewer than 300 messages are in flight after each of 400 rounds of timeouts, want at least 300")
 	return nil
 }
 

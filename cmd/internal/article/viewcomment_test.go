@@ -42,7 +42,7 @@ func TestProseAndValidViewCommentsGiveNoError(t *testing.T) {
 	}
 	for _, file := range files {
 		if _, err := RowWords(file); err != nil {
-			t.Errorf("RowWords(%q): got the error %v, want none", file.Name, err)
+			t.Errorf("the scenario named %q: got the error %v, want none", file.Name, err)
 		}
 	}
 }

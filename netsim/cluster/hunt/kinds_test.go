@@ -106,10 +106,10 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 	full := namedHunt()
 	featureless := namedHunt()
 	featureless.Features = nil // other subjects take some turns
-	allRuns := func() []string {
+	allRuns := func(t *testing.T) []string {
 		return slices.Concat(longRunsOf(full), shortRunsOf(t, full), longRunsOf(featureless), shortRunsOf(t, featureless))
 	}
-	want := allRuns()
+	want := allRuns(t)
 
 	for halves, place := range []string{"first", "in the middle", "last"} {
 		t.Run("inserted "+place, func(t *testing.T) {
@@ -119,7 +119,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 			expect.Equal(t, "an unrestricted hunt's short runs use the new kind", slices.ContainsFunc(shortRunsOf(t, unnamed), hasMarker), true)
 			insert(t, &subjects, len(subjects)*halves/2, markerSubject())
 
-			got := allRuns()
+			got := allRuns(t)
 			if len(got) != len(want) {
 				t.Fatalf("got %d runs after adding a kind and a subject, want %d as before", len(got), len(want))
 			}

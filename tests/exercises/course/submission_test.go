@@ -30,9 +30,10 @@ func TestTheTryCommandUsesOnlyTheSubmittedFiles(t *testing.T) {
 	expect.Contains(t, "the error of start on a submission", fmt.Sprint(start(l.exercise, startOptions{force: true}, io.Discard)), "own copy of the course")
 	expect.Contains(t, "the error of watch on a submission", fmt.Sprint(l.watch(t.Context())), "own copy of the course")
 	if !readVersion(l.dir).isSkeleton(l.exercise.Name) {
-		t.Error("start has written into the teacher's folder, want its skeleton unchanged")
+		t.Error("start or watch has written into the teacher's folder, want its skeleton unchanged")
 	}
 
+	// A weaker submission after a better one isn't a regression.
 	l.next(lines("alice"), 2, "none")
 	l.next(lines("bob"), 0, "none")
 

@@ -148,7 +148,6 @@ func (w *window) until(what string, holds func(report) bool) report {
 		case <-w.ended:
 			w.t.Fatalf("the browser exited while waiting for: %s", what)
 		case <-limit:
-			// DEL
 			w.t.Fatalf("after %s, still waiting for: %s\naddress: %s%s\nready: %t, width: %d pixels, mouse: %+v\nannounced: %q\nrun: %+v\n%s",
 				windowPatience, what, r.Page, r.Hash, r.Ready, r.Width, r.Pointer, r.Announced, r.State, describeNodes(r.Nodes))
 		case <-time.After(200 * time.Millisecond):

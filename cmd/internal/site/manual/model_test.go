@@ -29,11 +29,11 @@ func TestAModelHasItsChallengeAndItsTable(t *testing.T) {
 	wantInOrder(t, files, "lesson-6.html", `data-model="some"`, table+"?", "<code>a&lt;b</code>?", "Guess", "Count", "<svg>wide", "It holds.")
 	wantInOrder(t, files, table, "table of some")
 	if !slices.Contains(DrawnFiles(), table) {
-		t.Errorf("DrawnFiles lacks %s, want a model's table listed", table)
+		t.Errorf("DrawnFiles() = %q, want the model's table %s among them", DrawnFiles(), table)
 	}
 }
 
-func TestAMisplacedModelIsAnError(t *testing.T) {
+func TestASecondModelOrOneWithoutAChallengeIsAnError(t *testing.T) {
 	for name, text := range map[string]string{"a model without a challenge": "<!-- model: a -->\n", "two models": strings.Repeat("<!-- model: a -->\n\nCan you?\n\n", 2)} {
 		if _, err := Files(withChapter(text), Options{}); err == nil || !strings.Contains(err.Error(), "one model") {
 			t.Errorf("a chapter with %s (%q) gives the error %v, want \"one model\" in it", name, text, err)

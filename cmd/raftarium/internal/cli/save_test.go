@@ -38,7 +38,7 @@ func TestAHuntSavesUnderANewNameIfTheUsualOneIsTaken(t *testing.T) {
 		t.Errorf("with a folder in the way, %s holds %q (error: %v), want `servers 3`", file, text, err)
 	}
 	if _, err := saveScenario(usual, 7, nil, io.Discard); err == nil || !strings.HasPrefix(err.Error(), "--out: ") {
-		t.Errorf("saving to a folder: got the error %v, want one that begins with --out", err)
+		t.Errorf("saving to a folder: got the error %v, want one that begins with `--out: `", err)
 	}
 }
 
@@ -54,9 +54,9 @@ func TestAHuntNamesNoFileThatItCouldNotWrite(t *testing.T) {
 func TestMergeRefusesSeedsOutsideTheHuntsRange(t *testing.T) {
 	const last = "18446744073709551615"
 	for name, text := range map[string]string{
-		"a failure far above": `{"seed":1,"status":0}
+		"the failure's seed is above the range": `{"seed":1,"status":0}
 {"summary":true,"hunt":"h","from":1,"seeds":1,"shard":"1/1","tried":1,"failed":[],"failure":{"seed":` + last + `},"status":3}`,
-		"a line far above": `{"seed":` + last + `,"status":0}
+		"a result's seed is above the range": `{"seed":` + last + `,"status":0}
 {"summary":true,"hunt":"h","from":1,"seeds":1,"shard":"1/1","tried":1,"failed":[],"status":0}`,
 		"a hunt beyond the last seed": `{"seed":2,"status":0}
 {"summary":true,"hunt":"h","from":2,"seeds":` + last + `,"shard":"1/1","tried":1,"failed":[],"status":0}`,

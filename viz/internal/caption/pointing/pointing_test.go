@@ -9,7 +9,6 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
-	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -144,9 +143,6 @@ func TestCopyCountsAndOverwriteHighlightsAreCorrectInRandomRuns(t *testing.T) {
 				}
 			}
 		}
-	}
-	if subtests.Filtered() {
-		return
 	}
 	if badges == 0 {
 		t.Error("no run has a copy-count badge, want at least one to check")
