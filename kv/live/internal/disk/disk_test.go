@@ -25,7 +25,6 @@ import (
 )
 
 var (
-	must    = livetest.Must
 	noError = livetest.NoError
 )
 
