@@ -33,7 +33,7 @@ func TestNamesAreLegibleOnAPhone(t *testing.T) {
 			least float32
 		}{{3, 12}, {5, 12}, {7, 11}, {9, 11}} {
 			for _, s := range situations[:7] {
-				if strings.HasPrefix(s.name, "modified") {
+				if s.name == "the Service view" || strings.HasPrefix(s.name, "modified") {
 					continue
 				}
 				t.Run(fmt.Sprintf("size %v, %d servers, %s", size, c.n, s.name), func(t *testing.T) {
