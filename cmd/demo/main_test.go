@@ -87,7 +87,7 @@ func TestTheDemoLauncherLinksNoSlowPackages(t *testing.T) {
 func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 	allowed := []string{ // with the small packages that the list of scenarios needs
 		"cmd/demo/internal/server", "internal/webstart", "cmd/internal/site/manual", "cmd/internal/article", "cmd/internal/site/marked", "internal/glossary",
-		"docs/scenarios", "netsim/cluster/script/plain", "internal/reload", "internal/words", "raft", "kv", "kv/internal/varint",
+		"docs/scenarios", "netsim/cluster/script/plain", "internal/words", "raft", "kv", "kv/internal/varint",
 	}
 	ours, others := dependencies(t, serverPackage)
 	if slices.Contains(others, "github.com/andybalholm/brotli") {

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/reload"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -99,8 +98,7 @@ func (m *model) load(o openRequest) (run, error) {
 		return m.newRun(played, names.Printable(cmp.Or(rec.Title, "Recording"), maxFieldBytes)), nil
 	}
 
-	options := travel.Options{Clock: m.realTime}
-	*reload.In(&options) = o.base
+	options := travel.Options{Clock: m.realTime, Base: o.base}
 	bug := o.scenario.Config.Bug
 	if bug != "" {
 		options.Cluster.Trace = bugTraceEvents

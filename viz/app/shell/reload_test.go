@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/reload"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/web/link"
@@ -220,7 +219,7 @@ func TestAfterAReloadTheSendersActionsStayInTheScenario(t *testing.T) {
 	if err != nil {
 		t.Fatalf("parsing the copied link: %v", err)
 	}
-	expect.Equal(t, "the reload state, which a shared link must omit", *reload.In(&shared), reload.State{})
+	expect.Equal(t, "the reload state, which a shared link must omit", shared.Reload, link.Reload{})
 
 	r := sender.inNewTab(shared)
 	r.mustDo("crash s2")
@@ -236,7 +235,7 @@ func TestAnAddressWithAnUnusableBaseOpensLikeASharedLink(t *testing.T) {
 	r := freePlayWithACrash(t)
 	for _, base := range []string{"", "nonsense", "servers 1"} {
 		l := r.addressBar()
-		reload.In(&l).Base = base
+		l.Reload.Base = base
 		opened := r.inNewTab(l)
 		expect.Equal(t, fmt.Sprintf("base %q: the opened run's digest, compared with the original's", base), opened.view.Digest, r.view.Digest)
 		expect.Len(t, fmt.Sprintf("base %q: the scenario's steps, which should be the user's crash", base), opened.player.Base.Steps, 1)

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/reload"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/recording"
@@ -52,7 +51,7 @@ func Resolve(l link.Start, library Library) (Target, error) {
 // Base returns the scenario from which the user made run, the scenario in l. It returns nil if l doesn't say, as in a
 // shared link, or if someone has edited the run's settings in the address.
 func Base(l link.Start, run *script.Scenario) *script.Scenario {
-	text := reload.In(&l).Base
+	text := l.Reload.Base
 	if text == "" || l.Scenario == "" {
 		return nil
 	}
