@@ -3,13 +3,13 @@ package shell
 import (
 	"slices"
 
+	"raftarium/internal/rulelesson"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/choices"
-	"raftarium/viz/internal/player/rulelesson"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"

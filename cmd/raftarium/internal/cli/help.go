@@ -49,7 +49,7 @@ var minorCommands = []string{"version", "completion"}
 
 func help(cmd *cobra.Command) string {
 	if !cmd.HasParent() {
-		if sc, ok := scenarios.Find(cmd.Flags().Arg(0)); ok {
+		if sc, ok := findForHelp(cmd.Flags().Arg(0)); ok {
 			return scenarioHelp(cmd, sc)
 		}
 		return programHelp(cmd)

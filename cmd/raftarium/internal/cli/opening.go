@@ -5,12 +5,10 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
-	"raftarium/docs/scenarios"
 	"raftarium/internal/failedtest"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -107,8 +105,8 @@ func resolveOpening(ctx context.Context, p Program, o openOptions, s Streams) (O
 		start, err = parseLinkAt(o.scenario, out.At)
 	case failedtest.Read(sc.Source.Text) != nil: // the visualizer finds the test's failure in the comments
 		start.Scenario = sc.Source.Text
-	case libraryName(o.scenario) != "": // opening a lesson by name keeps its place in the course and its saved progress
-		start.Open = libraryName(o.scenario)
+	case libraryName(&p, o.scenario) != "": // opening a lesson by name keeps its place in the course and its saved progress
+		start.Open = libraryName(&p, o.scenario)
 	default: // Scenario and At are enough, so no link is needed
 		return out, nil
 	}
@@ -129,15 +127,6 @@ func parseLinkAt(arg string, at time.Duration) (link.Start, error) {
 	start.Digest = ""
 	start.Step = 0
 	return start, err
-}
-
-// libraryName returns arg's name in the scenario library, or "" if it isn't listed there.
-func libraryName(arg string) string {
-	built, ok := builtIn(arg)
-	if !ok || !slices.ContainsFunc(scenarios.Library(), func(s scenarios.Scenario) bool { return s.Name == built.Name }) {
-		return ""
-	}
-	return built.Name
 }
 
 // beforeViolation plays sc as `run` would, and returns the position just before its nth violation.

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -167,7 +166,7 @@ func helpFor(root *cobra.Command, args []string) (string, error) {
 	if len(rest) == 0 {
 		return help(cmd), nil
 	}
-	if sc, ok := scenarios.Find(rest[0]); ok && cmd == root {
+	if sc, ok := findForHelp(rest[0]); ok && cmd == root {
 		return scenarioHelp(root, sc), nil
 	}
 	return "", unknownCommand(cmd, rest[0])

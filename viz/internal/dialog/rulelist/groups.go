@@ -8,8 +8,9 @@ import (
 
 // Group holds the rules of one kind or topic.
 type Group struct {
-	Name  string
-	Rules []*raft.Rule
+	Name        string
+	Description string // what a topic's rules are about, or ""
+	Rules       []*raft.Rule
 }
 
 // kinds lists the group headings in display order.

@@ -16,7 +16,7 @@ type In struct {
 	Toast  Toast
 	Links  []ui.Button // right-aligned in the footer, or in a card's first line
 	Notice ui.Node     // left-aligned in the footer; Value is a shorter fallback for Label
-	Note   ui.Node     // dim text, right-aligned in the footer; plain captions only
+	Note   ui.Node     // dim, pressable text, right-aligned in the footer; plain captions only
 
 	part part // which part of the card to show
 }

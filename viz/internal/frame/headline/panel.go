@@ -154,7 +154,7 @@ func drawNote(c widget.Surface, r draw.Rect, in *In) (width float32) {
 	}
 	at := widget.CutRight(&r, width)
 	c.Text(draw.Point{X: at.X, Y: at.Center().Y}, in.Note.Label, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
-	c.Add(ui.Node{ID: in.Note.ID, Role: ui.RoleText, Label: in.Note.Label, Rect: at})
+	c.Add(ui.Node{ID: in.Note.ID, Role: ui.RoleStatus, Label: in.Note.Label, Rect: at}) // plain text would get no clicks
 	return noteWidth(c, in.Note)
 }
 

@@ -10,9 +10,10 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/rule"
 )
 
 // prefix keeps a demonstration's name apart from library scenarios that are named after a rule.
@@ -20,6 +21,22 @@ const prefix = "without-"
 
 // FileName returns the name of a rule's demonstration, as used in links.
 func FileName(rule string) string { return prefix + rule }
+
+// Files returns all the demonstrations as they're stored, for listing their names and titles. To play one, use
+// [Catalog.Find].
+func Files() (files []scenarios.Scenario) {
+	for _, rule := range lesson.Names() {
+		text, _ := lesson.For(rule)
+		files = append(files, scenarios.New(FileName(rule), text))
+	}
+	return files
+}
+
+// IsCustomCode reports whether the Raft, server or client is the user's own implementation.
+func IsCustomCode(c *cluster.Code) bool {
+	const ours = "raftarium"
+	return c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours
+}
 
 // Catalog finds the demonstrations of an implementation's rules.
 type Catalog struct {
@@ -43,9 +60,9 @@ func (c *Catalog) Rule(fileName string) *raft.Rule {
 	return nil
 }
 
-// Find returns the demonstration with the given file name, or nil.
+// Find returns the demonstration with the given file name, or nil. It ignores case and a ".txt" extension.
 func (c *Catalog) Find(fileName string) *scenarios.Scenario {
-	r := c.Rule(strings.ToLower(fileName))
+	r := c.Rule(strings.TrimSuffix(strings.ToLower(fileName), ".txt"))
 	if r == nil {
 		return nil
 	}
@@ -70,7 +87,7 @@ func (c *Catalog) forCustomCode(text string) string {
 	if err != nil {
 		return text
 	}
-	sc.Config.Without = rule.Switchable(c.Rules, sc.Config.Without...)
+	sc.Config.Without = slices.DeleteFunc(sc.Config.Without, func(name string) bool { return c.Rule(FileName(name)) == nil })
 	sc.Steps = withoutCommentary(sc.Steps)
 	for i := range sc.Futures {
 		sc.Futures[i].Steps = withoutCommentary(sc.Futures[i].Steps)

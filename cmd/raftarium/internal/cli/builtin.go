@@ -1,0 +1,71 @@
+package cli
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/rulelesson"
+	"raftarium/netsim/cluster/lesson"
+)
+
+// This file looks up the scenarios that come with the program: the library's files and the rules' demonstrations.
+
+// findBuiltIn looks up a built-in scenario that p can play.
+func findBuiltIn(p *Program, name string) (scenarios.Scenario, bool) {
+	if file := demonstration(p, name); file != nil {
+		return *file, true
+	}
+	return scenarios.Find(name)
+}
+
+// demonstration returns the demonstration with a name such as "without-session-table", exactly as the visualizer plays
+// it. It returns nil if there is none, or if p lacks the rule.
+func demonstration(p *Program, name string) *scenarios.Scenario {
+	catalog := rulelesson.Catalog{Rules: p.Code.Rules(), Text: lesson.For, CustomCode: rulelesson.IsCustomCode(&p.Code)}
+	return catalog.Find(name)
+}
+
+// builtIn is like findBuiltIn, but fails if a file shadows the name.
+func builtIn(p *Program, name string) (scenarios.Scenario, bool) {
+	if _, err := os.Stat(name); !errors.Is(err, fs.ErrNotExist) && !isFolder(name) {
+		return scenarios.Scenario{}, false
+	}
+	return findBuiltIn(p, name)
+}
+
+// libraryName returns the name by which the visualizer opens arg, or "" if it's neither in the library nor a
+// demonstration.
+func libraryName(p *Program, arg string) string {
+	built, ok := builtIn(p, arg)
+	if !ok {
+		return ""
+	}
+	listed := slices.ContainsFunc(scenarios.Library(), func(s scenarios.Scenario) bool { return s.Name == built.Name })
+	if !listed && demonstration(p, arg) == nil {
+		return ""
+	}
+	return built.Name
+}
+
+// findForHelp looks up a built-in scenario in order to describe it.
+func findForHelp(name string) (scenarios.Scenario, bool) {
+	for _, file := range suggestedScenarios(name) {
+		if strings.EqualFold(file.Name, name) {
+			return file, true
+		}
+	}
+	return scenarios.Find(name)
+}
+
+// suggestedScenarios returns the built-in scenarios that an unfinished or misspelled name may refer to. The
+// demonstrations would crowd out the library, so they count only if the name starts like theirs.
+func suggestedScenarios(typed string) []scenarios.Scenario {
+	if strings.HasPrefix(strings.ToLower(typed), "wi") {
+		return append(scenarios.All(), rulelesson.Files()...)
+	}
+	return scenarios.All()
+}
