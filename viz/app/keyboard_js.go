@@ -47,6 +47,9 @@ func charactersOf(key string) []rune {
 // nameOf returns the name of an event's key, or "".
 func nameOf(code, key string) string {
 	const withCtrl = false // the page handles Ctrl+letter itself
+	if strings.HasPrefix(code, "Numpad") && charactersOf(key) == nil {
+		code = key // with NumLock off, the keypad has arrows and keys such as Home
+	}
 	var k ebiten.Key
 	if k.UnmarshalText([]byte(strings.TrimPrefix(code, "Key"))) == nil {
 		return keyName(k, withCtrl)

@@ -16,6 +16,7 @@ import (
 // keyboard polls the window's keys. Within a tick, Ebitengine preserves the order of characters but not of keys.
 type keyboard struct {
 	strokes []stroke // not yet handled
+	repeats characterRepeats
 
 	// Scratch buffers for read.
 	keys  []ebiten.Key
@@ -65,6 +66,10 @@ func (b *keyboard) read() {
 
 	b.runes = ebiten.AppendInputChars(b.runes[:0])
 	b.strokes = splitStrokes(b.named, b.runes)
+	b.repeats.mark(b.strokes, func(name string) bool {
+		b.keys = inpututil.AppendJustReleasedKeys(inpututil.AppendPressedKeys(b.keys[:0]))
+		return slices.ContainsFunc(b.keys, func(k ebiten.Key) bool { return keyName(k, ctrl) == name })
+	})
 }
 
 // suppressLetterCommands stops keys with one-character names from acting as commands while Caps Lock is held. X11
