@@ -20,6 +20,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script/plain"
@@ -140,6 +141,9 @@ func (l *Library) Find(name string) (*scenarios.Scenario, error) {
 	}
 	if builtIn, ok := scenarios.Find(name); ok {
 		return &builtIn, nil
+	}
+	if file := cases.Find(name); file != nil {
+		return file, nil
 	}
 	if l.FindUnlisted != nil {
 		if file := l.FindUnlisted(name); file != nil {
