@@ -23,14 +23,13 @@ import (
 	"raftarium/internal/cases"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
-	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 )
 
 // Library holds the scenarios that the user can open by name.
 type Library struct {
-	// FindUnlisted, if set, looks up further scenarios that only open by name. It returns nil for an unknown name.
+	// FindUnlisted, if set, looks up a rule's demonstration. It returns nil for an unknown name.
 	FindUnlisted func(name string) *scenarios.Scenario
 
 	All     []scenarios.Scenario
@@ -41,9 +40,9 @@ type Library struct {
 	intro      *scenarios.Scenario // nil in a custom library
 	course     string              // identifies a custom library in the saved progress
 	thumbnails thumbnails
-	index      *scenarios.Index // built on the first search
-	query      string           // the most recent Search query
-	topics     []Topic          // cached result for query, or nil
+	index      *searchIndex // built on the first search
+	query      string       // the most recent Search query
+	topics     []Topic      // cached result for query, or nil
 }
 
 // Topic is a group of scenarios in the library.
@@ -53,12 +52,18 @@ type Topic struct {
 	Answers   []scenarios.Match // set only in search results
 }
 
+// superseded lists the built-in scenarios whose story a lesson or a demonstration tells better. They have no tile, but
+// still open by name.
+var superseded = []string{"figure8-futures", "lagging-snapshot", "persistent-vote", "session-expired", "lost-append", "old-round"}
+
+func isSuperseded(sc scenarios.Scenario) bool { return slices.Contains(superseded, sc.Name) }
+
 // New returns a library of the given scenarios, or the built-in library if all is empty. course identifies the library
 // in the saved progress. If it's "", the first scenario is used instead.
 func New(all []scenarios.Scenario, course string) Library {
 	l := Library{All: all, Custom: len(all) > 0, course: course}
 	if !l.Custom {
-		l.All = scenarios.Library()
+		l.All = slices.DeleteFunc(scenarios.Library(), isSuperseded)
 	}
 	for i := range l.All {
 		sc := &l.All[i]
@@ -158,6 +163,20 @@ func (l *Library) Find(name string) (*scenarios.Scenario, error) {
 	return nil, errors.New(text)
 }
 
+// Intent returns the intent of a "scenario/NAME" node even if the page draws no such tile, so that a script can still
+// press it. It returns nil for any other ID.
+func (l *Library) Intent(id string) widget.Intent {
+	name, isTile := strings.CutPrefix(id, tilePrefix)
+	if !isTile {
+		return nil
+	}
+	file, err := l.Find(name)
+	if err != nil {
+		return nil
+	}
+	return Open{file}
+}
+
 // PuzzleNumber returns the named built-in puzzle's 1-based position, or 0 if there is no such puzzle.
 func (l *Library) PuzzleNumber(name string) int {
 	return 1 + slices.IndexFunc(l.Puzzles, func(s scenarios.Scenario) bool { return s.Name == name })
@@ -168,30 +187,16 @@ func (l *Library) solvedText(p *Progress) string {
 	return fmt.Sprintf("%d of %d solved", p.countDone(l.Puzzles), len(l.Puzzles))
 }
 
-// answeredMatches is how many of the top matches have their answers shown above the tiles.
-const answeredMatches = 3
-
-// results returns the matches for query, best first. Besides scenarios, the search covers frequently asked questions
-// about Raft. The page shows the top answers as text, followed by a tile for each scenario.
+// results returns the matches for query. The built-in library also searches the cases and the rules' demonstrations.
 func (l *Library) results(query string) Topic {
 	if l.index == nil { // built lazily, because most users never search
-		l.index = scenarios.NewIndex(l.All)
-	}
-	matches := l.index.Rank(query)
-	t := Topic{Title: plain.Plural(len(matches), "result", "results")}
-	if len(matches) > 0 && matches[0].Partial {
-		t.Title = "No direct answer. Closest:"
-	}
-	for i, m := range matches {
-		if m.Scenario != nil {
-			t.Scenarios = append(t.Scenarios, *m.Scenario)
+		files := l.All
+		if !l.Custom {
+			files = slices.Concat(files, cases.All(), demonstrations(l.FindUnlisted))
 		}
-		// A question with no scenario gets no tile, so always include its answer.
-		if m.Question != nil && (i < answeredMatches || m.Scenario == nil) {
-			t.Answers = append(t.Answers, m)
-		}
+		l.index = newSearchIndex(files)
 	}
-	return t
+	return l.index.results(query)
 }
 
 // progressKey returns the store key for this library's progress.

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -428,11 +429,13 @@ func (p *page) headingRow(id, title string) widget.Row {
 	}}
 }
 
-// drawThumbnail draws sc's thumbnail in r, or a blank placeholder until it's ready.
+// drawThumbnail draws sc's thumbnail in r, or a blank placeholder until it's ready. A case gets a label instead.
 func (p *page) drawThumbnail(r draw.Rect, sc *scenarios.Scenario) {
 	p.c.List.Rect(r.Inset(2), 5, p.c.Theme.Background)
 	if v := p.library.thumbnails.view(sc); v != nil {
 		scene.Thumbnail(p.c.List, p.c.Theme, v, r.Inset(2))
+	} else if cases.Is(sc) {
+		p.c.Text(r.Center(), cases.Topic, draw.SansBold, ui.SizeBody, draw.Center, r.W, p.c.Theme.Dim)
 	}
 }
 

@@ -47,6 +47,9 @@ type planner struct {
 	open     string // the name of the open scenario
 }
 
+// tilePrefix and a scenario's name form the node ID of its tile.
+const tilePrefix = "scenario/"
+
 // entryOf returns the entry that opens sc. The introduction and the course's lessons resume at their bookmarks.
 func (p *planner) entryOf(sc *scenarios.Scenario) entry {
 	l := p.library
@@ -71,7 +74,7 @@ func (p *planner) entryOf(sc *scenarios.Scenario) entry {
 	if inCourse {
 		e.ID = p.c.On("course/"+sc.Name, Continue{sc})
 	} else {
-		e.ID = p.c.On("scenario/"+sc.Name, Open{sc})
+		e.ID = p.c.On(tilePrefix+sc.Name, Open{sc})
 	}
 	return e
 }

@@ -1,6 +1,17 @@
 package library
 
-import "testing"
+import (
+	"slices"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
+	"raftarium/internal/rulelesson"
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/tests/builtin"
+)
 
 func TestTheTitleOfTheResultsMarksAPoorMatch(t *testing.T) {
 	const closest = "No direct answer. Closest:"
@@ -11,6 +22,88 @@ func TestTheTitleOfTheResultsMarksAPoorMatch(t *testing.T) {
 			t.Errorf("the results of the off-topic query %q have the title %q, want %q", query, title, closest)
 		case !poor && title == closest:
 			t.Errorf("the results of %q have the title %q, want that of a direct answer", query, title)
+		}
+	}
+}
+
+// withDemonstrations returns a library of files, set up as in the page.
+func withDemonstrations(files ...scenarios.Scenario) *Library {
+	code := builtin.Code()
+	catalog := rulelesson.Catalog{Rules: code.Rules(), Text: lesson.For}
+	l := New(files, "")
+	l.FindUnlisted = catalog.Find
+	return &l
+}
+
+func namesFound(l *Library, query string) (names []string) {
+	for _, file := range l.results(query).Scenarios {
+		names = append(names, file.Name)
+	}
+	return names
+}
+
+func wantFound(t *testing.T, l *Library, query, name string) {
+	t.Helper()
+	found := l.results(query).Scenarios
+	i := slices.IndexFunc(found, func(s scenarios.Scenario) bool { return s.Name == name })
+	if i < 0 {
+		t.Errorf("%q finds %q, want %s among them", query, namesFound(l, query), name)
+		return
+	}
+	linked, err := l.Find(name)
+	if err != nil {
+		t.Fatalf("opening %s by name: %v", name, err)
+	}
+	expect.Equal(t, "the text that the result "+name+" opens", found[i].Text, linked.Text)
+}
+
+func TestTheSearchFindsADemonstrationByItsRuleAndItsDamage(t *testing.T) {
+	l := withDemonstrations()
+	for _, rule := range slow.OneIn(4, lesson.Names()) {
+		wantFound(t, l, rule, rulelesson.FileName(rule))
+	}
+	for _, file := range slow.OneIn(4, rulelesson.Files()) {
+		wantFound(t, l, file.Summary(), file.Name)
+	}
+}
+
+func TestTheSearchOmitsDemonstrationsOfRulesThatTheCodeLacks(t *testing.T) {
+	l := New(nil, "")
+	l.FindUnlisted = (&rulelesson.Catalog{Text: lesson.For}).Find
+	if found := namesFound(&l, "session-table"); slices.Contains(found, "without-session-table") {
+		t.Errorf("for code with no rules, \"session-table\" finds %q, want no demonstration", found)
+	}
+}
+
+func TestTheSearchFindsEachCaseByItsTitleAndItsReport(t *testing.T) {
+	l := withDemonstrations()
+	for _, file := range cases.All() {
+		wantFound(t, l, file.Heading(), file.Name)
+		wantFound(t, l, cases.Report(&file), file.Name)
+	}
+}
+
+func TestTheLibraryRevealsOnlyACasesTitleAndReport(t *testing.T) {
+	file := scenarios.New("mine", "# Apple\n# topic: "+cases.Topic+"\n# keywords: cherry\n# damson\nat 1s note banana\nat 2s note snapshot")
+	l := withDemonstrations(file)
+	for query, want := range map[string][]string{"apple": {"mine"}, "banana": {"mine"}, "cherry": nil, "damson": nil, "snapshot": nil} {
+		expect.DeepEqual(t, "the results for "+query, namesFound(l, query), want)
+	}
+	l.thumbnails.view(&file)
+	expect.Equal(t, "a case's thumbnail is being computed", l.ThumbnailsPending(), false)
+}
+
+func TestEachCommonQuestionStillComesFirstInThePage(t *testing.T) {
+	l := withDemonstrations()
+	for _, q := range scenarios.Questions() {
+		found := l.results(q.Text)
+		if len(found.Answers) == 0 {
+			t.Errorf("%q finds no answer, want its own", q.Text)
+			continue
+		}
+		expect.Equal(t, "the first question found for "+q.Text, found.Answers[0].Question.Text, q.Text)
+		if q.Scenario != "" {
+			expect.Equal(t, "the first tile for "+q.Text, found.Scenarios[0].Name, q.Scenario)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -25,10 +26,11 @@ type thumbnails struct {
 	until   netsim.Time      // the time that the thumbnail shows
 }
 
-// view returns the state for sc's thumbnail. If it isn't cached yet, view queues sc and returns nil.
+// view returns the state for sc's thumbnail. If it isn't cached yet, view queues sc and returns nil. A case has no
+// thumbnail, because one could give its answer away.
 func (t *thumbnails) view(sc *scenarios.Scenario) *cluster.View {
 	v, ok := t.views[sc.Name]
-	if !ok {
+	if !ok && !cases.Is(sc) {
 		t.queue = append(t.queue, sc)
 	}
 	return v
