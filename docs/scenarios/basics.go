@@ -22,7 +22,7 @@ var basicQuestions = []Question{
 		Subject:  aboutBasics,
 		Text:     "What does linearizable mean?",
 		Answer:   definition("linearizable"),
-		Scenario: "stale-read",
+		Scenario: "lesson-9",
 		keywords: "linearizability, linearisable, strong consistency, consistency model, atomic, real-time order, definition",
 	},
 	{
@@ -38,14 +38,14 @@ var basicQuestions = []Question{
 		Text:     "What is a term?",
 		Answer:   definition("term"),
 		Scenario: "term-and-vote",
-		keywords: "logical clock, duration, Figure 5",
+		keywords: "election term, logical clock, duration, Figure 5",
 	},
 	{
 		Subject: aboutElections,
 		Text:    "What does a server do with a message from another term?",
 		Answer: "It rejects a request from an earlier term, and ignores a reply to a request that it sent in an earlier term. " +
 			"If the message has a later term, the server adopts that term and becomes a follower.",
-		Scenario: "late-vote",
+		Scenario: "lesson-3",
 		keywords: "stale term, old term, higher term, stale reply, outdated RPC",
 	},
 	{
@@ -82,7 +82,7 @@ var basicQuestions = []Question{
 		Text:    "How does a leader answer a RequestVote?",
 		Answer: "It refuses a request from its own term or an earlier one, and steps down and votes like any follower if the term is later. " +
 			"With an extension called leader stickiness, it ignores the request instead.",
-		Scenario: "term-and-vote",
+		Scenario: "disruptive",
 		keywords: "current leader receives a vote request",
 	},
 	{
@@ -90,7 +90,7 @@ var basicQuestions = []Question{
 		Text:    "What is a heartbeat?",
 		Answer: "A heartbeat is an AppendEntries without entries, which the leader sends regularly so that no follower starts an election. " +
 			"It still carries the term and the commit index, and the follower still checks prevLogIndex and prevLogTerm.",
-		Scenario: "heartbeat-commits",
+		Scenario: "election",
 		keywords: "empty AppendEntries, keepalive, ping, idle",
 	},
 	{
@@ -106,7 +106,7 @@ var basicQuestions = []Question{
 		Text:    "What is the log, and what does an entry contain?",
 		Answer: "The log is a server's numbered list of commands for the state machine. " +
 			"Each entry has a command, its index in this list, and the term in which a leader created it.",
-		Scenario: "lesson-11",
+		Scenario: "lesson-1",
 		keywords: "log entry, log index, replicated log, Figure 6",
 	},
 	{
@@ -122,7 +122,7 @@ var basicQuestions = []Question{
 		Text:    "How does a follower learn that an entry is committed?",
 		Answer: "Every AppendEntries, even a heartbeat, carries the leader's commit index. " +
 			"The follower raises its own commit index to that value, but not beyond the last entry that this request has shown to match.",
-		Scenario: "heartbeat-commits",
+		Scenario: "appends",
 		keywords: "leaderCommit, commitIndex, commit message, notify",
 	},
 	{
@@ -138,7 +138,7 @@ var basicQuestions = []Question{
 		Text:    "What happens when a crashed server restarts?",
 		Answer: "It reads its term, its vote and its log from its disk, and starts as a follower. " +
 			"The leader then sends it the entries it missed.",
-		Scenario: "rolling-restart",
+		Scenario: "lesson-7",
 		keywords: "crash recovery",
 	},
 	{
@@ -162,7 +162,7 @@ var basicQuestions = []Question{
 		Text:    "What if the leader commits an entry and crashes before the others know?",
 		Answer: "The entry can't be lost, because a majority stores it and only a server that has it can win an election. " +
 			"The new leader commits it again, together with the first entry from its own term.",
-		Scenario: "election-restriction",
+		Scenario: "lesson-7",
 		keywords: "followers have not learned the commit index",
 	},
 	{
@@ -170,7 +170,7 @@ var basicQuestions = []Question{
 		Text:    "What is Election Safety?",
 		Answer: "At most one leader is elected in a term. " +
 			"This holds because a leader needs votes from a majority, and each server votes only once in a term, even across a crash.",
-		Scenario: "persistent-vote",
+		Scenario: "lesson-2",
 		keywords: "Figure 3, safety property, guarantee, invariant, two leaders in the same term",
 	},
 	{
@@ -178,7 +178,7 @@ var basicQuestions = []Question{
 		Text:    "What is Leader Append-Only?",
 		Answer: "A leader never overwrites or deletes entries in its own log, apart from replacing applied ones with a snapshot. " +
 			"It can lose uncommitted entries only after it has become a follower.",
-		Scenario: "figure-7",
+		Scenario: "two-leaders",
 		keywords: "Figure 3, safety property, guarantee, invariant",
 	},
 	{
@@ -186,7 +186,7 @@ var basicQuestions = []Question{
 		Text:    "What is Log Matching, and why is it enough to compare one entry?",
 		Answer: "If two logs have an entry with the same index and term, they are identical up to that entry. " +
 			"This holds because a leader creates only one entry for each index, and a follower appends entries only if the entry before them matches the leader's.",
-		Scenario: "lesson-4",
+		Scenario: "lesson-11",
 		keywords: "Figure 3, safety property, guarantee, invariant, consistency check, induction, same prefix",
 	},
 	{
@@ -194,7 +194,7 @@ var basicQuestions = []Question{
 		Text:    "What is Leader Completeness?",
 		Answer: "An entry that is committed in a term is in the log of every leader of a later term. " +
 			"This holds because each winner needs a vote from the majority that stored the entry, and a voter refuses a candidate whose log is less up to date than its own.",
-		Scenario: "election-restriction",
+		Scenario: "lesson-5",
 		keywords: "Figure 3, safety property, guarantee, invariant, new leader has all committed entries",
 	},
 	{
@@ -202,7 +202,7 @@ var basicQuestions = []Question{
 		Text:    "What is State Machine Safety?",
 		Answer: "If a server has applied an entry at an index, no server ever applies a different entry at that index. " +
 			"This holds because servers apply only committed entries, and every later leader has those.",
-		Scenario: "lesson-6",
+		Scenario: "partition",
 		keywords: "Figure 3, safety property, guarantee, invariant",
 	},
 }

@@ -83,7 +83,7 @@ func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 		r.ok(r.Call("seek", "1.8s"))
 	})
 	r.part("a cell tells its story, and Back and Forward follow the clicks", func(_ *testing.T, r *rig) {
-		r.click("cell/2/3")
+		r.click("cell/2/2")
 		r.click("card/explanation")
 		line := r.saying("story/0", "")
 		r.at("opening the explanation keeps the time", cut)

@@ -32,7 +32,7 @@ func TestTheWindowMovesThroughTimeAndFutures(t *testing.T) {
 	w.drag(x-20, y, x, y)
 	w.until("a drag on the timeline goes past 2 s", func(s state) bool { return s.Time > 2 })
 
-	w.press("cell/2/3")
+	w.press("cell/2/2")
 	line := w.saying("story/0", "")
 	w.until("opening the explanation keeps the time past 2 s", func(s state) bool { return s.Time > 2 })
 	w.press(line)

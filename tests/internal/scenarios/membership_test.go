@@ -37,58 +37,49 @@ func (r *run) wantCommitsBetween(from, to time.Duration) {
 }
 
 func grow(r *run) {
-	r.wantConfigAt(900*time.Millisecond, "s1 s2 s3")
-	r.wantConfigAt(1990*time.Millisecond, "s1 s2 s3 + s4 s5")
-	r.wantConfigAt(2010*time.Millisecond, "s1 s2 s3 and s1 s2 s3 s4 s5")
-	r.wantConfigAt(3900*time.Millisecond, "s1 s2 s3 s4 s5")
-	r.wantCommitsBetween(4100*time.Millisecond, 6*time.Second)
+	r.wantConfigAt(215*time.Millisecond, "s1 s2 s3")
+	r.wantConfigAt(470*time.Millisecond, "s1 s2 s3 + s4 s5")
+	r.wantConfigAt(545*time.Millisecond, "s1 s2 s3 and s1 s2 s3 s4 s5")
+	expect.Equal(r.t, "S1's commit index while only the new majority has entry 4", r.server(1).Raft.Commit, 3)
+	r.wantConfigAt(586*time.Millisecond, "s1 s2 s3 s4 s5")
+	r.wantCommitsBetween(700*time.Millisecond, 870*time.Millisecond)
 	r.wantNoViolation()
 }
 
 func replace(r *run) {
-	r.wantConfigAt(1900*time.Millisecond, "s1 s2 s3 + s4")
-	r.wantConfigAt(2400*time.Millisecond, "s1 s2 s3 s4")
-	r.wantConfigAt(3900*time.Millisecond, "s1 s2 s4")
+	r.wantConfigAt(470*time.Millisecond, "s1 s2 s3 + s4")
+	r.wantConfigAt(595*time.Millisecond, "s1 s2 s3 s4")
+	r.wantConfigAt(695*time.Millisecond, "s1 s2 s4")
 	if _, ok := standing(&r.view, 3); ok {
 		r.t.Error("the view still has S3 after its removal, want it gone")
 	}
-	r.wantCommitsBetween(4*time.Second, 6*time.Second)
+	r.wantCommitsBetween(700*time.Millisecond, 870*time.Millisecond)
 	r.wantNoViolation()
 }
 
 func removeLeader(r *run) {
-	r.to(1001 * time.Millisecond)
-	if l := r.view.Leader(); expect.Equal(r.t, "there is a leader at 1.001s", l != nil, true) {
-		expect.Equal(r.t, "the leader at 1.001s", l.ID, 1)
-		expect.Equal(r.t, "the leader's standing at 1.001s", l.Standing, cluster.Outside)
-	}
-	r.wantCommitsBetween(2*time.Second, 4*time.Second)
-	r.wantConfigAt(4*time.Second, "s2 s3 s4 s5")
-	if l := r.view.Leader(); l == nil {
-		r.t.Error("at 4s there is no leader, want one of S2 to S5")
-	} else if l.ID == 1 {
-		r.t.Error("at 4s the removed S1 still leads, want one of S2 to S5")
-	}
-	expect.Equal(r.t, "S1's role at 4s", r.view.Servers[0].Raft.Role, raft.Follower)
-	expect.Equal(r.t, "S1's term at 4s", r.view.Servers[0].Raft.Term, 1)
+	r.to(245 * time.Millisecond)
+	expect.Equal(r.t, "S1's standing while it still leads", r.server(1).Standing, cluster.Outside)
+	expect.Equal(r.t, "S1's commit index while three servers have entry 3", r.server(1).Raft.Commit, 2)
+	r.wantCommitsBetween(720*time.Millisecond, 870*time.Millisecond)
+	r.wantConfigAt(2*time.Second, "s2 s3 s4 s5")
+	expect.Equal(r.t, "S1's final role", r.server(1).Raft.Role, raft.Follower)
+	expect.Equal(r.t, "S1's final term", r.server(1).Raft.Term, 1)
 	r.wantNoViolation()
 }
 
 func disruptive(r *run) {
-	term := func(at time.Duration) raft.Term { return r.to(at).Servers[1].Raft.Term }
-	quiet, deposed := term(2*time.Second), term(5*time.Second)
-	if deposed < quiet+4 {
-		r.t.Errorf("from 2s to 5s S2's term went from %d to %d, want the removed S5 to drive it up by at least 4", quiet, deposed)
+	for _, s := range r.to(900 * time.Millisecond).Servers {
+		expect.Equal(r.t, s.ID.String()+"'s term without the rules", s.Raft.Term, 4)
 	}
-	if s, ok := standing(&r.view, 5); expect.Equal(r.t, "the removed S5 is in the view at 5s", ok, true) {
-		expect.Equal(r.t, "the removed S5's standing at 5s", s, cluster.Outside)
-	}
-	settled := term(6 * time.Second)
-	r.wantCommitsBetween(6*time.Second, 8*time.Second)
-	if now := term(8 * time.Second); now != settled {
-		r.t.Errorf("from 6s to 8s, with the rules on, S2's term went from %d to %d, want no change", settled, now)
-	}
+	expect.Equal(r.t, "the removed S4's standing", r.server(4).Standing, cluster.Outside)
 	r.wantNoViolation()
+
+	protected := open(r.t, r.name, r.seed, selectSecondFuture)
+	for _, s := range protected.to(time.Second).Servers {
+		expect.Equal(r.t, s.ID.String()+"'s term with the rules", s.Raft.Term, 1)
+	}
+	protected.wantNoViolation()
 }
 
 // wantNoViolation checks that there was no violation.

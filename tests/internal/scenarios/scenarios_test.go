@@ -100,6 +100,11 @@ func open(t testing.TB, name string, seed uint64, change ...func(*script.Scenari
 	return &run{session: s, t: t, name: name, seed: seed}
 }
 
+// selectSecondFuture is a change for open.
+func selectSecondFuture(sc *script.Scenario) {
+	*sc = script.Scenario{Config: sc.Config, Set: sc.Set, Steps: sc.Branches()[1].Steps}
+}
+
 // to advances to the time d, ignores violations, and returns a view.
 func (r *run) to(d time.Duration) *cluster.View {
 	r.t.Helper()
@@ -172,104 +177,44 @@ func (r *run) holds(id raft.ID, c kv.ClientID, value string) (at []raft.Entry) {
 func (r *run) read(c kv.ClientID) string { return string(r.client(c).Last.Value) }
 
 func election(r *run) {
-	r.to(125 * time.Millisecond)
-	for _, id := range []raft.ID{2, 4} {
+	r.to(309 * time.Millisecond)
+	for _, s := range r.view.Servers {
+		expect.Equal(r.t, s.ID.String()+"'s vote in term 1", s.Raft.Vote, 1)
+	}
+	r.to(920 * time.Millisecond)
+	for _, id := range []raft.ID{2, 5} {
 		expect.Equal(r.t, id.String()+"'s role after the split vote", r.server(id).Raft.Role, raft.Candidate)
-		expect.Equal(r.t, id.String()+"'s term after the split vote", r.server(id).Raft.Term, 1)
+		expect.Equal(r.t, id.String()+"'s term after the split vote", r.server(id).Raft.Term, 2)
 		expect.Len(r.t, id.String()+"'s votes after the split vote", r.server(id).Raft.Votes, 2)
 	}
-	r.to(1900 * time.Millisecond)
-	first := r.view.Leader()
-	if first == nil {
-		r.t.Fatal("there is no leader before the crash, want one")
-	}
-	if first.Raft.Term < 2 {
-		r.t.Fatalf("before the crash %v leads term %d, want term 2 or later after the split vote", first.ID, first.Raft.Term)
-	}
-	crashed, term := first.ID, first.Raft.Term
 	r.wantCleanEnd()
-	won := r.notes(cluster.NoteLeader, 0, r.session.Config().For)
-	if len(won) < 2 {
-		r.t.Errorf("got the election wins %v, want at least two: before and after the crash", won)
-	}
-	if i := slices.IndexFunc(won, func(n cluster.Note) bool { return n.Term == 1 }); i >= 0 {
-		r.t.Errorf("%v won term 1, want a split vote", won[i].Server)
-	}
-	expect.Equal(r.t, "the crashed leader's final role", r.server(crashed).Raft.Role, raft.Follower)
-	if got := r.server(crashed).Raft.Term; got <= term {
-		r.t.Errorf("%s ends in term %d, want a term after %d, which it led before its crash", crashed, got, term)
-	}
+	expect.Len(r.t, "elections won", r.notes(cluster.NoteLeader, 0, r.session.Config().For), 2)
+	expect.Equal(r.t, "S2's vote in term 3", r.server(2).Raft.Vote, 5)
+	expect.Equal(r.t, "the crashed leader's final role", r.server(1).Raft.Role, raft.Follower)
+	expect.Equal(r.t, "the crashed leader's final term", r.server(1).Raft.Term, 3)
 }
 
 func partition(r *run) {
-	r.to(1850 * time.Millisecond)
-	expect.Equal(r.t, "S1's role at 1.85s", r.server(1).Raft.Role, raft.Leader)
-	expect.Equal(r.t, "S1's term at 1.85s", r.server(1).Raft.Term, 1)
-	if l := r.view.Leader(); expect.Equal(r.t, "there is a leader at 1.85s", l != nil, true) && l.ID < 3 {
-		r.t.Errorf("at 1.85s the newest leader is %v, want one of the majority, S3 to S5", l.ID)
-	}
-	r.to(2900 * time.Millisecond)
-	stale := r.server(1)
-	if down := r.notes(cluster.NoteStepDown, 1850*time.Millisecond, 2100*time.Millisecond); expect.Len(r.t, "step-downs at about 2s", down, 1) {
-		expect.Equal(r.t, "the server that steps down at about 2s", down[0].Server, 1)
-	}
-	expect.Equal(r.t, "S1's term before the heal", stale.Raft.Term, 1)
-	expect.Equal(r.t, "S1 still leads before the heal", stale.Raft.Role == raft.Leader, false)
-	at := r.holds(1, 1, "b")
-	if len(at) == 0 {
-		r.t.Error("before the heal S1's log lacks C1's Append, want it there but uncommitted")
-	} else if at[0].Index <= stale.Raft.Commit {
-		r.t.Errorf("before the heal S1 has C1's Append at index %d, want it after the commit index %d", at[0].Index, stale.Raft.Commit)
-	}
+	r.to(2 * time.Second)
+	expect.Equal(r.t, "S1's role before the heal", r.server(1).Raft.Role, raft.Leader)
+	expect.Equal(r.t, "S1's term before the heal", r.server(1).Raft.Term, 1)
+	expect.Equal(r.t, "S1's commit index before the heal", r.server(1).Raft.Commit, 2)
+	expect.Equal(r.t, "S3's commit index before the heal", r.server(3).Raft.Commit, 4)
 	expect.Equal(r.t, "C1 waits before the heal", r.client(1).Busy, true)
-	leader := raft.None
-	for _, s := range r.view.Servers {
-		if s.Raft.Role == raft.Leader && s.Raft.Term > 1 {
-			leader = s.ID
-		}
-	}
-	if leader < 3 {
-		r.t.Fatalf("before the heal the new leader is %v, want one of S3 to S5", leader)
-	}
-	expect.Equal(r.t, "copies of C2's Append in the new leader's log", len(r.holds(leader, 2, "c")), 1)
-	expect.Equal(r.t, "C2 waits before the heal", r.client(2).Busy, false)
-	expect.Equal(r.t, "C3 waits before the heal", r.client(3).Busy, false)
-	r.to(4 * time.Second)
-	expect.Equal(r.t, "S1's role after the heal", r.server(1).Raft.Role, raft.Follower)
 	r.wantCleanEnd()
-	got := []byte(r.read(3))
-	if slices.Sort(got); string(got) != "abcd" {
-		r.t.Errorf("x is %q, want each of a, b, c and d once", r.read(3))
+	if copies := r.holds(1, 1, "B"); expect.Len(r.t, "copies of C1's Append in S1's final log", copies, 1) {
+		expect.Equal(r.t, "the index of C1's retry", copies[0].Index, 5)
 	}
 }
 
 func appends(r *run) {
-	r.to(695 * time.Millisecond)
-	for id := raft.ID(1); id <= 5; id++ {
-		if s := r.server(id); int(s.Raft.Commit) > len(s.Raft.Log)-4 {
-			r.t.Errorf("before the crash S%d has %d entries and has committed %d, want at least four uncommitted", id, len(s.Raft.Log), s.Raft.Commit)
-		}
-	}
+	r.to(358 * time.Millisecond)
+	expect.Equal(r.t, "committed entries once the retries have arrived", r.view.Stats.Committed, 0)
 	r.wantCleanEnd()
-	won := r.notes(cluster.NoteLeader, 700*time.Millisecond, 1200*time.Millisecond)
-	if expect.Len(r.t, "elections won after the crash", won, 1) {
-		expect.Equal(r.t, "the new leader", won[0].Server, 3)
-		expect.Equal(r.t, "the new leader's term", won[0].Term, 2)
+	for c := kv.ClientID(1); c <= 3; c++ {
+		expect.Len(r.t, "copies of "+c.String()+"'s Append in S1's final log", r.holds(1, c, ""), 2)
 	}
-	if n := r.view.Stats.DuplicatesSuppressed; n < 2 {
-		r.t.Errorf("got %d suppressed duplicates, want at least 2", n)
-	}
-	if n := len(r.notes(cluster.NoteDuplicate, 0, r.session.Config().For)); n < 2 {
-		r.t.Errorf("got %d notes about duplicates, want at least 2", n)
-	}
-	if r.view.Stats.Retries < 4 {
-		r.t.Errorf("got %d retries, want at least 4", r.view.Stats.Retries)
-	}
-	got := strings.Fields(r.read(3))
-	slices.Sort(got)
-	if strings.Join(got, " ") != "1 2 3 4 5" {
-		r.t.Errorf("x is %q, want each of 1 to 5 once", r.read(3))
-	}
+	expect.Equal(r.t, "suppressed duplicates", r.view.Stats.DuplicatesSuppressed, 3)
 }
 
 func figure8(r *run) {

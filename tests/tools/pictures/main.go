@@ -51,7 +51,7 @@ var shots = []shot{
 	{name: "space-time-wide-dark", address: "open=figure8-futures&at=1755ms&view=space-time:1.6s:1.8s"},
 	{name: "two-futures-wide-dark", scenario: "figure-8", until: 2 * time.Second, press: "button/compare"},
 	{name: "histories-wide-dark", scenario: "stale-read", until: time.Second, violations: 1, press: "button/histories"},
-	{name: "joint-wide-dark", scenario: "grow", until: 2070 * time.Millisecond, press: "tab/cluster"},
+	{name: "joint-wide-dark", scenario: "grow", until: 545 * time.Millisecond, press: "tab/cluster"},
 	{name: "violation-wide-dark", scenario: "election-restriction", until: 4 * time.Second, violations: 1, press: "tab/cluster"},
 	{name: "burst-wide-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},
 	{name: "burst-narrow-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},

@@ -24,8 +24,23 @@ func (r *rig) written(words string) draw.Point {
 	return r.list.Cmds[i].Center
 }
 
+// splitAfterPreVote is a run in which S2 and S4 both win a pre-vote, and then get two votes each.
+const splitAfterPreVote = `clients 0
+seed 3
+latency 8ms..16ms
+for 4s
+at 10ms latency s2 s3 5ms
+at 10ms latency s4 s5 5ms
+at 10ms latency s2 s5 30ms
+at 10ms latency s4 s3 30ms
+at 10ms latency s2 s4 30ms
+at 10ms cut s1 -> s2
+at 10ms cut s1 -> s4
+at 20ms timeout s2 s4
+at 130ms heal`
+
 func TestSpaceTimeNamesVotesAndCutLinks(t *testing.T) {
-	r := openChart(t, wide, "election", "125ms", "#")
+	r := openChart(t, wide, splitAfterPreVote, "125ms", "#")
 	r.Apply(charts.SetWindow{To: 16e7})
 	for _, words := range []string{"pre-vote? term 1", "would vote", "yes", "cannot reach S2 S4"} {
 		r.shows("Escape").written(words)
@@ -36,7 +51,7 @@ func TestSpaceTimeNamesVotesAndCutLinks(t *testing.T) {
 }
 
 func TestASpaceTimeTooltipCoversNoLaneOnAPhone(t *testing.T) {
-	r := openChart(t, draw.Point{X: 360, Y: 740}, "election", "125ms", "#")
+	r := openChart(t, draw.Point{X: 360, Y: 740}, splitAfterPreVote, "125ms", "#")
 	r.move(r.find("space/event/", "S3 gets from S2").Rect.Center())
 	r.written("may be related")
 	if at := r.written(" · S"); at.Y > r.charts.Plot().Area.Y {
@@ -57,7 +72,7 @@ func TestHistoriesSayWhichTimeAndOperationsTheirVerdictCovers(t *testing.T) {
 }
 
 func TestSpaceTimeShowsTheCausesOfAStaleLeaseRead(t *testing.T) {
-	r := openChart(t, wide, "lease-broken", "6s", "$")
+	r := openChart(t, wide, "lease-broken", "1s", "$")
 	r.clickAt(r.find("history/operation/", "get →").Rect.Center())
 	r.shows("#").written("contradicted later")
 	r.find("space/event/", "gets from S1")
