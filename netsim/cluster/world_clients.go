@@ -253,8 +253,19 @@ func (w *World) finishOperation(c *client, r *kv.Result) {
 	c.completed++
 	c.last = *r
 	c.lastOp = o.op
+	known := w.judge.WrongResults()
 	w.judge.Returned(c.id, r)
 	w.obs.returned(c, &o, r)
+	if wrong := w.judge.WrongResults(); len(wrong) > len(known) {
+		w.obs.violationsFound(withoutKeysOf(wrong, known))
+	}
+}
+
+// withoutKeysOf returns the violations in list whose keys have no violation in known.
+func withoutKeysOf(list, known []check.Violation) []check.Violation {
+	return slices.DeleteFunc(slices.Clone(list), func(v check.Violation) bool {
+		return slices.ContainsFunc(known, func(old check.Violation) bool { return old.Key == v.Key })
+	})
 }
 
 // endRefused abandons a refused "via" operation. The machine never sees the refusal, because it would retry.

@@ -134,12 +134,16 @@ func (f *findings) admit(p Property) bool {
 		f.unsafe = true
 	}
 
-	stored := &f.violationCounts[propertyIndex(p)]
-	if *stored >= maxPerProperty || len(f.violations) >= MaxViolations {
+	if !f.hasRoomFor(p) {
 		return false
 	}
-	*stored++
+	f.violationCounts[propertyIndex(p)]++
 	return true
+}
+
+// hasRoomFor reports whether another violation of p would be stored.
+func (f *findings) hasRoomFor(p Property) bool {
+	return f.judges(p) && f.violationCounts[propertyIndex(p)] < maxPerProperty && len(f.violations) < MaxViolations
 }
 
 // withBrokenAssumptions appends the broken assumptions to v's text. It lists every fault, because any of them may be

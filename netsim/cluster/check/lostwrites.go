@@ -54,7 +54,7 @@ func lostWrites(all []client, committed *committedLog, limit int) (found []Viola
 				return found
 			}
 			text := w.describe(committed, "no server ever applied it")
-			found = append(found, Violation{Property: ExactlyOnce, At: w.returned.At, Event: w.returned.Event, Key: w.op.Key, Text: text})
+			found = append(found, Violation{Property: ExactlyOnce, At: w.returned.At, Event: w.returned.Event, Key: w.op.Key, Text: text, Missing: true})
 		}
 	}
 	return found

@@ -98,7 +98,8 @@ func (t *sessions) check(f *findings, id raft.ID, p *kv.Performed) bool {
 	case expired && !p.Expired:
 		f.fail(ExactlyOnce, id, "%v executed the command at index %d (from %v, sequence number %d), although the log had ended its session or never opened it", id, p.Index, p.Client, p.Seq).locate(p.Index)
 	case !expired && p.Expired:
-		f.fail(ExactlyOnce, id, "%v skipped %v's command with sequence number %d at index %d as if its session had ended, but the session was still open", id, p.Client, p.Seq, p.Index).locate(p.Index)
+		v := f.fail(ExactlyOnce, id, "%v skipped %v's command with sequence number %d at index %d as if its session had ended, but the session was still open", id, p.Client, p.Seq, p.Index)
+		v.locate(p.Index).setMissing(p.Kind.Writes())
 	}
 	return !expired && !p.Expired
 }

@@ -2,6 +2,8 @@ package check
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"raftarium/internal/words"
 	"raftarium/kv"
@@ -11,7 +13,8 @@ import (
 // A key with an empty value counts as absent.
 
 // checkStore implements [Judge.Store].
-func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
+func checkStore(f *findings, svc *service, committed *committedLog, s *server, st *kv.ServerStatus) {
+	m := &svc.model
 	upToDate := st.Applied == m.lastIndex()
 	if !upToDate || m.accuracy != exact {
 		return
@@ -26,20 +29,22 @@ func checkStore(f *findings, m *model, s *server, st *kv.ServerStatus) {
 	for k := range st.Keys {
 		if stored := &st.Keys[k]; len(stored.Value) > 0 {
 			missingKeys--
-			checkValue(f, m, s, stored)
+			checkValue(f, svc, committed, s, stored)
 		}
 	}
 	if missingKeys > 0 {
-		f.fail(ExactlyOnce, s.id, "%v's store lacks %s that committed operations wrote, although it has applied index %d", s.id, words.Count(missingKeys, "key"), st.Applied)
+		f.fail(ExactlyOnce, s.id, "%v's store lacks %s that committed operations wrote, although it has applied index %d",
+			s.id, words.Count(missingKeys, "key"), st.Applied).setMissing(true)
 	}
 }
 
 // checkValue compares one of a server's keys with the model.
-func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
+func checkValue(f *findings, svc *service, committed *committedLog, s *server, stored *kv.KeyValue) {
+	m := &svc.model
 	position, known := m.names[stored.Key]
 	if !known {
 		f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but no committed operation wrote to that key",
-			s.id, valueText(stored.Value, uint64(len(stored.Value))), stored.Key, s.applied).setKey(stored.Key)
+			s.id, valueText(string(stored.Value), uint64(len(stored.Value))), stored.Key, s.applied).setKey(stored.Key)
 		return
 	}
 	key := &m.keys[position]
@@ -48,18 +53,54 @@ func checkValue(f *findings, m *model, s *server, stored *kv.KeyValue) {
 		return
 	}
 
-	gotText, wantText := valueText(stored.Value, got.n), valueText([]byte(key.last), want.n)
-	if gotText == wantText {
+	// The model knows only how the value ends. Rebuilding the rest from the history is slow.
+	value, wantedEnd := string(stored.Value), key.last
+	var repeated, missing bool
+	if f.hasRoomFor(ExactlyOnce) {
+		if parts, ok := svc.partsOfValue(position); ok {
+			wantedEnd = strings.Join(parts, "")
+			repeated, missing = firstWrongPart(value, parts)
+		}
+	}
+	// A server that applied other entries may have executed a different write with the same value. And a repeated Put
+	// erases later writes, which did take effect.
+	repeated = repeated && !committed.diverged
+	missing = missing && !slices.ContainsFunc(f.violations, func(v Violation) bool { return v.Repeated })
+
+	wantText := valueText(wantedEnd, want.n)
+	if got.n == want.n && strings.HasSuffix(value, shownEnd(wantedEnd)) {
 		wantText = "a different value with the same length and ending"
 	}
-	f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but executing each operation in the log once gives %s",
-		s.id, gotText, stored.Key, s.applied, wantText).setKey(stored.Key)
+	v := f.fail(ExactlyOnce, s.id, "%v holds %s for key %q after applying index %d, but executing each operation in the log once gives %s",
+		s.id, valueText(value, got.n), stored.Key, s.applied, wantText)
+	v.setRepeated(repeated).setMissing(missing).setKey(stored.Key)
+}
+
+// firstWrongPart says how value first departs from the concatenation of parts. With the parts A, B and C, "ABAC"
+// repeats a part, "AC" misses one, and "ACB" does neither.
+func firstWrongPart(value string, parts []string) (repeated, missing bool) {
+	rest, matched := value, 0
+	for matched < len(parts) && strings.HasPrefix(rest, parts[matched]) {
+		rest = rest[len(parts[matched]):]
+		matched++
+	}
+
+	isTooLong := len(value) > len(strings.Join(parts, ""))
+	comesNext := func(part string) bool { return part != "" && strings.HasPrefix(rest, part) }
+	repeated = isTooLong && slices.ContainsFunc(parts[:matched], comesNext)
+	missing = matched < len(parts) && !strings.Contains(rest, parts[matched])
+	return repeated, missing
+}
+
+// shownEnd returns as much of a value's end as a message shows.
+func shownEnd(value string) string {
+	const maxShown = 40
+	return value[max(len(value)-maxShown, 0):]
 }
 
 // valueText describes a value by its size and its last bytes.
-func valueText(end []byte, size uint64) string {
-	const maxShown = 40
-	end = end[max(len(end)-maxShown, 0):]
+func valueText(end string, size uint64) string {
+	end = shownEnd(end)
 	switch {
 	case uint64(len(end)) == size:
 		return fmt.Sprintf("%q", end)

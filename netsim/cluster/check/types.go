@@ -56,6 +56,9 @@ type Violation struct {
 	Index raft.Index
 	// Key is set if the violation is a wrong result or a wrong value for one key, and is "" otherwise.
 	Key string
+	// Repeated and Missing say how ExactlyOnce is violated: a write took effect again, or didn't take effect where it
+	// should have. Both are false if the checkers can't tell, or the violation is of another kind.
+	Repeated, Missing bool
 	// Against is the earlier event that contradicts this one. Its Event is 0 if there is none, or if the Judge has no
 	// record of it.
 	Against Against
@@ -80,6 +83,22 @@ func (v *Violation) setKey(key string) {
 	if v != nil {
 		v.Key = key
 	}
+}
+
+// setRepeated sets v.Repeated and returns v. It does nothing if v is nil.
+func (v *Violation) setRepeated(repeated bool) *Violation {
+	if v != nil {
+		v.Repeated = repeated
+	}
+	return v
+}
+
+// setMissing sets v.Missing and returns v. It does nothing if v is nil.
+func (v *Violation) setMissing(missing bool) *Violation {
+	if v != nil {
+		v.Missing = missing
+	}
+	return v
 }
 
 // cite adds the earlier event that contradicts the violation.
@@ -122,7 +141,8 @@ type Verdict struct {
 	// Stall describes the delay that made Progress Unknown, such as a client's longest wait, and its cause. Only
 	// [Judge.FinalWith] sets it.
 	Stall string
-	// Violations lists up to MaxViolations violations, in the order they were detected.
+	// Violations lists up to MaxViolations violations, in the order they were detected, except that
+	// [Judge.WrongResults] come last.
 	Violations []Violation
 	// Judged lists the checked properties, besides Contract, or is nil for all. The
 	// verdict does not cover other properties. The slice is read-only.
@@ -140,6 +160,24 @@ const MaxViolations = 64
 // OK reports whether no violation is known.
 func (v *Verdict) OK() bool {
 	return v.Safety && v.ExactlyOnce && v.Linearizable != No && v.Progress != No
+}
+
+// Undecided reports whether no violation is known, but some result may be wrong, because no search has settled it.
+func (v *Verdict) Undecided() bool {
+	return v.OK() && v.Linearizable == Unknown && v.Judges(Linearizability)
+}
+
+// ExactlyOnceReason says whether a write was repeated or is missing, as in "a write was repeated". It returns "" if the
+// violations show neither.
+func (v *Verdict) ExactlyOnceReason() string {
+	var reasons []string
+	if slices.ContainsFunc(v.Violations, func(x Violation) bool { return x.Repeated }) {
+		reasons = append(reasons, "a write was repeated")
+	}
+	if slices.ContainsFunc(v.Violations, func(x Violation) bool { return x.Missing }) {
+		reasons = append(reasons, "a write is missing")
+	}
+	return strings.Join(reasons, ", and ")
 }
 
 // properties lists all properties, starting with Figure 3's.

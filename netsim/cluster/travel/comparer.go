@@ -141,8 +141,10 @@ func facts(s *cluster.Session) map[string]string {
 	if l := v.Leader(); l != nil {
 		values["leader"] = words.Name(l.ID)
 	}
-	if list := s.Judge().Violations(); len(list) > 0 {
+	if list := v.Verdict.Violations; len(list) > 0 {
 		values["first violation"] = string(list[0].Property)
+	} else if v.Verdict.Undecided() {
+		values["first violation"] = "undecided"
 	}
 
 	newest := new(cluster.ServerView)

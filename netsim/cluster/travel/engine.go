@@ -94,7 +94,7 @@ func (e *engine) drive(c *cursor, t *target, budget *int) outcome {
 // Forks come first, because they decide which future stores the next event.
 func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 	s := c.session
-	oldViolations := len(s.Judge().Violations())
+	oldViolations := countViolations(s)
 	unforked := e.tree.unforkedAfter(c.future) // futures from a file whose forks no cursor has reached yet
 
 	for e.health.trusts(c) {
@@ -136,11 +136,16 @@ func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 			return untrusted
 		case isNotable && t.stopsIfNotable(s.Events()):
 			return arrived
-		case t.purpose == playing && len(s.Judge().Violations()) > oldViolations:
+		case t.purpose == playing && countViolations(s) != oldViolations:
 			return paused
 		}
 	}
 	return untrusted
+}
+
+// countViolations returns the number of violations that a view of s shows.
+func countViolations(s *cluster.Session) int {
+	return len(s.Judge().Violations()) + len(s.Judge().WrongResults())
 }
 
 // forkAtCursor attaches the futures returned by dueForks at c's position.
