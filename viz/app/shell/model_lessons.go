@@ -36,6 +36,8 @@ func (m *model) nextStop() {
 	switch {
 	case m.guide.Demo() != nil: // a demonstration has its own final button
 		m.perform(m.guide.Demo().Last.Intent)
+	case !m.embedded && m.caseNumber() > 0:
+		m.perform(m.nextCaseButton().Intent)
 	case !m.embedded && (m.inIntro() || m.puzzleNumber() > 0 || m.adjacentLesson(1) != nil || m.demonstratedRule() != nil):
 		m.perform(m.onwardButton().Intent)
 	default:
@@ -98,7 +100,8 @@ func (i scrollLogs) apply(m *model) { m.logs.Move(i.By) }
 // hiddenParts returns the parts that the lesson is hiding. A user who opens a drawer or another view by keyboard sees
 // everything, including the controls for getting back.
 func (m *model) hiddenParts() script.Parts {
-	if !m.inTurnBasedTask() && (m.screen.Tab() != m.firstTab() || m.screen.Drawer() != onscreen.NoDrawer) {
+	hasLeftView := m.screen.Tab() != m.firstTab() || m.screen.Drawer() != onscreen.NoDrawer
+	if hasLeftView && !m.inTurnBasedTask() && !m.guide.InCase() {
 		return 0
 	}
 	return m.guide.Staging.Hidden()
@@ -127,7 +130,7 @@ func (m *model) showsCue() bool {
 // PageUp, PageDown and Escape.
 var commandsWhileLocked = []string{
 	"earlier", "later", "library", "tour", "open", "save", "link", "frame", "shot", "present", "theme", "large", "motion",
-	"words", "keys", "back",
+	"words", "keys", "back", "bugs",
 }
 
 // keyIntent returns the intent for pressing c's key. While the playback controls are hidden, their keys move between

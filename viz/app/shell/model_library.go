@@ -203,6 +203,8 @@ func (m *model) onwardButton() widget.Item {
 		return widget.Item{}
 	case m.demonstratedRule() != nil:
 		return widget.Item{Label: "More rules", Intent: showRule{m.demonstratedRule().Name}}
+	case m.caseNumber() > 0:
+		return m.nextCaseButton()
 	case m.inIntro():
 		return widget.Item{Label: "Break Raft", Intent: openFromLibrary{Scenario: &m.library.Puzzles[0]}}
 	case puzzle > 0 && puzzle < len(m.library.Puzzles):
@@ -235,7 +237,7 @@ func (m *model) chapterLink() widget.Item {
 // the next unfinished lesson. During a lesson, it opens the library.
 func continueCourse(m *model) intent {
 	switch {
-	case m.demonstratedRule() != nil: // its stops aren't part of the course
+	case m.demonstratedRule() != nil || m.guide.InCase(): // its stops aren't part of the course
 	case m.guide.Left():
 		return (*model).resumeStops
 	case m.guide.InLesson():
@@ -279,6 +281,9 @@ func (m *model) puzzleNumber() int {
 func (m *model) runTitle() string {
 	if r := m.demonstratedRule(); r != nil && !rule.IsOff(m.view, r.Name) {
 		return "With " + r.Name
+	}
+	if n := m.caseNumber(); n > 0 {
+		return "Case " + strconv.Itoa(n) + ": " + m.name
 	}
 	if n := m.puzzleNumber(); n > 0 {
 		return "Puzzle " + strconv.Itoa(n) + ": " + m.name

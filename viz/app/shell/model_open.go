@@ -209,6 +209,10 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		m.sayProblem("In " + file.Name + ", " + warning + ".")
 	}
 	m.player.Preview() // show the whole scenario on the timeline before it plays
+	if m.guide.InCase() {
+		m.screen.DismissToast() // it would hide the report's heading
+		m.guide.JumpTo(0)
+	}
 	if m.failed != nil {
 		m.screen.DismissToast() // it would hide the test's name
 		m.visitFailure(nil)

@@ -1,5 +1,5 @@
-// Package bugreport implements the dialogs for seeded bugs: the list of bug reports, and the form where the user
-// identifies a bug. See [DrawList] and [Answer].
+// Package bugreport implements the dialogs of "Find the bug": the list of cases and seeded bugs, and the form where
+// the user identifies a seeded bug. See [DrawList] and [Answer].
 //
 // A seeded bug is a Raft with one rule secretly switched off. Its report describes the symptom as a user of the service
 // would. Nothing in this package may reveal the missing rule until the user gives up.
@@ -41,51 +41,57 @@ func textWidth(d *widget.Dialog) float32 {
 
 // ListIn holds the inputs to [DrawList].
 type ListIn struct {
+	Cases   []Case
 	Bugs    []cluster.Bug
 	Current string // name of the current run's bug, or ""
 }
 
-// DrawList draws the dialog that lists the seeded bugs with their reports.
+// DrawList draws the dialog that lists the cases, and below them the seeded bugs with their reports. If the current run
+// has a seeded bug, the bugs come first, starting with that one.
 func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
-	// Each height must match drawBug: the name, the report and the buttons.
-	const spacing = 22 // in points: the 6 that drawBug leaves above the buttons, and 16 below them
-	list := in.ordered()
-	heights := make([]float32, len(list))
-	for i, b := range list {
-		heights[i] = c.RowHeight() + c.ParagraphHeight(textWidth(d), unwrap(b.Noticed), draw.Sans, ui.SizeBody) + c.ControlHeight() + spacing
-	}
-
-	help := listHelp
-	if in.Current != "" {
-		help = openBugHelp
-	}
-	r := c.Dialog(d.Window, "dialog", "Find the bug", dialogWidth, d.Window.H-windowMargins)
-	h := c.Paragraph(r, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
-	c.Add(ui.Node{ID: "bugs/help", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: h}})
-	widget.CutTop(&r, h+8)
-	d.List(c, r, "bugs", "Seeded bugs", heights, func(i int, r draw.Rect) { drawBug(c, r, list[i], list[i].Name == in.Current) })
-}
-
-// ordered returns all the bugs, with the current run's bug first.
-func (in ListIn) ordered() []*cluster.Bug {
-	list := make([]*cluster.Bug, 0, len(in.Bugs))
+	width := textWidth(d)
+	rows := []widget.Row{headingRow(c, width, "bugs", "Exercise 10: seeded bugs", bugsHelp)}
 	for i := range in.Bugs {
-		if b := &in.Bugs[i]; b.Name == in.Current {
-			list = slices.Insert(list, 0, b)
+		b := &in.Bugs[i]
+		isCurrent := b.Name == in.Current
+		row := widget.Row{Height: bugHeight(c, width, b), Draw: func(r draw.Rect) { drawBug(c, r, b, isCurrent) }}
+		if isCurrent {
+			rows = slices.Insert(rows, 1, row)
 		} else {
-			list = append(list, b)
+			rows = append(rows, row)
 		}
 	}
-	return list
+	if in.Current == "" {
+		rows = append(caseRows(c, width, in.Cases), rows...)
+	} else {
+		rows = append(rows, caseRows(c, width, in.Cases)...)
+	}
+
+	r := c.Dialog(d.Window, "dialog", "Find the bug", dialogWidth, d.Window.H-windowMargins)
+	heights, _ := widget.Heights(rows)
+	d.List(c, r, "bugs", "Cases and seeded bugs", heights, func(i int, r draw.Rect) { rows[i].Draw(r) })
 }
 
-// Help text for the bug list.
-const (
-	listHelp = "Each bug switches off one rule of Raft or of the service, and comes with a user's report. " +
-		"Open one, and find the first violated property, the first wrong event, and the missing rule."
-	openBugHelp = "The first bug report below belongs to this run. To find the wrong event, inspect a server, message or log entry: " +
-		"each shows the number of its last event."
-)
+const bugsHelp = "These come without steps. Open one, and search its run for the first violated property, the first wrong event, " +
+	"and the missing rule."
+
+// headingRow returns a section's heading with its help text. Their node IDs start with id.
+func headingRow(c widget.Surface, width float32, id, heading, help string) widget.Row {
+	const gapBelow = 8
+	helpHeight := c.ParagraphHeight(width, help, draw.Sans, ui.SizeBody)
+	return widget.Row{Height: c.RowHeight() + helpHeight + gapBelow, Draw: func(r draw.Rect) {
+		c.Label(draw.Point{X: r.X, Y: r.Y + c.RowHeight()/2}, id+"/heading", heading, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Text, false)
+		text := draw.Rect{X: r.X, Y: r.Y + c.RowHeight(), W: width, H: helpHeight}
+		c.Paragraph(text, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
+		c.Add(ui.Node{ID: id + "/help", Role: ui.RoleText, Label: help, Rect: text})
+	}}
+}
+
+// bugHeight returns the height that drawBug needs for the name, the report and the buttons.
+func bugHeight(c widget.Surface, width float32, b *cluster.Bug) float32 {
+	const spacing = 22 // in points: the 6 that drawBug leaves above the buttons, and 16 below them
+	return c.RowHeight() + c.ParagraphHeight(width, unwrap(b.Noticed), draw.Sans, ui.SizeBody) + c.ControlHeight() + spacing
+}
 
 // drawBug draws a bug's name, report and buttons. The current run's bug also gets an Answer button.
 func drawBug(c widget.Surface, r draw.Rect, b *cluster.Bug, current bool) {

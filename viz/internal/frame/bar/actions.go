@@ -19,6 +19,9 @@ import (
 // CounterID is the stop counter's node ID. The counter occupies a slot but isn't a button.
 const CounterID = "stops/count"
 
+// stepsLabelID identifies the text before the buttons of a case's steps, which isn't a button either.
+const stepsLabelID = "stops/steps"
+
 // slot is a button and its width in points.
 type slot struct {
 	ui.Button
@@ -43,6 +46,11 @@ const (
 
 	otherFutureWidth = 130
 	shortBackWidth   = 68
+
+	stepWidth            = 104
+	stepsLabelWidth      = 110
+	shortStepsLabelWidth = 60
+	caseBackWidth        = 58
 
 	chapterWidth      = 160
 	shortChapterWidth = 96
@@ -79,6 +87,9 @@ func (in *In) stopSlots(c widget.Surface) []slot {
 	// Buttons returns a different list during an unsolved task or an experiment, but the caller's OnlyReading check
 	// rules out both.
 	next, back := buttons[0], buttons[1]
+	if in.Stops.Guide.InCase() {
+		return in.caseSlots(c, next, back)
+	}
 	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(caption.Stop)}
 	slots := []slot{{next, nextWidth}, {back, backWidth}, {counter, counterWidth}}
 	if other := in.Stops.OtherFuture; other.Intent != nil {
@@ -100,6 +111,29 @@ func (in *In) stopSlots(c widget.Surface) []slot {
 		return append(slots[:2], slot{chapter, shortChapterWidth})
 	}
 	return append(slots, slot{chapter, chapterWidth})
+}
+
+// caseSlots returns a case's navigation buttons. It has no counter, because its headings count the steps. While the user
+// is choosing, each step has a button. On a phone, these replace Next.
+func (in *In) caseSlots(c widget.Surface, next, back ui.Button) []slot {
+	slots := []slot{{next, nextWidth}, {back, backWidth}}
+	steps := navigation.StepButtons(c, in.Stops)
+	if steps == nil {
+		return slots
+	}
+
+	if in.Stops.Narrow {
+		slots = []slot{{ui.Button{ID: stepsLabelID, Label: "See step"}, shortStepsLabelWidth}}
+		for _, b := range steps {
+			slots = append(slots, slot{b, ui.TouchLeast})
+		}
+		return append(slots, slot{back, caseBackWidth})
+	}
+	slots = append(slots, slot{ui.Button{ID: stepsLabelID, Label: "Look again:"}, stepsLabelWidth})
+	for _, b := range steps {
+		slots = append(slots, slot{b, stepWidth})
+	}
+	return slots
 }
 
 // actionSlots returns the main action buttons. See [IsShort] for the effect of short.

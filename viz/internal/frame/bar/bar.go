@@ -98,6 +98,9 @@ func (in *In) split(r draw.Rect, want float32) (actions, transport draw.Rect) {
 	case narrow && in.Stops.HidesTools: // the lesson hides the playback controls
 		r = phoneRow(r)
 		actions = widget.CutLeft(&r, min(want, r.W))
+	case in.Stops.Guide.InCase(): // it has no playback controls either
+		r = widget.MiddleRow(r, ui.TouchLeast, margin)
+		actions = widget.CutLeft(&r, min(want, r.W))
 	case r.H > 2*widget.BarRow: // portrait phone
 		widget.CutTop(&r, twoRowsInset)
 		actions = phoneRow(widget.CutTop(&r, widget.BarRow))
@@ -127,7 +130,7 @@ func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In)
 
 	for _, s := range slots {
 		r := widget.CutLeftWithGap(&row, s.width*stretch)
-		if s.ID == CounterID {
+		if s.ID == CounterID || s.ID == stepsLabelID {
 			c.Label(r.Center(), s.ID, s.Label, draw.Sans, ui.SizeBody, draw.Center, c.Theme.Dim, false)
 		} else {
 			p.drawButton(c, r, s.Button, in)
@@ -137,8 +140,11 @@ func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In)
 
 // drawButton draws a slot's button. If Fire's label doesn't fit, it shortens the label and sets p.shortFire.
 func (p *Panel) drawButton(c widget.Surface, r draw.Rect, b ui.Button, in *In) {
-	b.Key = "" // no key cap
-	b.Centered = true
+	// Only a case's steps get key caps, because the list of keys doesn't have them.
+	if !in.Stops.Guide.InCase() || c.ButtonWidth(b) > r.W {
+		b.Key = ""
+	}
+	b.Centered = b.Key == ""
 	b.Strong = true
 	if b.ID == in.Commands.Find("fire").Node && c.ButtonWidth(b) > r.W {
 		p.shortFire = true

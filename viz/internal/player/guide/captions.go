@@ -25,6 +25,7 @@ type Captions struct {
 	questions *Questions
 	tasks     *Tasks
 	staging   *Staging
+	bugCase   *Case
 }
 
 // Leads shared with [Captions.Variants].
@@ -37,6 +38,13 @@ const (
 
 // Caption returns the caption at the playhead. The guide must be active.
 func (cs *Captions) Caption() Caption {
+	if cs.pos.InCase() {
+		return cs.bugCase.adapt(cs.lessonCaption())
+	}
+	return cs.lessonCaption()
+}
+
+func (cs *Captions) lessonCaption() Caption {
 	setting := cs.owner.Setting()
 	stop := cs.pos.Current()
 	praise, inTask := cs.tasks.Task() // praise is "" until the task is solved
@@ -162,11 +170,15 @@ func yourAnswer(question *script.Ask, choice int) string {
 	return "Your answer: " + script.Caption(question.Choices[choice].Text)
 }
 
+func rightChoice(question *script.Ask) script.Choice {
+	return question.Choices[slices.IndexFunc(question.Choices, func(c script.Choice) bool { return c.Right })]
+}
+
 // addFeedback says whether choice was right, and adds the author's reply to it. choice may be unanswered. Built-in
 // lessons only show the reply for a wrong choice, because the note after each question already explains the right one.
 func (cs *Captions) addFeedback(c *Caption, asked, choice int) {
 	choices := cs.stops.question(asked).Choices
-	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
+	right := rightChoice(cs.stops.question(asked))
 	answer, reply := script.Caption(right.Text), script.Caption(right.Reply)
 	c.Replies = true
 	c.Asked = asked
@@ -251,6 +263,13 @@ func (cs *Captions) Variants(stop int) []Variant {
 	all := []Variant{{Caption: plain}, {Caption: experiment, AllowsActions: true}}
 	if cs.stops.all[stop].Turns != nil {
 		return all // a turn-based task has its own screen
+	}
+
+	if cs.pos.InCase() {
+		if cs.stops.question(stop) == nil && cs.stops.question(stop-1) != nil {
+			cs.addFeedback(&plain, stop-1, unanswered)
+		}
+		return cs.bugCase.variants(plain)
 	}
 
 	addReplies := func(asked int) {

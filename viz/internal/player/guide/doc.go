@@ -22,6 +22,7 @@
 //	StopList    the stops, independent of the playhead
 //	Position    where the playhead is among the stops
 //	Questions   the user's answers; keeps the player from passing an open question
+//	Case        the steps, wrong choices and headings of a case in "Find the bug"
 //	Turns       the attempt at a turn-based task, and its effects
 //	Tasks       whether a task is solved, and its hints
 //	Staging     the scenario's "hide" and "press" lines

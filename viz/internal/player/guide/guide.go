@@ -29,6 +29,7 @@ type tour struct {
 	*Tasks
 	*Captions
 	Questions  *Questions
+	Case       *Case
 	Turns      *Turns
 	TurnPlayer *TurnPlayer
 	Staging    *Staging
@@ -48,11 +49,12 @@ func newTour(p *playback.Player, owner Owner, stops *StopList) tour {
 	pos := &Position{player: p, setting: owner.Setting, stops: stops, destination: NoStop}
 	t := tour{StopList: stops, Position: pos}
 	t.Questions = &Questions{player: p, owner: owner, stops: stops, pos: pos, answers: map[int]int{}, open: NoStop}
+	t.Case = &Case{player: p, stops: stops, pos: pos, questions: t.Questions, reviewed: NoStop}
 	t.Turns = &Turns{player: p, stops: stops, pos: pos}
 	t.Tasks = &Tasks{player: p, owner: owner, stops: stops, pos: pos, turns: t.Turns}
 	t.Staging = &Staging{player: p, stops: stops, pos: pos, turns: t.Turns, tasks: t.Tasks}
 	t.Picture = &Picture{player: p, stops: stops, pos: pos, questions: t.Questions, turns: t.Turns}
-	t.Captions = &Captions{player: p, owner: owner, stops: stops, pos: pos, questions: t.Questions, tasks: t.Tasks, staging: t.Staging}
+	t.Captions = &Captions{player: p, owner: owner, stops: stops, pos: pos, questions: t.Questions, tasks: t.Tasks, staging: t.Staging, bugCase: t.Case}
 	t.stopPlayer = &stopPlayer{player: p, owner: owner, stops: stops, pos: pos, staging: t.Staging, picture: t.Picture}
 	t.TurnPlayer = &TurnPlayer{player: p, owner: owner, stops: stops, pos: pos, turns: t.Turns, tasks: t.Tasks, stopPlayer: t.stopPlayer}
 	return t
@@ -99,6 +101,7 @@ func (g *Guide) ForgetFuture(f *travel.Future) {
 func (g *Guide) JumpTo(stop int) {
 	g.Position.rejoin()
 	g.savedAttempt = savedAttempt{}
+	g.Case.depart()
 	g.Questions.restartAt(stop)
 	g.player.JumpTo(g.StopList.playheadAt(stop), g.pauseOnArrival())
 }
@@ -123,6 +126,7 @@ func (g *Guide) PlayTo(stop int) {
 		g.stopPlayer.depart(stop)
 	}
 
+	g.Case.depart()
 	g.Questions.reopen(stop)
 	// Start from the current position, or from the fork if the futures have already diverged.
 	from := playback.Playhead{Future: g.Future(stop), At: p.Travel.Now()}
@@ -202,6 +206,8 @@ func (g *Guide) Next() bool {
 		g.Answer(unanswered)
 	case presenting && g.HasMoreHints():
 		g.ShowHint()
+	case g.Case.Choosing() && next == g.Case.stepQuestion(): // the user may have answered that one already
+		g.JumpTo(g.Questions.open)
 	case next != NoStop:
 		g.PlayTo(next)
 	default:
@@ -267,9 +273,37 @@ func (g *Guide) returnToAttempt() {
 
 // Answer submits a choice index for the question at the playhead, and plays on to the result.
 func (g *Guide) Answer(choice int) {
+	if g.InCase() {
+		g.answerCase(choice)
+		return
+	}
 	if asked := g.Questions.answer(choice); asked != NoStop && g.StopList.hasResultNote(asked) {
 		g.PlayTo(asked + 1)
 	}
+}
+
+// answerCase submits a choice for a case's open question. A wrong one leaves the question open.
+func (g *Guide) answerCase(index int) {
+	asked := g.Questions.open
+	if !g.Case.Choosing() || index >= len(g.StopList.question(asked).Choices) {
+		return
+	}
+
+	if index != unanswered && !g.StopList.question(asked).Choices[index].Right {
+		wrong := pick{asked, index}
+		g.JumpTo(g.Case.evidenceFor(wrong))
+		g.Questions.listChoices(true)
+		g.Case.ruleOut(wrong)
+		g.owner.Answered()
+		return
+	}
+
+	g.Questions.closeOpen(index)
+	if asked == g.StopList.last() { // JumpTo would reopen the question
+		g.player.JumpTo(g.StopList.playheadAt(asked), g.pauseOnArrival())
+		return
+	}
+	g.JumpTo(asked + 1)
 }
 
 // Leave ends the current demonstration, or else the tour. The run stays open, with all its events visible.

@@ -31,6 +31,10 @@ func (p *Picture) Focus() scene.Focus {
 	if p.questions.HasOpen() && !p.pos.InUnscriptedFuture() { // the remark "will be overwritten" could answer a later question
 		f.Unmentioned = scene.DetailConflicts
 	}
+	if p.pos.InCase() { // the steps are easier to compare if the servers stay in place
+		f.Places = ringPlaces(&p.player.View, p.player.Base.Config.Servers)
+		f.Evidence = !p.player.View.Hidden.Has(script.PartTools)
+	}
 	style, isBuiltIn := p.pos.lessonStyle()
 	if !isBuiltIn {
 		return f

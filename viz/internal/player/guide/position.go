@@ -3,6 +3,7 @@ package guide
 import (
 	"slices"
 
+	"raftarium/internal/cases"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"
@@ -66,10 +67,15 @@ func (p *Position) PausesAtStops() bool {
 	return needsUser || s.Listed || s.File.Lesson() || s.Presenting || p.demo != nil
 }
 
-// InLesson reports whether the user is following a course lesson, a rule's lesson or a scenario with a turn-based task.
-// Unlike PausesAtStops, it's false for other library files and during an answer's demonstration.
+// InLesson reports whether the user is following a course lesson, a rule's lesson, a case or a scenario with a turn-based
+// task. Unlike PausesAtStops, it's false for other library files and during an answer's demonstration.
 func (p *Position) InLesson() bool {
-	return p.Active() && p.demo == nil && (p.stops.hasTurns || p.setting().ShowsRule || p.setting().File.Lesson())
+	return p.Active() && p.demo == nil && (p.stops.hasTurns || p.setting().ShowsRule || p.setting().File.Lesson() || p.InCase())
+}
+
+// InCase reports whether the user is following a case of "Find the bug". See [Case].
+func (p *Position) InCase() bool {
+	return p.stops.asks && !p.stops.hasTurns && p.inScriptedFuture() && cases.Is(p.setting().File)
 }
 
 // lessonStyle returns the open lesson's style. ok is false unless the user is following a built-in lesson.

@@ -79,10 +79,15 @@ func (q *Questions) answer(choice int) int {
 	if !q.player.AtQuestion() || choice >= len(q.stops.question(asked).Choices) {
 		return NoStop
 	}
-	q.answers[asked] = choice
+	q.closeOpen(choice)
+	return asked
+}
+
+// closeOpen records choice for the open question, wherever the playhead is.
+func (q *Questions) closeOpen(choice int) {
+	q.answers[q.open] = choice
 	q.owner.Answered()
 	q.updateLimit()
-	return asked
 }
 
 func (q *Questions) reopen(stop int) {

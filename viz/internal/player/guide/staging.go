@@ -22,8 +22,11 @@ type Staging struct {
 }
 
 // Hidden returns the parts of the visualizer that the scenario hides at the playhead. Nothing is hidden in unscripted
-// futures or tasks, except that a turn-based task may hide the tools.
+// futures or tasks, except that a turn-based task may hide the tools. A case always hides them.
 func (s *Staging) Hidden() script.Parts {
+	if s.pos.InCase() {
+		return s.player.View.Hidden | script.PartTools
+	}
 	if s.turns.Attempt() != nil {
 		return s.player.View.Hidden & script.PartTools
 	}

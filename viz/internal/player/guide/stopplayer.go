@@ -29,7 +29,8 @@ const (
 	// maxTicksToStop is the usual limit on how long it takes to play to the next stop. Holds can exceed it, and so can
 	// a lesson that hides parts; see minPace.
 	maxTicksToStop = 5 * playback.TicksPerSecond
-	// maxTicksToRuleNote replaces maxTicksToStop in a rule's lesson, which should take about a minute with its reading.
+	// maxTicksToRuleNote replaces maxTicksToStop in a rule's lesson or a case, which should take little longer than
+	// its reading.
 	maxTicksToRuleNote = 3 * playback.TicksPerSecond
 	// holdTicks is the minimum time that Auto spends on a lesson's action or drawn decision.
 	holdTicks = playback.TicksPerSecond
@@ -51,7 +52,7 @@ func (s *stopPlayer) depart(stop int) {
 	s.pos.headFor(stop)
 	s.pace = s.stops.all[stop].At.Sub(p.View.Now) // get there in a single tick
 	switch {
-	case s.owner.Setting().ShowsRule:
+	case s.owner.Setting().ShowsRule || s.pos.InCase():
 		s.pace /= maxTicksToRuleNote
 	case s.isWorthWatching(stop-1, s.pace):
 		s.pace /= maxTicksToStop

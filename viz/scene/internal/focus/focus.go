@@ -19,6 +19,8 @@ type Focus struct {
 	Since netsim.EventID
 	// Heartbeats makes heartbeats as visible as other messages.
 	Heartbeats bool
+	// Evidence draws the commit indexes although the tools are hidden, because the user has to judge the run by them.
+	Evidence bool
 }
 
 // Cells is an inclusive range of entries in a server's log.

@@ -86,6 +86,10 @@ func (in *Source) StopCard(c widget.Surface) headline.Card {
 	card.Options = choiceButtons(caption.Choices)
 	for i, option := range card.Options {
 		c.On(option.ID, navigation.Predict(i))
+		if in.Guide.Case.RuledOut(i) {
+			card.Options[i].Value = "ruled out"
+			card.Options[i].Kind = ui.Quiet
+		}
 	}
 	if !in.OnlyReading() {
 		card.Buttons = append([]ui.Button{navigation.LeaveButton(c)}, in.Buttons(c, &caption)...)

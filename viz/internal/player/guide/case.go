@@ -1,0 +1,193 @@
+package guide
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget"
+)
+
+// Case adds what a case of "Find the bug" needs beyond a lesson. A wrong choice leaves its question open, and the user
+// can go back to any step and answer from there.
+//
+// The stops get their meaning from their order. The first is the report. The first question has one choice for each
+// step, and the steps are the notes just before it. Any notes in between set the scene:
+//
+//	stop  0       1      2 to 6  7            8            9 and later
+//	      report  scene  steps   which step?  which rule?  explanation and repaired run
+type Case struct {
+	player    *playback.Player
+	stops     *StopList
+	pos       *Position
+	questions *Questions
+
+	reviewed int    // the question from which the user last went back, or NoStop
+	wrong    []pick // the wrong choices so far
+	// explainsWrong means that the caption says why the last of those is wrong. It lasts until the user moves on.
+	explainsWrong bool
+}
+
+// pick identifies one choice of the question at a stop.
+type pick struct{ asked, index int }
+
+// Unsolved reports whether the user is in a case with an open question, so that nothing may point to the bug.
+func (k *Case) Unsolved() bool { return k.questions.HasOpen() && k.pos.InCase() }
+
+// stepQuestion returns the stop that asks for the forbidden step, or NoStop.
+func (k *Case) stepQuestion() int {
+	return slices.IndexFunc(k.stops.all, func(s lecture.Stop) bool { return s.Ask != nil })
+}
+
+// Steps returns the stops of the case's steps. A file with too few notes before its first question has none.
+func (k *Case) Steps() (stops []int) {
+	asked := k.stepQuestion()
+	if asked == NoStop {
+		return nil
+	}
+	first := asked - len(k.stops.all[asked].Ask.Choices)
+	if first < 1 { // stop 0 is the report
+		return nil
+	}
+	for stop := first; stop < asked; stop++ {
+		stops = append(stops, stop)
+	}
+	return stops
+}
+
+// Choosing reports whether the user can answer the open question now, either at the question or at a step that they
+// went back to.
+func (k *Case) Choosing() bool {
+	if !k.Unsolved() || k.pos.PlaysToStop() {
+		return false
+	}
+	if k.player.AtQuestion() {
+		return k.questions.ChoicesShown()
+	}
+	return k.reviewed == k.questions.open && slices.Contains(k.Steps(), k.pos.Current())
+}
+
+// RuledOut reports whether the user has already tried this choice of the open question.
+func (k *Case) RuledOut(index int) bool {
+	return slices.Contains(k.wrong, pick{k.questions.open, index})
+}
+
+// depart must be called before the playhead leaves for another stop.
+func (k *Case) depart() {
+	k.explainsWrong = false
+	if k.player.AtQuestion() {
+		k.reviewed = k.questions.open
+	}
+}
+
+func (k *Case) ruleOut(wrong pick) {
+	k.wrong = append(k.wrong, wrong)
+	k.explainsWrong = true
+}
+
+// evidenceFor returns the stop whose picture shows why a choice is wrong: the chosen step, or else the question.
+func (k *Case) evidenceFor(wrong pick) int {
+	if steps := k.Steps(); wrong.asked == k.stepQuestion() && steps != nil {
+		return steps[wrong.index]
+	}
+	return wrong.asked
+}
+
+// adapt turns the caption that a lesson would show at the playhead into the case's.
+func (k *Case) adapt(c Caption) Caption {
+	switch {
+	case k.Choosing() && k.explainsWrong:
+		return k.wrongCaption(c.Stop, k.wrong[len(k.wrong)-1])
+	case k.Choosing() && c.Kind != Question:
+		return k.reviewCaption(c.Stop, k.questions.open)
+	case k.pos.PlaysToStop():
+		c.Lead = k.heading(k.pos.destination)
+	case c.Kind == Note || c.Kind == Question:
+		return k.withHeading(c)
+	}
+	return c
+}
+
+// variants returns every caption that the case may show at the stop whose plain text is in c.
+func (k *Case) variants(c Caption) []Variant {
+	question := k.stops.question(c.Stop)
+	if question == nil {
+		return []Variant{{Caption: k.withHeading(c)}}
+	}
+
+	c.Choices = question.Choices
+	all := []Variant{{Caption: k.withHeading(c)}}
+	for _, step := range k.Steps() {
+		all = append(all, Variant{Caption: k.reviewCaption(step, c.Stop)})
+	}
+	for i, option := range question.Choices {
+		if !option.Right {
+			all = append(all, Variant{Caption: k.wrongCaption(c.Stop, pick{c.Stop, i})})
+		}
+	}
+	return all
+}
+
+// withHeading gives c the heading of its stop, unless it begins with feedback on an answer. The last stop also gets the
+// sentence that the file teaches.
+func (k *Case) withHeading(c Caption) Caption {
+	if c.Replies {
+		return c
+	}
+	c.Lead = k.heading(c.Stop)
+	if previous := k.stops.question(c.Stop - 1); previous != nil {
+		c.Lead = script.Caption(rightChoice(previous).Reply)
+		c.Tone = widget.Right
+	}
+	if k.closesCase(c.Stop) {
+		c.Tone = widget.Right
+		if moral := k.pos.setting().File.Teaches(); moral != "" {
+			c.More = []string{moral}
+		}
+	}
+	return c
+}
+
+func (k *Case) closesCase(stop int) bool {
+	return stop == k.stops.last() && k.stops.question(stop) == nil
+}
+
+// heading names the part of the case that stop belongs to.
+func (k *Case) heading(stop int) string {
+	steps := k.Steps()
+	switch {
+	case k.stops.question(stop) != nil:
+		return "Find the bug"
+	case stop == 0:
+		return "A user's report"
+	case slices.Contains(steps, stop):
+		return fmt.Sprintf("Step %d of %d", stop-steps[0]+1, len(steps))
+	case stop < k.stepQuestion():
+		return "We rewind. Look for the first step that Raft forbids."
+	case k.closesCase(stop):
+		return "Case solved"
+	}
+	return "The same run, repaired"
+}
+
+// reviewCaption shows a step again, along with the question at asked.
+func (k *Case) reviewCaption(step, asked int) Caption {
+	c := Caption{Stop: step, Kind: Note, Choices: k.stops.question(asked).Choices}
+	c.Lead = k.heading(step) + " · " + k.stops.all[asked].Text
+	c.Text = k.stops.all[step].Text
+	return c
+}
+
+// wrongCaption says why a choice is wrong, and offers the choices again.
+func (k *Case) wrongCaption(stop int, wrong pick) Caption {
+	c := Caption{Stop: stop, Kind: Note, Choices: k.stops.question(wrong.asked).Choices}
+	c.Lead = "Not “" + script.Caption(c.Choices[wrong.index].Text) + "”. Try again."
+	if k.evidenceFor(wrong) != wrong.asked {
+		c.Lead = fmt.Sprintf("It isn't step %d. Try again.", wrong.index+1)
+	}
+	c.Tone = widget.Wrong
+	c.Text = script.Caption(c.Choices[wrong.index].Reply)
+	return c
+}
