@@ -21,8 +21,9 @@ func namesVariable(word string) bool {
 func checkHeading(head, firstLog *row) error {
 	words := tokens(head.text)
 	switch {
-	case !sharesDelimiter(head, firstLog), // we can't tell where the columns are
-		head.isNumeric() && countsUp(indexes(head)): // in "index 1, 2, 3", the first cell includes an index
+	case !sharesDelimiter(head, firstLog): // we can't tell where the columns are
+		return checkNames(head, words, nil)
+	case head.isNumeric() && countsUp(indexes(head)): // in "index 1, 2, 3", the first cell includes an index
 		return checkNames(head, words, nil)
 	case head.kind == unlabelled:
 		return checkNames(head, nil, words)

@@ -1,7 +1,6 @@
 package logrows
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -58,7 +57,9 @@ func readDotted(rows []row, logs [][]dottedEntry) (words [][]string, remark stri
 		if misfit == nil {
 			return terms, "Each entry is read as " + n.name + ".", nil
 		}
-		err = cmp.Or(err, misfit)
+		if err == nil {
+			err = misfit
+		}
 	}
 	return nil, "", err
 }

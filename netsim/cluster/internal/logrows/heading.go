@@ -78,7 +78,7 @@ func (f *firstRow) warning(logs []row) string {
 	case f.isHeading && logs[0].kind == unlabelled:
 		return subject + " a heading. If it is a server's log, label all rows, like `S1: 1 2`."
 	case f.isHeading:
-		return subject + fmt.Sprintf(" a heading. If it is a server's log, label it `S%d:`.", nextUnusedNumber(logs, 0))
+		return subject + fmt.Sprintf(" a heading. If it is a server's log, label it `S%d:`.", lowestUnusedNumber(logs))
 	case first != 1:
 		return subject + " a server's log. If it is a heading, write the whole logs, from index 1."
 	}
@@ -192,7 +192,7 @@ func standsApart(head *row, rest []row) bool {
 		return true
 	case !spansColumns(head, rest):
 		return false
-	case othersAreServers && csvLabel.MatchString(strings.TrimSpace(head.text)): // CSV files usually have a heading
+	case othersAreServers && head.hasOneWordCSVLabel(): // CSV files usually have a heading
 		return true
 	case allOfKind(rest, numbered), allOfKind(rest, lettered):
 		return slices.ContainsFunc(rest, func(r row) bool { return r.number == 1 })

@@ -23,7 +23,7 @@ func ignoredTextWarnings(around, rows []row) (remarks []string) {
 	}
 	var quoted []string
 	for i, text := range texts {
-		if i < len(around) && (around[i].isNumeric() || around[i].saysEmpty() || mayBeServer(around[i])) {
+		if i < len(around) && (around[i].hasEntries() || mayBeServer(around[i])) {
 			quoted = append(quoted, fmt.Sprintf("%q", text))
 		} else if i == 0 {
 			quoted = append(quoted, fmt.Sprintf("%.40q", text))
@@ -43,7 +43,8 @@ func ignoredTextWarnings(around, rows []row) (remarks []string) {
 			remarks = append(remarks, fmt.Sprintf("If line %d is a server's log, write it like `Name: 1 2`, or `Name: -` for an empty log.", r.line))
 		}
 	}
-	if slices.ContainsFunc(rows, func(r row) bool { return hasInline(r.annotations) }) {
+	hasCommands := func(r row) bool { return hasInline(r.annotations) }
+	if slices.ContainsFunc(rows, hasCommands) {
 		remarks = append(remarks, "Commands are only used to compare the logs, and the comparison ignores upper and lower case.")
 	}
 	if i := slices.IndexFunc(texts, mayNameLeader); i >= 0 {

@@ -139,14 +139,16 @@ func (l *latexReader) readCommand(name string) {
 
 // readLayoutCommand handles a command from latexCommands, or records that it's unknown.
 func (l *latexReader) readLayoutCommand(name string) {
-	i := slices.IndexFunc(latexCommands, func(c latexCommand) bool { return inList(name, c.names) })
+	c, known := findLatexCommand(name)
 	text := string(l.draft.text)
 	followsWord := l.inTable && hasLetter(text[strings.LastIndex(text, "|")+1:])
+	isEscapedSpace := strings.TrimSpace(name) == ""
+	isArrow := name == "to" || strings.HasSuffix(name, "arrow")
 	switch {
-	case i >= 0:
-		l.skip(latexCommands[i].skipped)
-		l.write(latexCommands[i].text)
-	case strings.TrimSpace(name) == "", followsWord && (name == "to" || strings.HasSuffix(name, "arrow")): // "\ ", or "Index \to"
+	case known:
+		l.skip(c.skipped)
+		l.write(c.text)
+	case isEscapedSpace, followsWord && isArrow: // "Index \to"
 		l.write(" ")
 	default:
 		inName := followsWord && !strings.Contains(text, "|") && highestServer(text) == 0 // "Leader \star"

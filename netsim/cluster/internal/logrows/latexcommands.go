@@ -2,6 +2,7 @@ package logrows
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -61,6 +62,14 @@ var latexCommands = []latexCommand{
 	{names: "%", text: "%"},
 	{names: "&", text: "&"},
 	{names: "{ } $ #"}, // a # would begin a comment
+}
+
+func findLatexCommand(name string) (c latexCommand, found bool) {
+	i := slices.IndexFunc(latexCommands, func(c latexCommand) bool { return inList(name, c.names) })
+	if i < 0 {
+		return latexCommand{}, false
+	}
+	return latexCommands[i], true
 }
 
 // tableArguments maps each kind of table to the arguments of its \begin.

@@ -54,7 +54,7 @@ func findLayout(rows []row) (layout, error) {
 // trimText cuts the titles and questions from both ends of rows. below is in reverse order. A row that is written
 // like the others is a server, unless it has a title word of its own (see isTitle) or is like "Raft, 1".
 func trimText(rows []row) (above, table, below []row) {
-	logs := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.isCaption || (hasLetter(r.cells) && !r.saysEmpty()) })
+	logs := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.isCaption || r.hasTextCells() })
 	logs = logs[:min(len(logs), 2*raft.MaxServers)] // each title is compared with all of these
 
 	// If all labels are free-form, we can't tell a title from a log such as "Alice 3".
@@ -68,12 +68,12 @@ func trimText(rows []row) (above, table, below []row) {
 		isTitle := r.isTitle() && (hasUsualLabels || isPhrase || hasTitleWord(r.name))
 		return (isTitle || isTitleWithComma(r, logs)) && !sharesTitleWord(r, logs)
 	}
-	hasLabels := slices.ContainsFunc(rows, func(r row) bool {
-		return r.kind != unlabelled && r.isNumeric() && !r.isTitle() && !isNonServerLabel(r.name)
-	})
+
+	hasLabels := slices.ContainsFunc(rows, isLabelledLog)
+	isTextAbove := func(r row) bool { return isText(r) || (hasLabels && isUnlabelledTitle(r)) }
 
 	start, end := 0, len(rows)
-	for start < end && (isText(rows[start]) || (hasLabels && isUnlabelledTitle(rows[start]))) {
+	for start < end && isTextAbove(rows[start]) {
 		start++
 	}
 	for start < end && isText(rows[end-1]) {
@@ -81,6 +81,10 @@ func trimText(rows []row) (above, table, below []row) {
 		below = append(below, rows[end])
 	}
 	return rows[:start], rows[start:end], below
+}
+
+func isLabelledLog(r row) bool {
+	return r.kind != unlabelled && r.isNumeric() && !r.isTitle() && !isNonServerLabel(r.name)
 }
 
 // isUnlabelledTitle reports whether r is like ",Log index,," or "6.824, Spring 2020". Such a line has no label because it
@@ -101,9 +105,13 @@ func sharesTitleWord(r row, rows []row) bool {
 	others := count(rows, func(o row) bool {
 		return o.separator == r.separator && o.name != r.name && findTitleWord(o.name) == word
 	})
-	mayBeLog := !hasLetter(r.cells) || r.saysEmpty()
+	if word == "" || others == 0 || r.hasTextCells() {
+		return false
+	}
+
 	isHostName := r.delimited && !strings.Contains(r.name, " ")
-	return word != "" && mayBeLog && others > 0 && (isHostName || 2*others+1 >= len(rows))
+	fillsTable := 2*others+1 >= len(rows)
+	return isHostName || fillsTable
 }
 
 // isTitleWithComma reports whether r is like "Raft, 1". Among rows that are written the same way, it must have one number
@@ -129,7 +137,8 @@ func isTitleWithComma(r row, rows []row) bool {
 	}
 	isFact := usual > 0 && isNonServerLabel(r.name) && (namesVariable(r.name) || inList(r.name, "majority quorum"))
 	hasHeading := first.isHeading && (usual > 0 || !first.isGuess)
-	return len(r.words()) == 1 && (isFact || (isFirst && (isWholeCluster || hasHeading)))
+	isAboveTable := isFirst && (isWholeCluster || hasHeading)
+	return len(r.words()) == 1 && (isFact || isAboveTable)
 }
 
 // checkUnlabelled rejects unlabelled logs if the servers seem to be identified in head or in the first column.
@@ -156,7 +165,9 @@ func checkUnlabelled(head *row, logs []row) error {
 func mayNumberServers(logs []row) bool {
 	firstColumn := make([]string, len(logs))
 	for i, r := range logs {
-		firstColumn[i] = cmp.Or(r.words()...) // the first word, if any
+		if words := r.words(); len(words) > 0 {
+			firstColumn[i] = words[0]
+		}
 	}
 	return len(logs) > 1 && logs[0].kind == unlabelled && countsUp(firstColumn)
 }

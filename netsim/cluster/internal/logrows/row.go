@@ -40,7 +40,7 @@ func newRow(line string) row {
 	text, remarks := cutRemarks(parenthesizeTerm(strings.Map(normalize, line)))
 	label, cells := cutLabel(text)
 	if label.text != "" {
-		cells = leadingDelimiter.ReplaceAllString(cells, "")
+		cells = trimLeadingDelimiter(cells)
 	}
 	// cells is normally a suffix of text, but can be longer because cutLabel expands "leader t3".
 	cellsStart := max(len(strings.TrimRight(text, " "))-len(cells), 0)
@@ -113,7 +113,14 @@ func parenthesizeTerm(text string) string {
 	return text
 }
 
-var leadingDelimiter = regexp.MustCompile("^ *[" + tableDelimiters + "]")
+// trimLeadingDelimiter turns " | 1 | 2" into " 1 | 2".
+func trimLeadingDelimiter(cells string) string {
+	trimmed := strings.TrimLeft(cells, " ")
+	if strings.IndexAny(trimmed, tableDelimiters) == 0 {
+		return trimmed[1:]
+	}
+	return cells
+}
 
 // endsWithFullStop matches "1, 1, 2.", but not an ellipsis, which stands for omitted entries.
 func endsWithFullStop(cells string) bool {
@@ -132,6 +139,12 @@ func (r *row) isListOfNumbers() bool { return r.isNumeric() && len(tokens(r.cell
 func (r *row) saysEmpty() bool {
 	return inList(strings.Trim(r.cells, " "+tableDelimiters), "- [] empty") || slices.Contains(r.remarks, "(empty)")
 }
+
+// hasEntries reports whether the cells are numbers, or say that there are none.
+func (r *row) hasEntries() bool { return r.isNumeric() || r.saysEmpty() }
+
+// hasTextCells reports whether the cells contain words that no log would.
+func (r *row) hasTextCells() bool { return hasLetter(r.cells) && !r.saysEmpty() }
 
 // hasAbbreviatedRole reports whether a row is like "F2 1" or "F2:".
 func (r *row) hasAbbreviatedRole() bool {
@@ -178,17 +191,26 @@ func (r *row) isListOfServers() bool {
 }
 
 // titleWords identify exam text such as "Points: 5" or "hw3: 2", which would otherwise look like a log.
-var titleWords = regexp.MustCompile(`(?:^| )(questions?|exercise|problem|task|figure|table|example|exam|quiz|points|marks|answer|` +
-	`homework|hw|assignment|midterm|final|lab|tutorial|worksheet|sheet|lecture|week|chapter|section|part)\d*(?: |$)`)
+const titleWords = "question questions exercise problem task figure table example exam quiz points marks answer " +
+	"homework hw assignment midterm final lab tutorial worksheet sheet lecture week chapter section part"
 
+// findTitleWord returns the first of titleWords in text, or "". The word may have a number, so "hw3" gives "hw".
 func findTitleWord(text string) string {
-	return strings.Trim(titleWords.FindString(strings.Join(tokens(text), " ")), " "+digits)
+	for _, word := range tokens(text) {
+		if name, _ := cutDigits(word); inList(name, titleWords) {
+			return name
+		}
+	}
+	return ""
 }
 
 func hasTitleWord(text string) bool { return findTitleWord(text) != "" }
 
 // hasCSVLabel reports whether a comma or a semicolon ends the label, as in "Alice,1,2" and "Homework, 3".
 func (r *row) hasCSVLabel() bool { return r.delimited && inList(r.separator, ", ;") }
+
+// hasOneWordCSVLabel reports whether the row is a single word followed by CSV cells, as in "Server,1,2".
+func (r *row) hasOneWordCSVLabel() bool { return csvLabel.MatchString(strings.TrimSpace(r.text)) }
 
 // isNumberedTitle reports whether a row is like "3. Raft logs" or "6.5840 Quiz 1".
 func (r *row) isNumberedTitle() bool {
@@ -204,10 +226,13 @@ func (r *row) isTitle() bool {
 	saysTitle := hasTitleWord(r.name) && !anyInList(tokens(r.name), serverNouns) // unlike "Final leader"
 	if words := r.words(); len(words) > 1 && !hasLetter(r.cells) {
 		hasYear := slices.ContainsFunc(words, year.MatchString) && (!r.delimited || r.hasCSVLabel()) // "CS 244, 2024"
-		return hasYear || (saysTitle && len(words) == 2 && !hasDigit(r.name))                        // "Lab 1, 2", but not "lab3: 1 2"
+		numbersFitTitle := saysTitle && len(words) == 2 && !hasDigit(r.name)                         // "Lab 1, 2", but not "lab3: 1 2"
+		return hasYear || numbersFitTitle
 	}
-	mayBeLog := r.delimited && (r.isNumeric() || r.saysEmpty()) // "Others: 1"
-	return !mayBeLog || saysTitle || containsAny(r.name, "commit", "question")
+
+	isRemark := saysTitle || containsAny(r.name, "commit", "question")
+	mayBeLog := r.delimited && r.hasEntries() // "Others: 1"
+	return isRemark || !mayBeLog
 }
 
 var year = regexp.MustCompile(`^(19|20)\d\d\b`)

@@ -61,6 +61,8 @@ func hasRowFor(rows []row, server int) bool {
 	return slices.ContainsFunc(rows, func(r row) bool { return r.kind == numbered && r.number == server })
 }
 
+func lowestUnusedNumber(rows []row) int { return nextUnusedNumber(rows, 0) }
+
 func nextUnusedNumber(rows []row, after int) int {
 	server := after + 1
 	for hasRowFor(rows, server) {
@@ -69,8 +71,13 @@ func nextUnusedNumber(rows []row, after int) int {
 	return server
 }
 
-func count(rows []row, fits func(row) bool) int {
-	return len(rows) - len(slices.DeleteFunc(slices.Clone(rows), fits))
+func count(rows []row, fits func(row) bool) (n int) {
+	for _, r := range rows {
+		if fits(r) {
+			n++
+		}
+	}
+	return n
 }
 
 func allOfKind(rows []row, k labelKind) bool {

@@ -72,6 +72,15 @@ func (s statement) appliesTo(r row) bool {
 	return sameServer && term <= MaxTerm && !contradictsRow
 }
 
+func (s statement) applyTo(server *serverFacts) {
+	server.leader = server.leader || s.leader
+	server.down = server.down || s.down
+	if term, ok := parseNumber(s.term); ok {
+		server.term = raft.Term(term)
+		server.hasTerm = true
+	}
+}
+
 // applyStatements updates rows with the statements found in the surrounding lines. It returns the remaining lines, and
 // a warning for each statement that it applied. A statement that contradicts its row's term isn't applied.
 func applyStatements(around, rows []row) (others []row, remarks []string) {
@@ -82,12 +91,7 @@ func applyStatements(around, rows []row) (others []row, remarks []string) {
 			others = append(others, line)
 			continue
 		}
-		rows[i].leader = rows[i].leader || s.leader
-		rows[i].down = rows[i].down || s.down
-		if term, ok := parseNumber(s.term); ok {
-			rows[i].term = raft.Term(term)
-			rows[i].hasTerm = true
-		}
+		s.applyTo(&rows[i].serverFacts)
 		remarks = append(remarks, fmt.Sprintf("Line %d is read as part of S%d's label.", line.line, rows[i].number))
 	}
 	return others, remarks
