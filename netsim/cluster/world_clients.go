@@ -253,6 +253,7 @@ func (w *World) finishOperation(c *client, r *kv.Result) {
 	c.completed++
 	c.last = *r
 	c.lastOp = o.op
+	c.lastEvent = w.event
 	w.judge.Returned(c.id, r)
 	w.obs.returned(c, &o, r)
 }

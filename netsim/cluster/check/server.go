@@ -23,6 +23,8 @@ type server struct {
 	durable hashedLog
 	state   raft.HardState
 
+	divergedAt raft.Index // see Judge.DivergedAt
+
 	// Message history for the whole run.
 	votes       castVotes
 	timeoutNows timeoutNows
@@ -110,6 +112,24 @@ func (s *server) recordSent(m *raft.AppendEntries) {
 }
 
 func (s *server) recordApplied(index raft.Index) { s.applied = index }
+
+// recordOutcome updates divergedAt after the server has applied the entry at index.
+func (s *server) recordOutcome(index raft.Index, differs bool) {
+	switch {
+	case differs && (s.divergedAt == 0 || index < s.divergedAt):
+		s.divergedAt = index
+	case !differs && index == s.divergedAt: // it has restarted with a repaired log
+		s.divergedAt = 0
+	}
+}
+
+// recordInstalled records that a snapshot up to index has replaced the server's state.
+func (s *server) recordInstalled(index raft.Index) {
+	s.applied = index
+	if s.divergedAt <= index {
+		s.divergedAt = 0
+	}
+}
 
 func (s *server) latestConfig() *configuration { return &s.configs[len(s.configs)-1] }
 

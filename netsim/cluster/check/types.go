@@ -61,7 +61,12 @@ type Violation struct {
 	Against Against
 
 	afterOwnVote bool
+	evidence     any // a value from package evidence, or nil
 }
+
+// Evidence returns the facts from which the visualizer draws the damage, or nil. Their types are internal, and may
+// change in any release.
+func (v *Violation) Evidence() any { return v.evidence }
 
 // AfterOwnVote reports whether the violation is a vote for another server, in a term in which Server
 // had voted for itself.
