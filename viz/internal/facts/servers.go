@@ -60,8 +60,13 @@ func Promoted(s *cluster.ServerView) bool {
 	return s.Standing == cluster.Learner && slices.Contains(s.Raft.Config.Voters, s.ID)
 }
 
-// MostApplied returns the server with the highest applied index among those that are up. Ties go to the first. If all
-// are down, it returns the first server.
+// HasDiverged reports whether s's values include an entry other than the one that was first applied at its index.
+func HasDiverged(s *cluster.ServerView) bool {
+	return s.DivergedAt != 0 && s.DivergedAt <= s.KV.Applied
+}
+
+// MostApplied returns the server with the highest applied index among those that are up. Ties go to the first that
+// hasn't diverged. If all are down, it returns the first server.
 func MostApplied(v *cluster.View) *cluster.ServerView {
 	var best *cluster.ServerView
 	for i := range v.Servers {
@@ -70,7 +75,8 @@ func MostApplied(v *cluster.View) *cluster.ServerView {
 			best = s
 		}
 		isAhead := !best.Up || s.KV.Applied > best.KV.Applied
-		if s.Up && isAhead {
+		winsTie := s.KV.Applied == best.KV.Applied && HasDiverged(best) && !HasDiverged(s)
+		if s.Up && (isAhead || winsTie) {
 			best = s
 		}
 	}

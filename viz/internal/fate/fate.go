@@ -75,10 +75,10 @@ func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
 func withoutGuarantees(v *cluster.View, s *cluster.ServerView, entry EntryID) Fate {
 	conflict := FirstCommittedConflict(v, s)
 	switch {
-	case Has(s, entry) && conflict > 0 && conflict <= entry.Index:
-		return Conflicting
 	case IsCommitted(v, entry):
 		return Committed
+	case Has(s, entry) && conflict > 0 && conflict <= entry.Index:
+		return Conflicting
 	}
 	return Uncommitted
 }
@@ -130,7 +130,7 @@ func DoubtIn(v *cluster.View) Doubt {
 }
 
 // FirstConflict returns the index of the first doomed or conflicting entry in s's log, or 0. All later entries in that
-// log share its fate (section 5.3).
+// log share its fate (section 5.3), unless Log Matching is violated.
 func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 	conflict := FirstCommittedConflict(v, s)
 	if conflict > 0 || DoubtIn(v) != NoDoubt {
@@ -148,7 +148,7 @@ func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 
 // FirstCommittedConflict returns the first index at which s's entry differs from the committed entry, or 0.
 func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
-	e := firstEntry(s, func(e *raft.Entry) bool { return !IsCommitted(v, IDOf(e)) })
+	e := firstUncommitted(v, s)
 	// Term 0 means that nothing is committed at that index yet.
 	if e == nil || facts.CommittedTerm(v, e.Index) == 0 {
 		return 0

@@ -70,6 +70,28 @@ func firstEntry(s *cluster.ServerView, match func(*raft.Entry) bool) *raft.Entry
 	return s.Raft.Entry(first + raft.Index(skipped))
 }
 
+// firstUncommitted returns the first entry in s's log that the cluster hasn't committed, or nil.
+func firstUncommitted(v *cluster.View, s *cluster.ServerView) *raft.Entry {
+	isUncommitted := func(e *raft.Entry) bool { return !IsCommitted(v, IDOf(e)) }
+	if v.Verdict.Safety {
+		return firstEntry(s, isUncommitted)
+	}
+
+	// Without Log Matching, a committed entry can follow a conflict, so a binary search would miss it. This runs in every
+	// frame, so it skips long stretches that begin and end with committed entries of one term.
+	const stretch = 256
+	for i := s.Raft.FirstIndex(); i <= s.Raft.Last(); i++ {
+		e := s.Raft.Entry(i)
+		if isUncommitted(e) {
+			return e
+		}
+		if end := s.Raft.Entry(i + stretch); end != nil && end.Term == e.Term && !isUncommitted(end) {
+			i += stretch
+		}
+	}
+	return nil
+}
+
 func filter(ids []raft.ID, keep func(raft.ID) bool) (found []raft.ID) {
 	for _, id := range ids {
 		if keep(id) {

@@ -7,10 +7,12 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/damage"
 )
 
 func TestAViolationsCaptionStatesTheWholeRequirement(t *testing.T) {
-	for property, want := range requirements {
+	for _, property := range check.Properties() {
+		want := damage.Requirement(property)
 		var v cluster.View
 		v.Verdict.Violations = []check.Violation{{Property: property}}
 		if got := describeViolation(&diagnosis.Run{View: &v}, false).Text; !strings.Contains(got, want) {

@@ -346,6 +346,15 @@ func (cv *Canvas) DrawCauseBox(t thing.Thing, r draw.Rect, radius float32) {
 	}
 }
 
+// DrawDamageFrame marks r as damage, with a red frame and the violation badge on its top right corner. fill may be 0.
+func (cv *Canvas) DrawDamageFrame(r draw.Rect, radius float32, fill draw.Color) {
+	cv.List.Box(r, radius, fill, cv.Theme.Danger, 2)
+	cv.DrawCauseBadge(draw.Point{X: r.X + r.W - 1, Y: r.Y + 1}, plane.Clamp(r.H/4, cv.Pt(5), cv.Pt(9)))
+}
+
+// DamageFill returns the background for red text inside a damage frame.
+func (cv *Canvas) DamageFill() draw.Color { return cv.Theme.Panel.Mix(cv.Theme.Danger, 0.08) }
+
 // DrawCauseBadge draws the violation badge, a red diamond with an exclamation mark.
 func (cv *Canvas) DrawCauseBadge(p draw.Point, r float32) {
 	th := cv.Theme
@@ -371,10 +380,14 @@ func (cv *Canvas) AddThing(t thing.Thing, n ui.Node) {
 func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 	t := &cv.Texts
 	me := thing.OfClient(c.ID)
+	state := viewtext.ClientState(t, c)
+	if flaw := cv.Damage.OfClient(c); flaw != "" {
+		state = t.Begin().Str(state).Str(", its result is ").Str(flaw).End()
+	}
 	cv.AddThing(me, ui.Node{
 		ID:    t.Begin().Str("client/").Num(uint64(c.ID)).End(),
 		Label: t.Begin().Str("Client ").Client(c.ID).End(),
-		Value: viewtext.ClientState(t, c),
+		Value: state,
 		Role:  ui.RoleImage, Rect: r, Focusable: true, Selected: cv.Selected == me,
 	})
 }

@@ -3,6 +3,7 @@ package canvas
 import (
 	"slices"
 
+	"raftarium/viz/internal/damage"
 	"raftarium/viz/scene/internal/thing"
 )
 
@@ -16,6 +17,8 @@ type Marks struct {
 	// Marked lists the things that an open card or the current book passage refers to. Their outlines replace the marks
 	// on the caption's subject.
 	Marked []thing.Thing
+	// Damage says which clients, cells and values a violation has damaged.
+	Damage damage.Report
 }
 
 // IsMarked reports whether t is in Marked.

@@ -19,6 +19,12 @@ func committedConflict(v *cluster.View, in *In, s *cluster.ServerView) raft.Inde
 	return fate.FirstCommittedConflict(v, s)
 }
 
+// isConflicting reports whether s's entry i gets the warning outline, given the result of committedConflict. If Log
+// Matching is violated, committed entries can follow the conflict, and those don't get it.
+func isConflicting(v *cluster.View, s *cluster.ServerView, i, conflict raft.Index) bool {
+	return conflict > 0 && i >= conflict && !fate.IsCommitted(v, fate.IDOf(s.Raft.Entry(i)))
+}
+
 // conflictsWithCommit describes an entry that differs from the committed entries, and whose fate is not certain.
 const conflictsWithCommit = "conflicts with a commit"
 

@@ -38,10 +38,10 @@ func placeSubjectColumn(cv *canvas.Canvas, v *cluster.View, in *In, g *geometry,
 	c.frame = draw.Rect{X: g.cellX(i) - g.cellGap/2, Y: g.area.Y + c.stroke/2, W: g.cellX(i+1) - g.cellX(i)}
 	c.frame.H = min(cellsEnd+min(rowGap, cv.Pt(9))+c.stroke/2, bottom-c.stroke/2) - c.frame.Y
 
-	// Voters is 0 if the caption doesn't count copies. A violation named in the legend takes over the badge's space.
+	// Voters is 0 if the caption doesn't count copies. The damage sentence takes over the badge's space.
 	top := cellsEnd + min(cv.Pt(7), max(rowGap, cv.Pt(4))/2)
 	hasCount := subject.Voters != 0 && !otherEntryIsCommitted(v, subject)
-	badgeFits := bottom-top >= cv.Pt(minBadgeHeight) && len(namedViolations(v, in)) == 0
+	badgeFits := bottom-top >= cv.Pt(minBadgeHeight) && !statesDamage(cv, in)
 	if !hasCount || !badgeFits {
 		return c
 	}

@@ -16,94 +16,118 @@ import (
 	"raftarium/viz/ui"
 )
 
-// status classifies a verdict, and determines its icon and colour.
-type status uint8
+// Status classifies a verdict, and determines its icon and colour.
+type Status uint8
 
+// The statuses.
 const (
-	passed    status = iota // the checkers found no fault
-	undecided               // no violation so far, but not everything is proven
-	failed                  // a property is violated, or a test has failed
+	Passed    Status = iota // the checkers found no fault
+	Undecided               // no violation so far, but not everything is proven
+	Failed                  // a property is violated, or a test has failed
 )
 
+// StatusOf classifies v's verdict.
+func StatusOf(v *cluster.View) Status {
+	_, status := summary(v)
+	return status
+}
+
+// String returns the shortest wording of a verdict.
+func (s Status) String() string {
+	return [...]string{Passed: "no violation", Undecided: "undecided", Failed: "violation"}[s]
+}
+
+// Color returns the colour of the icon and the text.
+func (s Status) Color(th *ui.Theme) draw.Color {
+	return [...]draw.Color{Passed: th.OK, Undecided: th.Dim, Failed: th.Danger}[s]
+}
+
+// DrawIcon draws a tick, a dashed circle or a warning sign, centred on at.
+func (s Status) DrawIcon(cv *canvas.Canvas, at draw.Point) {
+	color := s.Color(cv.Theme)
+	switch s {
+	case Passed:
+		draw.Check(cv.List, at, cv.Pt(5.5), color)
+	case Undecided:
+		cv.List.DashedCircle(at, cv.Pt(4.5), 0, color, 1.5, 2.5, 2.2)
+	case Failed:
+		draw.WarningIcon(cv.List, at, cv.Pt(6.5), color)
+	}
+}
+
 // describeVerdict summarizes v in a few words, naming any violated property.
-func describeVerdict(v *check.Verdict) (text string, status status) {
+func describeVerdict(v *check.Verdict) (text string, status Status) {
 	switch {
 	case len(v.Violations) > 0:
-		return string(v.Violations[0].Property) + " violated", failed
+		return string(v.Violations[0].Property) + " violated", Failed
 	case !v.Safety:
-		return "not safe", failed
+		return "not safe", Failed
 	case !v.ExactlyOnce:
-		return "exactly once violated", failed
+		return "exactly once violated", Failed
 	case v.Linearizable == check.No:
-		return "not linearizable", failed
+		return "not linearizable", Failed
 	case v.Progress == check.No:
-		return "safe · no progress", failed
+		return "safe · no progress", Failed
 	case v.Judged != nil: // only some properties are checked; check.Contract always is, but is not listed, hence the +1
-		return fmt.Sprintf("no violation · %d of %d", len(v.Judged)+1, len(check.Properties())), undecided
+		return fmt.Sprintf("no violation · %d of %d", len(v.Judged)+1, len(check.Properties())), Undecided
 	case v.Linearizable == check.Unknown:
-		return "safe · linearizable?", undecided
+		return "undecided", Undecided
 	}
-	return "safe · linearizable", passed
+	return "safe · linearizable", Passed
 }
 
 // summary describes view's verdict in a few words. Recordings of other programs have their own properties, so they're
 // worded differently.
-func summary(view *cluster.View) (string, status) {
+func summary(view *cluster.View) (string, Status) {
 	v := &view.Verdict
 	switch {
 	// The first case is for simulations, and the rest are for recordings.
 	case facts.CoversAllProperties(view):
 		return describeVerdict(v)
 	case len(v.Violations) > 0:
-		return "failed: " + string(v.Violations[0].Property), failed
+		return "failed: " + string(v.Violations[0].Property), Failed
 	case len(v.Judged) == 0:
-		return "not judged", undecided
+		return "not judged", Undecided
 	}
-	return "no violation so far", undecided
+	return "no violation so far", Undecided
 }
 
 // Draw draws the verdict, right-aligned in area. It adds a status node, so screen readers announce changes.
-func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect) {
+// While two futures are compared, future is the letter of v's, so that the verdict doesn't seem to cover both.
+func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, future string) {
 	full, status := summary(v)
-	short := [...]string{passed: "no violation", undecided: "undecided", failed: "violation"}[status]
-	drawStatus(cv, area, full, short, status)
+	short := status.String()
+	if future != "" {
+		full = cv.Texts.Begin().Str(full).Str(" in ").Str(future).End()
+		short = cv.Texts.Begin().Str(short).Str(" in ").Str(future).End()
+	}
+	if status == Passed {
+		drawStatus(cv, area, status, full, short, future)
+	} else {
+		drawStatus(cv, area, status, full, full, short, future)
+	}
 }
 
 // DrawFailedTest is like Draw, for a run in which a test has failed.
 func DrawFailedTest(cv *canvas.Canvas, area draw.Rect) {
-	drawStatus(cv, area, "test failed", "failed", failed)
+	const full = "test failed"
+	drawStatus(cv, area, Failed, full, full, "failed")
 }
 
-// drawStatus draws a verdict, right-aligned in area. It uses short instead of full if the run passed or full doesn't
-// fit.
-func drawStatus(cv *canvas.Canvas, area draw.Rect, full, short string, status status) {
+// drawStatus draws the icon and the first wording that fits, right-aligned in area. Screen readers get spoken.
+func drawStatus(cv *canvas.Canvas, area draw.Rect, status Status, spoken string, wordings ...string) {
 	const iconWidth = 34 // unscaled, including margins
-	th := cv.Theme
-	color := [...]draw.Color{passed: th.OK, undecided: th.Dim, failed: th.Danger}[status]
-	widthWith := func(s string) float32 { return cv.Width(s, draw.SansBold, canvas.Body) + cv.Pt(iconWidth) }
-
-	shown := full
-	if status == passed || widthWith(full) > area.W {
-		shown = short
-	}
-	w := widthWith(shown)
-	if w > area.W { // show just the icon
-		shown = ""
-		w = min(area.W, cv.MinHitSize())
+	shown := cv.FirstFitting(area.W-cv.Pt(iconWidth), draw.SansBold, canvas.Body, wordings...)
+	w := min(area.W, cv.MinHitSize())
+	if shown != "" {
+		w = max(w, cv.Width(shown, draw.SansBold, canvas.Body)+cv.Pt(iconWidth))
 	}
 	area.X = area.X + area.W - w
 	area.W = w
 
 	at := draw.Point{X: area.X + cv.Pt(12), Y: area.Y + area.H/2}
-	switch status {
-	case passed:
-		draw.Check(cv.List, at, cv.Pt(5.5), color)
-	case undecided:
-		cv.List.DashedCircle(at, cv.Pt(4.5), 0, color, 1.5, 2.5, 2.2)
-	case failed:
-		draw.WarningIcon(cv.List, at, cv.Pt(6.5), color)
-	}
+	status.DrawIcon(cv, at)
 	at.X += cv.Pt(12)
-	cv.Text(at, shown, draw.SansBold, canvas.Body, draw.Left, color)
-	cv.Tree.Add(ui.Node{ID: "verdict", Role: ui.RoleStatus, Label: "Verdict", Value: full, Rect: area})
+	cv.Text(at, shown, draw.SansBold, canvas.Body, draw.Left, status.Color(cv.Theme))
+	cv.Tree.Add(ui.Node{ID: "verdict", Role: ui.RoleStatus, Label: "Verdict", Value: spoken, Rect: area})
 }

@@ -1,0 +1,152 @@
+// Package damage decides which clients, cells and values are marked as a violation's damage, and states that damage in
+// one sentence.
+//
+// Every view asks the same [Report], so the marks can't contradict each other. A run without a violation gets no marks.
+package damage
+
+import (
+	"bytes"
+
+	"raftarium/internal/evidence"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/raft"
+	"raftarium/viz/internal/facts"
+)
+
+// Report answers questions about the damage in one view. The zero value is a hidden report, which reveals nothing: it
+// neither marks damage nor vouches for a read.
+type Report struct {
+	view *cluster.View // nil if the report is hidden
+}
+
+// In returns the report for v, which may be nil. With a seeded bug it's hidden, because finding the damage is the
+// student's job.
+func In(v *cluster.View) Report {
+	if v == nil || v.Bug != "" {
+		return Report{}
+	}
+	return Report{view: v}
+}
+
+// IsHidden reports whether showing the damage, or its absence, could give away an answer.
+func (r Report) IsHidden() bool { return r.view == nil }
+
+// Exists reports whether there is any damage to show.
+func (r Report) Exists() bool { return len(r.violations()) > 0 }
+
+func (r Report) violations() []check.Violation {
+	if r.IsHidden() {
+		return nil
+	}
+	return r.view.Verdict.Violations
+}
+
+// Violator returns the server that the first violation names, or raft.None.
+func (r Report) Violator() raft.ID {
+	if !r.Exists() {
+		return raft.None
+	}
+	return r.violations()[0].Server
+}
+
+// TrustsReads reports whether a read's result may be shown as a success. After one wrong result, the checker no longer
+// vouches for the others.
+func (r Report) TrustsReads() bool {
+	switch {
+	case r.IsHidden():
+		return false
+	case r.view.Verdict.Judges(check.Linearizability):
+		return r.view.Verdict.Linearizable == check.Yes
+	}
+	return !r.Exists()
+}
+
+// WrongResult returns the first listed operation whose result no order explains, or nil.
+func (r Report) WrongResult() *check.Operation {
+	for _, v := range r.violations() {
+		if wrong, ok := v.Evidence().(evidence.WrongResult); ok {
+			return new(check.Operation(wrong.Operation))
+		}
+	}
+	return nil
+}
+
+// OfClient returns "stale" or "inconsistent" while c shows the first result on a key that no order explains, and ""
+// otherwise.
+func (r Report) OfClient(c *cluster.ClientView) string {
+	if c.Busy || c.GaveUp { // it shows a later operation
+		return ""
+	}
+	for _, v := range r.violations() {
+		wrong, ok := v.Evidence().(evidence.WrongResult)
+		if !ok || wrong.Client != c.ID || v.Event != c.LastEvent || wrong.Op != c.LastOp {
+			continue
+		}
+		if wrong.IsStale() {
+			return "stale"
+		}
+		return "inconsistent"
+	}
+	return ""
+}
+
+// Cell returns the index at which s first applied something other than what was applied there earlier, or 0. Repairing
+// the log doesn't undo that, so the mark stays until s has also lost its state in a crash.
+func (r Report) Cell(s *cluster.ServerView) raft.Index {
+	i := s.DivergedAt
+	if i == 0 || !r.Exists() {
+		return 0
+	}
+	e := s.Raft.Entry(i)
+	stillInLog := e != nil && e.Term != facts.CommittedTerm(r.view, i)
+	if stillInLog || facts.HasDiverged(s) {
+		return i
+	}
+	return 0
+}
+
+// Contradicts returns a server that has the same applied index as s but another value for key, or nil if s's value isn't
+// marked. If only one of the two has applied a wrong entry, only that server's value is marked.
+func (r Report) Contradicts(s *cluster.ServerView, key string) *cluster.ServerView {
+	if !r.Exists() || !hasValues(s) {
+		return nil
+	}
+	own, _ := facts.ValueAt(s, key)
+	for i := range r.view.Servers {
+		other := &r.view.Servers[i]
+		sameIndex := other.ID != s.ID && hasValues(other) && other.KV.Applied == s.KV.Applied
+		otherIsToBlame := facts.HasDiverged(other) && !facts.HasDiverged(s)
+		if !sameIndex || otherIsToBlame {
+			continue
+		}
+		if value, _ := facts.ValueAt(other, key); !bytes.Equal(own, value) {
+			return other
+		}
+	}
+	return nil
+}
+
+func hasValues(s *cluster.ServerView) bool { return s.Up && s.Failed == "" }
+
+// Worst returns the violation that [Report.Sentence] states, or nil.
+func (r Report) Worst() *check.Violation {
+	var worst *check.Violation
+	all := r.violations()
+	for i := range all {
+		if worst == nil || rankOf(&all[i]) < rankOf(worst) {
+			worst = &all[i]
+		}
+	}
+	return worst
+}
+
+// Sentence states the worst damage, or is zero if there is none. key is the key whose Appends the logs label with their
+// values alone, or "".
+func (r Report) Sentence(key string) Sentence {
+	worst := r.Worst()
+	if worst == nil {
+		return Sentence{}
+	}
+	return newSentence(r.view, worst, key)
+}
