@@ -120,7 +120,7 @@ func (s *Shell) TextAt(p draw.Point) string {
 		i = closing.Intent
 	}
 	if id, ok := i.(widget.Command); ok {
-		i = command(string(id)).intent(&s.model)
+		i = s.model.commandIntent(command(string(id)))
 	}
 
 	switch i.(type) {

@@ -142,8 +142,6 @@ func (m *model) keyIntent(c *Command) intent {
 		isIdleEnter := c.ID == "actions" && m.selected.Kind == scene.Nothing && !m.toolArmed()
 		forward := c.ID == "play" || c.ID == "step" || isIdleEnter
 		switch {
-		case m.inTurnBasedTask() && c.ID == "undo":
-			return (*model).undo
 		case m.inTurnBasedTask() && forward:
 			return pageKey("PageDown")(m)
 		case forward:
@@ -152,13 +150,18 @@ func (m *model) keyIntent(c *Command) intent {
 			return navigation.Previous{}
 		}
 	}
+	return m.commandIntent(c)
+}
 
+// commandIntent returns c's intent, or a hint if c is locked. Keys, buttons, menus and scripts must all ask here.
+func (m *model) commandIntent(c *Command) intent {
 	i := c.intent(m)
 	switch i.(type) {
 	case script.Action, choices.StartOperations: // if locked, model.act refuses all but the cued action
 		return i
 	}
-	if m.actionsLocked() && !slices.Contains(commandsWhileLocked, c.ID) {
+	undoesMove := c.ID == "undo" && m.inTurnBasedTask()
+	if m.actionsLocked() && !undoesMove && !slices.Contains(commandsWhileLocked, c.ID) {
 		return m.lockedHint()
 	}
 	return i

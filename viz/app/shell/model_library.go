@@ -110,13 +110,22 @@ func (m *model) hasAddressName() bool {
 	return err == nil && found.Text == m.origin.file.Text
 }
 
-// startAtStep starts the open scenario at step; see openFromLibrary.
+// startAtStep decides how a run starts once it's open, whether it came from the command line, a file, the library or a
+// link without a position. For step, see openFromLibrary.
 func (m *model) startAtStep(step int) {
-	m.guide.FindStops(playback.MaxEvents)
+	if m.failed != nil {
+		m.visitFailure(nil)
+		return
+	}
+	followsStops := step != 0 || m.guide.PausesAtStops()
+	if followsStops {
+		m.guide.FindStops(playback.MaxEvents)
+	}
+
 	stops := m.guide.Stops()
 	switch {
-	case !m.guide.Active(): // the scenario has no stops to follow
-		m.player.Playing = true
+	case !followsStops || !m.guide.Active():
+		m.player.Playing = !m.hasOnlyLogs()
 	case step == savedStep:
 		m.guide.JumpTo(m.progress.Lessons[m.origin.file.Name].Resume(stops))
 	case step > 0 || m.guide.InLesson():
@@ -167,7 +176,7 @@ func (i SetTour) apply(m *model) {
 // saveProgress stores the current stop if the open lesson is from the active library. Embeds mustn't move the user's
 // bookmarks, so they only record solved puzzles.
 func (m *model) saveProgress() {
-	if !m.guide.InLesson() || !m.origin.inLibrary || !m.library.Has(&m.origin.file) {
+	if !m.guide.InLesson() || m.nameInLibrary() == "" {
 		return
 	}
 	moves, solved := m.guide.Solved()
@@ -184,7 +193,7 @@ func (m *model) saveProgress() {
 
 // adjacentLesson returns the next (by = 1) or previous (by = -1) lesson, or nil.
 func (m *model) adjacentLesson(by int) *scenarios.Scenario {
-	n := m.library.LessonNumber(m.origin.file.Name)
+	n := m.lessonNumber()
 	if n == 0 || n+by < 1 || n+by > len(m.library.Lessons) || m.embedded { // n is 1-based; 0 means not a lesson
 		return nil
 	}
@@ -254,7 +263,7 @@ func (m *model) stopsTitle() string {
 	if demo := m.guide.Demo(); demo != nil {
 		return demo.Title
 	}
-	if n := m.library.LessonNumber(m.origin.file.Name); n > 0 {
+	if n := m.lessonNumber(); n > 0 {
 		return "Lesson " + strconv.Itoa(n) + " of " + strconv.Itoa(len(m.library.Lessons)) + ": " + m.name
 	}
 	return m.name
@@ -269,13 +278,20 @@ func (m *model) isBuiltIn() bool {
 	return m.origin.inLibrary && !(teachers.Custom && teachers.Has(&m.origin.file))
 }
 
-// puzzleNumber returns the open run's 1-based number among the built-in puzzles, or 0.
-func (m *model) puzzleNumber() int {
-	if !m.origin.inLibrary {
-		return 0
+// nameInLibrary returns the name of the open run's file in the active library, or "". A file from elsewhere has no place
+// in the course, even if it's called lesson-1.txt.
+func (m *model) nameInLibrary() string {
+	if !m.origin.inLibrary || !m.library.Has(&m.origin.file) {
+		return ""
 	}
-	return m.library.PuzzleNumber(m.origin.file.Name)
+	return m.origin.file.Name
 }
+
+// lessonNumber returns the open run's 1-based number in the course, or 0.
+func (m *model) lessonNumber() int { return m.library.LessonNumber(m.nameInLibrary()) }
+
+// puzzleNumber returns the open run's 1-based number among the built-in puzzles, or 0.
+func (m *model) puzzleNumber() int { return m.library.PuzzleNumber(m.nameInLibrary()) }
 
 // runTitle returns the title for the top bar.
 func (m *model) runTitle() string {
@@ -338,7 +354,7 @@ func (i sharePuzzle) apply(m *model) {
 
 // inIntro reports whether the open run is the built-in introduction.
 func (m *model) inIntro() bool {
-	return m.origin.inLibrary && m.library.IsIntro(&m.origin.file)
+	return m.nameInLibrary() != "" && m.library.IsIntro(&m.origin.file)
 }
 
 // introIsDue reports whether the user has yet to begin the course.

@@ -65,6 +65,9 @@ func (m *model) open(o openRequest) error {
 		o.from = onscreen.FromRecording
 		m.screen.PreferTab(m.firstTab())
 	}
+	if m.hasOnlyLogs() { // even a restart, which otherwise keeps playing, must wait
+		m.player.Playing = false
+	}
 	m.screen.OpenRun(o.from, m.guide.Active())
 	if !announces {
 		return nil
@@ -167,7 +170,12 @@ const freePlay = setup.FreePlayName
 // Open is an intent to open a scenario file, given its name and contents.
 type Open struct{ Name, Text string }
 
-func (i Open) apply(m *model) { _ = m.openText(i, onscreen.FromFile) } // openText shows any error
+// apply leaves it to the calling program whether the run plays.
+func (i Open) apply(m *model) {
+	if m.openText(i, onscreen.FromFile) == nil { // openText shows any error
+		m.visitFailure(nil)
+	}
+}
 
 // openInNewEntry opens file in a new browser history entry, so that Back returns to the previous run. It reports
 // whether it succeeded.
@@ -215,7 +223,6 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 	}
 	if m.failed != nil {
 		m.screen.DismissToast() // it would hide the test's name
-		m.visitFailure(nil)
 	}
 	return nil
 }
@@ -226,9 +233,6 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 // Library files are recognized by their text. Other lessons take their title and hints from their comments, and files
 // with no teaching content get a zero origin.
 func (m *model) applyFileMetadata(name, text string) {
-	if m.hasOnlyLogs() {
-		m.player.Playing = false
-	}
 	m.showRunWarnings()
 
 	m.origin = origin{}
@@ -290,7 +294,9 @@ func (m *model) openUserFile(f File) {
 		openWrittenHistory{text: f.Text}.apply(m)
 		return
 	}
-	m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile)
+	if m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
+		m.startAtStep(0)
+	}
 }
 
 // openRecording opens a recorded run of another implementation, such as one saved by `raftarium lab`. The user can move

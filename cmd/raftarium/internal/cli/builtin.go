@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -8,15 +9,17 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/internal/rulelesson"
 	"raftarium/netsim/cluster/lesson"
 )
 
-// This file looks up the scenarios that come with the program: the library's files and the rules' demonstrations.
+// This file looks up the scenarios that come with the program: the library's files, the rules' demonstrations and the
+// cases of "Find the bug".
 
 // findBuiltIn looks up a built-in scenario that p can play.
 func findBuiltIn(p *Program, name string) (scenarios.Scenario, bool) {
-	if file := demonstration(p, name); file != nil {
+	if file := cmp.Or(demonstration(p, name), cases.Find(name)); file != nil {
 		return *file, true
 	}
 	return scenarios.Find(name)
@@ -37,15 +40,15 @@ func builtIn(p *Program, name string) (scenarios.Scenario, bool) {
 	return findBuiltIn(p, name)
 }
 
-// libraryName returns the name by which the visualizer opens arg, or "" if it's neither in the library nor a
-// demonstration.
+// libraryName returns the name by which the visualizer opens arg, or "" if it isn't a library scenario, a
+// demonstration or a case.
 func libraryName(p *Program, arg string) string {
 	built, ok := builtIn(p, arg)
 	if !ok {
 		return ""
 	}
 	listed := slices.ContainsFunc(scenarios.Library(), func(s scenarios.Scenario) bool { return s.Name == built.Name })
-	if !listed && demonstration(p, arg) == nil {
+	if !listed && demonstration(p, arg) == nil && cases.Find(arg) == nil {
 		return ""
 	}
 	return built.Name

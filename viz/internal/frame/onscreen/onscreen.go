@@ -166,11 +166,8 @@ func (s *State) HasToast() bool { return s.toast != nil }
 // ShowsToastText reports whether the headline is showing a toast's text.
 func (s *State) ShowsToastText() bool { return s.toast != nil && s.toast.ShowsText() }
 
-// ShowToast replaces the current toast with t. If they're in the same group, Undo covers the actions of both.
+// ShowToast replaces the current toast with t.
 func (s *State) ShowToast(t popup.Toast) {
-	if last := s.Toast(); t.Group != "" && t.Group == last.Group {
-		t.Undo += last.Undo
-	}
 	s.toast = &t
 }
 

@@ -7,11 +7,10 @@ import (
 
 // Toast is feedback on the last command. It briefly replaces the caption.
 type Toast struct {
-	Text  string
-	Line  string // the action line, "" if there is none
-	Bad   bool   // Text reports an error
-	Undo  int    // the number of actions that its button undoes
-	Group string // toasts from the same slider replace each other and are undone together
+	Text string
+	Line string // the action line, "" if there is none
+	Bad  bool   // Text reports an error
+	Undo bool   // its button undoes the last command's actions
 	// Silent gives the text only to screen readers, because the caption already describes the action.
 	Silent bool
 	// Restore, if not nil, brings back the run that was just replaced.
@@ -31,7 +30,7 @@ const (
 func (t *Toast) ShowsText() bool { return !t.Silent && (t.Bad || t.age < textTicks) }
 
 // OffersUndo reports whether the toast has an Undo link.
-func (t Toast) OffersUndo() bool { return t.Undo > 0 || t.Restore != nil }
+func (t Toast) OffersUndo() bool { return t.Undo || t.Restore != nil }
 
 // Tick ages the toast by one tick, and reports whether the toast or its text just expired.
 func (t *Toast) Tick() (changed bool) {
