@@ -69,6 +69,10 @@ func newLogTerms(base raft.Index, baseTerm raft.Term, entries []raft.Entry) logT
 	return logTerms{base, string(terms)}
 }
 
+func termsInMemory(st *raft.Status) logTerms {
+	return newLogTerms(st.Snapshot.Index, st.Snapshot.Term, st.Log)
+}
+
 func (l logTerms) last() raft.Index { return l.base + raft.Index(len(l.terms)) - 1 }
 
 func (l logTerms) term(i raft.Index) raft.Term { return raft.Term(l.terms[i-l.base]) }

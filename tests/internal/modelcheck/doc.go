@@ -20,5 +20,6 @@
 // These are sound only under two conditions. No step and no check may depend on the absence of a fact. And a server's
 // encoding must hold everything that affects its later steps, including its disk, timers and held output.
 //
-// Read model.go for the bounds, safety.go for the checks, and then search.go. The models are in models_test.go.
+// Read model.go for the bounds, safety.go and promises.go for the checks, and then search.go. The models are in
+// models_test.go.
 package modelcheck

@@ -30,6 +30,9 @@ func Replay(m *Model, steps []Step) (*Execution, error) {
 		if !e.take(step) {
 			return nil, fmt.Errorf("step %d is impossible: %v", i+1, step)
 		}
+		for i < len(m.Prefix) && len(e.servers[step.Server-1].writes) > 0 {
+			e.take(Step{Server: step.Server, Kind: FinishWrite})
+		}
 	}
 	return e, nil
 }
@@ -41,7 +44,7 @@ func (e *Execution) take(step Step) bool {
 	switch step.Kind {
 	case Deliver:
 		step, possible = e.findDelivery(step)
-	case Get:
+	case Get, NextAppend:
 		possible = slices.Contains(e.facts, fact(appendConfirmed{}))
 	}
 	if !possible {
@@ -50,9 +53,8 @@ func (e *Execution) take(step Step) bool {
 	e.facts = append(e.facts, s.take(step)...)
 
 	st := s.status()
-	log := newLogTerms(st.Snapshot.Index, st.Snapshot.Term, st.Log)
 	e.lines = append(e.lines, fmt.Sprintf("%2d. %-54v %v: %v, term %d, log %v, commit index %d",
-		len(e.lines)+1, step, st.ID, st.Role, st.Term, log, st.Commit))
+		len(e.lines)+1, step, st.ID, st.Role, st.Term, termsInMemory(st), st.Commit))
 	return true
 }
 

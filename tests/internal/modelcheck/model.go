@@ -14,8 +14,8 @@ type Model struct {
 	Without []string // rules that are switched off
 	Limits  raft.Limits
 
-	// Service, if it has a New function, runs on every server. Client 1 appends "a" to a key, and once that is
-	// confirmed, client 2 gets the key. The requests can arrive at any server.
+	// Service, if it has a New function, runs on every server. Client 1 appends "a" to a key. Once that is
+	// confirmed, it may append "b", and client 2 may get the key. The requests can arrive at any server.
 	Service  kv.ServerImplementation
 	Reads    kv.Reads
 	LogLimit int // see [kv.ServerStart]
@@ -26,7 +26,8 @@ type Model struct {
 	// Configs lists the configurations that a Reconfigure step may choose.
 	Configs []raft.Config
 
-	// Prefix is the start of every execution. It uses none of the budget, and its messages can arrive again later.
+	// Prefix is the start of every execution. It uses none of the budget, its writes finish at once, and its messages
+	// can arrive again later.
 	Prefix []Step
 	// Candidates has an element for each term, starting with term 1: the only server that may campaign, or [Anyone].
 	// There are no further terms.
@@ -42,7 +43,8 @@ const Anyone = raft.None
 // stepsOf lists all of a server's steps other than Deliver. Which of them are possible depends on the state.
 func (m *Model) stepsOf(id raft.ID) []Step {
 	var steps []Step
-	for _, kind := range []Kind{ElectionTimeout, StickinessTimeout, FinishWrite, Heartbeat, QuorumCheck, Restart, Propose, Append, Get} {
+	kinds := []Kind{ElectionTimeout, StickinessTimeout, FinishWrite, Heartbeat, QuorumCheck, Restart, Propose, Append, NextAppend, Get}
+	for _, kind := range kinds {
 		steps = append(steps, Step{Server: id, Kind: kind})
 	}
 	for _, config := range m.Configs {

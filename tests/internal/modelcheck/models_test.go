@@ -17,44 +17,62 @@ var (
 )
 
 // models lists what is checked. docs/contributing/testing.md describes the same table.
+// Each comment says what the bounds leave room for. One more step usually multiplies the states, so most models have a
+// prefix that starts them close to their subject.
 var models = []struct {
 	Model
 	slow    bool   // only the slow tests search it to the end
 	second  bool   // tests/secondnode runs it too
 	catches string // switching off any one of these rules must give a violation
 }{{
+	// One term is enough for a double vote, and the crash can make a voter forget.
 	Model:  Model{Name: "one election", Without: noNoop, Candidates: []raft.ID{Anyone}, AsyncWrites: true, Budget: Budget{Restart: 1}},
 	second: true, catches: "one-vote-per-term keep-vote-within-term majority-to-win persistent-term persistent-vote",
 }, {
+	// A second term brings late votes, and a first leader that must step down.
 	Model: Model{Name: "two elections", Without: basic, Candidates: []raft.ID{Anyone, Anyone}},
 	slow:  true, second: true, catches: "votes-count-for-their-term step-down-on-higher-term election-restriction",
 }, {
+	// The no-op and one command are two entries, so requests can overtake each other.
 	Model:   Model{Name: "replication", Without: basic, Candidates: []raft.ID{1}, Budget: Budget{Propose: 1, Heartbeat: 1}},
 	second:  true,
 	catches: "append-consistency-check truncate-only-on-conflict match-only-what-was-sent majority-to-commit persistent-log",
 }, {
+	// s2 may overwrite s1's no-op. The heartbeat carries a commit index without any entries.
 	Model: Model{Name: "new leader", Without: basic, Candidates: []raft.ID{1, 2}, Budget: Budget{Heartbeat: 1}},
 	slow:  true, second: true, catches: "refuse-stale-appends truncate-on-conflict commit-up-to-last-new-entry",
 }, {
+	// s1 can lose its no-op in the crash, lead again, and then get replies from its first term.
 	Model: Model{Name: "unfinished writes", Without: basic, Candidates: []raft.ID{1, 1}, AsyncWrites: true, Budget: Budget{Restart: 1}},
 	slow:  true, second: true, catches: "leader-counts-own-disk save-before-send ignore-stale-replies",
 }, {
+	// A majority can lose its unfinished writes.
 	Model: Model{Name: "two crashes", Without: basic, Candidates: []raft.ID{1}, AsyncWrites: true, Budget: Budget{Propose: 1, Restart: 2}},
 	slow:  true, second: true,
 }, {
+	// It takes three terms to count the copies of an old entry, and one entry in each log is enough.
 	Model: figure8, slow: true, catches: "current-term-commit compare-last-terms",
 }, {
+	// As in Figure 8, but s1's log has room for an entry of its own term after the old one.
+	Model: Model{Name: "old entry before a new one", Without: noNoop, Candidates: []raft.ID{1, 2, 1}, LogLength: 2,
+		Prefix: slices.Concat(elect(1, 2), at(1, Propose), elect(2, 3), at(2, Propose), roundTrip(1, 3), elect(1, 3)),
+		Budget: Budget{Propose: 1}},
+}, {
+	// The Append can arrive again before or after it commits.
 	Model:  Model{Name: "service", Without: noNoop, Candidates: []raft.ID{1}, Service: store, Budget: Budget{Append: 2, Get: 1}},
 	second: true, catches: "session-table answer-after-commit",
 }, {
+	// The log has room for both copies of the Append.
 	Model: Model{Name: "retry at a new leader", Without: noNoop, Candidates: []raft.ID{1, 2}, Service: store,
 		Prefix: append(elect(1, 2), Step{Server: 1, Kind: Append}), LogLength: 2, Budget: Budget{Append: 1, Get: 1}},
 	slow: true, catches: "dedup-at-apply",
 }, {
+	// After the crash, only the snapshot remembers the Append.
 	Model: Model{Name: "retry after a crash", Without: basic, Candidates: []raft.ID{1, 1}, Service: store, LogLimit: 1,
-		Prefix: slices.Concat(elect(1, 2), roundTrip(1, 2), []Step{{Server: 1, Kind: Append}}, roundTrip(1, 2)),
+		Prefix: appendCommitted,
 		Budget: Budget{Append: 1, Restart: 1}}, slow: true, catches: "sessions-in-snapshot",
 }, {
+	// One leader commits the Append, and either leader can get the Get.
 	Model: Model{Name: "ReadIndex", Without: basic, Candidates: []raft.ID{1, 2}, Service: store, Reads: kv.ReadsByIndex,
 		Prefix: slices.Concat(elect(1, 2), roundTrip(1, 2), roundTrip(1, 3)), Budget: Budget{Append: 1, Get: 1}},
 	slow: true, catches: "confirm-before-read read-from-own-term wait-for-read-index",
@@ -64,21 +82,107 @@ var models = []struct {
 		Prefix: append(elect(1, 2), Step{Server: 1, Kind: QuorumCheck}), Budget: Budget{Append: 1, Heartbeat: 1, Restart: 1}},
 	slow: true, catches: "chunks-in-order refuse-older-snapshot",
 }, {
+	// {1} needs joint consensus, and {1, 3} doesn't. The second change can overlap the first.
 	Model: Model{Name: "membership", Without: basic, Candidates: []raft.ID{1, 2}, Prefix: elect(1, 2),
 		Configs: []raft.Config{{Voters: []raft.ID{1}}, {Voters: []raft.ID{1, 3}}}, Budget: Budget{Reconfigure: 2}},
 	slow: true, catches: "joint-consensus both-majorities one-change-at-a-time",
 }, {
+	// It takes two quorum checks to make a leader step down that has heard from a follower.
 	Model: Model{Name: "all rules", Candidates: []raft.ID{1, 2}, Budget: Budget{QuorumCheck: 2, Restart: 1}}, slow: true,
 }, {
+	// These are the settings of `serve`. They leave room for only one term.
 	Model: Model{Name: "all rules and the service", Candidates: []raft.ID{1}, Service: store, Reads: kv.ReadsByIndex,
 		AsyncWrites: true, Budget: Budget{Append: 2, Get: 1, Restart: 1}}, slow: true, catches: "reads-through-log",
+}, {
+	// s1's entry 1 conflicts with s2's. It takes a heartbeat after that entry to compare them.
+	Model: Model{Name: "conflicting entry", Without: basic, Candidates: []raft.ID{1, 2},
+		Prefix: slices.Concat(elect(1, 2), elect(2, 3), roundTrip(2, 3)), Budget: Budget{Heartbeat: 2}},
+}, {
+	// s1 campaigns with the longest log, which lacks the committed entry.
+	Model: Model{Name: "longer log", Without: basic, Candidates: []raft.ID{1, 2, 1}, LogLength: 3,
+		Prefix: slices.Concat(elect(1, 2), at(1, Propose), elect(2, 3), roundTrip(2, 3))},
+}, {
+	// The entry that s2 overwrites may be durable, or still on its way to the disk.
+	Model: Model{Name: "overwriting a write", Without: noNoop, Candidates: []raft.ID{1, 2}, AsyncWrites: true, LogLength: 1,
+		Prefix: slices.Concat(elect(1, 2), elect(2, 3)), Budget: Budget{Propose: 2, Restart: 1}},
+	slow: true,
+}, {
+	// s1 has two entries to lose, and its next term's no-op can land on an index that was once durable.
+	Model: Model{Name: "leading after an overwrite", Without: basic, Candidates: []raft.ID{1, 2, 1}, AsyncWrites: true, LogLength: 2,
+		Prefix: slices.Concat(elect(1, 2), at(1, Propose), elect(2, 3), roundTrip(2, 3)), Budget: Budget{Restart: 1}},
+	slow: true,
+}, {
+	// The first Append can arrive again after the second, and the second can arrive twice.
+	Model: Model{Name: "two Appends", Without: noNoop, Candidates: []raft.ID{1}, Service: store,
+		Prefix: appendCommitted, Budget: Budget{Append: 1, NextAppend: 2}},
+}, {
+	// s1 has restarted, and hasn't applied its log yet. So it can log either Append again, after both.
+	Model: Model{Name: "late retry", Without: basic, Candidates: []raft.ID{1, 1}, Service: store, LogLength: 5,
+		Prefix: slices.Concat(appendCommitted, at(1, NextAppend), roundTrip(1, 2), at(1, Restart), elect(1, 2)),
+		Budget: Budget{Append: 1, NextAppend: 1}},
+	slow: true,
+}, {
+	// The replies to a round of heartbeats can arrive after a later Get.
+	Model: Model{Name: "late heartbeat", Without: basic, Candidates: []raft.ID{1, 2}, Service: store, Reads: kv.ReadsByIndex,
+		Prefix: slices.Concat(elect(1, 2), roundTrip(1, 2), roundTrip(1, 3), at(1, Heartbeat)), Budget: Budget{Append: 1, Get: 1}},
+	slow: true,
+}, {
+	// s1 numbers its rounds from 1 in both its terms. s2 has answered the first heartbeat in each, and then replaced s1.
+	Model: Model{Name: "round of an earlier term", Without: basic, Candidates: []raft.ID{1, 1, 2}, Service: store, Reads: kv.ReadsByIndex,
+		Prefix: slices.Concat(
+			elect(1, 2), roundTrip(1, 2), roundTrip(1, 3), at(1, Heartbeat), roundTrip(1, 2),
+			at(1, Restart), elect(1, 2), roundTrip(1, 2), roundTrip(1, 3),
+			[]Step{{Server: 2, Kind: Deliver, From: 1, Message: &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Commit: 1, Round: 1}}},
+			elect(2, 3), roundTrip(2, 3),
+		),
+		Budget: Budget{Append: 1, Get: 1}},
+	catches: "refusal-omits-round",
+}, {
+	// s3 needs a snapshot, and can crash while it writes that or the entry after it.
+	Model: Model{Name: "unfinished snapshot", Without: basic, Candidates: []raft.ID{1}, Service: store, LogLimit: 1, AsyncWrites: true,
+		Prefix: slices.Concat(elect(1, 2), at(1, QuorumCheck), roundTrip(1, 2), at(1, Heartbeat)), Budget: Budget{Append: 1, Restart: 1}},
+	slow: true, catches: "snapshot-with-state",
+}, {
+	// Two entries are in flight to s3, and a snapshot of only the first can arrive after both.
+	Model: Model{Name: "late snapshot", Without: append([]string{"gather-small-appends"}, noNoop...), Candidates: []raft.ID{1}, Service: store, LogLimit: 1,
+		Prefix: slices.Concat(elect(1, 2), roundTrip(1, 2), roundTrip(1, 3), at(1, QuorumCheck), at(1, QuorumCheck), at(1, Propose), at(1, Propose))},
+	slow: true, catches: "snapshot-keeps-later-entries",
+}, {
+	// s2's snapshot replaces s1's log, which is longer and conflicts with it.
+	Model: Model{Name: "snapshot over a conflict", Without: basic, Candidates: []raft.ID{1, 2}, Service: store, LogLimit: 1, AsyncWrites: true,
+		Prefix: slices.Concat(elect(1, 2), at(1, Append), elect(2, 3), at(2, QuorumCheck), roundTrip(2, 3), at(2, Heartbeat)),
+		Budget: Budget{Restart: 1}},
+	slow: true,
+}, {
+	// s1's snapshot of term 1 can reach s3 after s2's entries. s2 can also compact an entry of the earlier term.
+	Model: Model{Name: "snapshot of a replaced leader", Without: basic, Candidates: []raft.ID{1, 2}, Service: store, LogLimit: 1,
+		Prefix: slices.Concat(elect(1, 2), at(1, QuorumCheck), roundTrip(1, 2), at(1, Heartbeat)), Budget: Budget{Restart: 1}},
+	slow: true,
+}, {
+	// s2 overwrites s1's configuration entry, or inherits it. The crash makes a server read its configuration again.
+	Model: Model{Name: "overwritten configuration", Without: basic, Candidates: []raft.ID{1, 2},
+		Prefix:  slices.Concat(elect(1, 2), roundTrip(1, 2), roundTrip(1, 3)),
+		Configs: []raft.Config{{Voters: []raft.ID{1, 2}, Learners: []raft.ID{3}}}, Budget: Budget{Reconfigure: 1, Restart: 1}},
+	slow: true, catches: "adopt-at-once",
+}, {
+	// A server can compact its log before or after the change commits, and s3 can learn of it from a snapshot.
+	Model: Model{Name: "configuration in a snapshot", Without: basic, Candidates: []raft.ID{1}, Service: store, LogLimit: 1,
+		Prefix:  slices.Concat(elect(1, 2), at(1, QuorumCheck), roundTrip(1, 2)),
+		Configs: []raft.Config{{Voters: []raft.ID{1, 2}, Learners: []raft.ID{3}}}, Budget: Budget{Reconfigure: 1, Heartbeat: 1, Restart: 1}},
+	slow: true,
 }}
+
+// appendCommitted elects s1, which commits the first Append with s2.
+var appendCommitted = slices.Concat(elect(1, 2), roundTrip(1, 2), at(1, Append), roundTrip(1, 2))
 
 // figure8 is the paper's Figure 8 with three servers. It begins when s1 has appended an entry in term 1.
 var figure8 = Model{
 	Name: "Figure 8", Without: noNoop, Prefix: append(elect(1, 3), Step{Server: 1, Kind: Propose}),
 	Candidates: []raft.ID{1, 2, 1}, LogLength: 1, Budget: Budget{Propose: 1},
 }
+
+// at returns a single step that needs no message.
+func at(server raft.ID, kind Kind) []Step { return []Step{{Server: server, Kind: kind}} }
 
 // elect returns the steps in which a candidate wins with one other vote.
 func elect(candidate, voter raft.ID) []Step {

@@ -3,11 +3,13 @@ package modelcheck
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"raftarium/raft"
 )
 
-// A fact is something that has happened in an execution, and stays true. It's one of the comparable types below.
+// A fact is something that has happened in an execution, and stays true. It's one of the comparable types below,
+// or a [Violation] that a single server has caused.
 type fact any
 
 type (
@@ -32,19 +34,28 @@ type (
 		entry  entry
 		during raft.Term
 	}
+	// reached gives the last term and the configuration of a state machine that got to an index, whether by applying
+	// entries or by restoring a snapshot.
+	reached struct {
+		index  raft.Index
+		term   raft.Term
+		config string
+	}
 	// hadValue is the key's value in some server's store, after it had applied the log up to an index.
 	hadValue struct {
 		index raft.Index
 		value string
 	}
-	// appendConfirmed says that a server has told client 1 that its Append succeeded. It lets client 2's Get begin.
+	// appendConfirmed says that a server has told client 1 that its first Append succeeded. It lets the other
+	// operations begin.
 	appendConfirmed struct{}
-	// appendConfirmedAt is the log index that such a reply named.
-	appendConfirmedAt struct{ index raft.Index }
+	// appendConfirmedAt is the log index that the reply to the first or second Append named.
+	appendConfirmedAt struct {
+		index raft.Index
+		seq   int
+	}
 	// getReturned is a value that a server has sent to client 2.
 	getReturned struct{ value string }
-	// misapplied says how a server failed to bring its state machine up to date, such as by skipping an index.
-	misapplied struct{ how string }
 )
 
 // entry is a comparable form of [raft.Entry].
@@ -64,13 +75,14 @@ type Property string
 
 // The first four properties are from Figure 3 of the paper.
 const (
-	ElectionSafety     Property = "election safety"
-	LogMatching        Property = "log matching"
-	LeaderCompleteness Property = "leader completeness"
-	StateMachineSafety Property = "state machine safety"
-	Durability         Property = "durability"
-	ExactlyOnce        Property = "exactly once"
-	FreshReads         Property = "fresh reads"
+	ElectionSafety      Property = "election safety"
+	LogMatching         Property = "log matching"
+	LeaderCompleteness  Property = "leader completeness"
+	StateMachineSafety  Property = "state machine safety"
+	Durability          Property = "durability"
+	LatestConfiguration Property = "latest configuration"
+	ExactlyOnce         Property = "exactly once"
+	FreshReads          Property = "fresh reads"
 )
 
 // Violation says how a property was broken.
@@ -103,15 +115,15 @@ func checkFacts(facts []fact) *Violation {
 
 func checkFact(f fact) *Violation {
 	switch f := f.(type) {
-	case misapplied:
-		return violated(StateMachineSafety, "%s", f.how)
+	case Violation:
+		return &f
 	case hadValue:
-		if f.value != "" && f.value != appendedValue {
-			return violated(ExactlyOnce, "a store holds %q after one Append of %q", f.value, appendedValue)
+		if !strings.HasPrefix(firstValue+nextValue, f.value) {
+			return violated(ExactlyOnce, "a store holds %q, but the client appends %q and then %q, once each", f.value, firstValue, nextValue)
 		}
 	case getReturned:
-		if f.value != appendedValue {
-			return violated(FreshReads, "a Get returned %q after the Append of %q was confirmed", f.value, appendedValue)
+		if f.value != firstValue && f.value != firstValue+nextValue {
+			return violated(FreshReads, "a Get returned %q after the Append of %q was confirmed", f.value, firstValue)
 		}
 	}
 	return nil
@@ -150,23 +162,29 @@ func checkEntries(a, b fact) *Violation {
 		if ok && a.entry.index == b.entry.index && a.entry != b.entry {
 			return violated(StateMachineSafety, "%v was applied, and so was a different %v", a.entry, b.entry)
 		}
+	case reached:
+		b, ok := b.(reached)
+		if ok && a.index == b.index && a != b {
+			return violated(StateMachineSafety, "state machines reached index %d with term %d and %s, but also with term %d and %s",
+				a.index, a.term, a.config, b.term, b.config)
+		}
 	}
 	return nil
 }
 
 func checkStores(a, b fact) *Violation {
 	store, ok := a.(hadValue)
-	if !ok || store.value == appendedValue {
+	if !ok {
 		return nil
 	}
 	switch b := b.(type) {
 	case hadValue:
-		if b.value == appendedValue && b.index <= store.index {
-			return violated(ExactlyOnce, "the Append had taken effect by index %d, but a store lacks it at index %d", b.index, store.index)
+		if b.index <= store.index && len(b.value) > len(store.value) {
+			return violated(ExactlyOnce, "an Append had taken effect by index %d, but a store lacks it at index %d", b.index, store.index)
 		}
 	case appendConfirmedAt:
-		if b.index <= store.index {
-			return violated(ExactlyOnce, "the Append was confirmed at index %d, but a store lacks it at index %d", b.index, store.index)
+		if b.index <= store.index && b.seq > len(store.value) {
+			return violated(ExactlyOnce, "an Append was confirmed at index %d, but a store lacks it at index %d", b.index, store.index)
 		}
 	}
 	return nil

@@ -92,8 +92,9 @@ func (s *search) run(maxStates int) (Result, error) {
 func (s *search) try(from *state, number int) {
 	step := &s.cache.steps[number]
 	budget, ok := from.budget.spend(step.Kind)
-	getIsTooEarly := step.Kind == Get && !from.facts.has(s.confirmed)
-	if !ok || getIsTooEarly {
+	followsAppend := step.Kind == Get || step.Kind == NextAppend
+	isTooEarly := followsAppend && !from.facts.has(s.confirmed)
+	if !ok || isTooEarly {
 		return
 	}
 	server := from.servers[step.Server-1]

@@ -107,7 +107,10 @@ func TestContradictoryFactsAreViolations(t *testing.T) {
 		"two logs held entry 2":       {logged{entry{index: 2, term: 2}, 1}, logged{entry{index: 2, term: 2}, 2}},
 		"two logs held entry 1":       {logged{entry{index: 1, data: "A"}, 0}, logged{entry{index: 1, data: "B"}, 0}},
 		"had taken effect by index 1": {hadValue{1, "a"}, hadValue{1, ""}},
-		"was confirmed at index 1":    {appendConfirmedAt{1}, hadValue{2, ""}},
+		"was confirmed at index 1":    {appendConfirmedAt{1, 1}, hadValue{2, ""}},
+		"was confirmed at index 2":    {appendConfirmedAt{2, 2}, hadValue{2, "a"}},
+		"also with term 2":            {reached{index: 1, term: 1}, reached{index: 1, term: 2}},
+		"and s1 s2":                   {reached{config: "s1"}, reached{config: "s1 s2"}},
 	} {
 		expect.Contains(t, fmt.Sprint("the violation in ", facts), fmt.Sprint(checkFacts(facts)), want)
 	}

@@ -8,11 +8,18 @@ import (
 	"raftarium/raft"
 )
 
-const appendedValue = "a"
+// Client 1 appends one letter with each operation, so the key's length is the number of Appends that took effect.
+const (
+	firstValue = "a"
+	nextValue  = "b"
+)
+
+var firstConfig = raft.Config{Voters: []raft.ID{1, 2, 3}}
 
 var (
-	appendCommand = kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Append, Key: "x", Value: appendedValue}}
-	getCommand    = kv.Command{Client: 2, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}}
+	appendCommand     = kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Append, Key: "x", Value: firstValue}}
+	nextAppendCommand = kv.Command{Client: 1, Seq: 2, Op: kv.Op{Kind: kv.Append, Key: "x", Value: nextValue}}
+	getCommand        = kv.Command{Client: 2, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}}
 )
 
 // server drives one Raft node and its service, and reports what they do as facts.
@@ -22,12 +29,13 @@ type server struct {
 	disk  disk
 
 	// A crash loses the rest.
-	node        raft.Machine
-	service     kv.Server                  // nil if the model has none
-	timers      [raft.TimerLeaseB + 1]bool // which are running
-	writes      []raft.Save
-	durable     raft.SaveSeq
-	lastApplied raft.Index
+	node          raft.Machine
+	service       kv.Server                  // nil if the model has none
+	timers        [raft.TimerLeaseB + 1]bool // which are running
+	writes        []raft.Save
+	durable       raft.SaveSeq
+	lastApplied   raft.Index
+	appliedConfig raft.Config // the configuration as of lastApplied
 
 	// This output is held until its write is durable.
 	applies []raft.Apply
@@ -64,6 +72,7 @@ func (s *server) encode() string {
 		b = s.service.AppendState(b)
 	}
 	b = fmt.Appendf(b, "|%d %t %d %d %v", s.id, s.timers, s.durable, s.lastApplied, s.answers)
+	b = s.appliedConfig.AppendTo(b)
 	for _, w := range s.writes {
 		b = fmt.Appendf(b, "write %d %d %d %x %t", w.Seq, w.State, w.From, w.Extra, w.Quiet)
 		b = appendLog(b, w.Snapshot, w.Entries)
@@ -85,7 +94,8 @@ func (s *server) status() *raft.Status {
 	return &st
 }
 
-// canTake reports whether the server is ready for a step. A Deliver or a Get also needs a fact, which the caller checks.
+// canTake reports whether the server is ready for a step. A Deliver, a NextAppend or a Get also needs a fact, which the
+// caller checks.
 func (s *server) canTake(step Step) bool {
 	if key, ok := timers[step.Kind]; ok {
 		return s.timers[key]
@@ -108,6 +118,8 @@ func (s *server) take(step Step) []fact {
 		s.stepNode(&raft.Propose{Proposals: []raft.Proposal{proposal}})
 	case Append:
 		s.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: appendCommand, Try: 1}})
+	case NextAppend:
+		s.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: nextAppendCommand, Try: 1}})
 	case Get:
 		s.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: getCommand, Try: 1}})
 	case Reconfigure:
@@ -123,6 +135,9 @@ func (s *server) take(step Step) []fact {
 		s.stepNode(&raft.TimerFired{Key: timers[step.Kind]})
 	}
 	s.settle()
+	if len(s.model.Configs) > 0 {
+		s.recordViolation(checkUsesLatestConfig(s.status(), s.appliedConfig))
+	}
 
 	facts := s.facts
 	s.events, s.facts = nil, nil
@@ -147,13 +162,13 @@ func (s *server) settle() {
 
 func (s *server) restart() {
 	m := s.model
-	*s = server{model: m, id: s.id, disk: s.disk, node: m.Raft.New()}
+	*s = server{model: m, id: s.id, disk: s.disk, node: m.Raft.New(), appliedConfig: firstConfig}
 	if m.Service.New != nil {
 		s.service = m.Service.New()
 	}
 	s.stepService(&kv.ServerStart{ID: s.id, Without: m.Without, Reads: m.Reads, LogLimit: m.LogLimit})
 	s.stepNode(&raft.Start{
-		ID: s.id, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, Limits: m.Limits, Without: m.Without,
+		ID: s.id, Servers: firstConfig.Voters, Timing: raft.DefaultTiming, Limits: m.Limits, Without: m.Without,
 		State: s.disk.state, Snapshot: s.disk.snapshot, Log: slices.Clone(s.disk.log), Extra: s.disk.extra,
 	})
 }
@@ -170,6 +185,7 @@ func (s *server) finishWrite() {
 }
 
 func (s *server) stepNode(event raft.Event) {
+	before := termsInMemory(s.status())
 	var out raft.Effects
 	s.node.Step(event, &out)
 
@@ -187,7 +203,8 @@ func (s *server) stepNode(event raft.Event) {
 	}
 
 	st := s.status()
-	log := newLogTerms(st.Snapshot.Index, st.Snapshot.Term, st.Log)
+	s.recordViolation(checkCurrentEntriesStay(before, st))
+	log := termsInMemory(st)
 	s.recordLog(log, st.Log)
 	if st.Role == raft.Leader {
 		s.record(led{s.id, st.Term, log})
@@ -213,6 +230,7 @@ func (s *server) releaseOutput() {
 	for _, held := range sends {
 		if held.after <= s.durable {
 			s.record(held.message)
+			s.recordViolation(checkReplyIsDurable(held.message, &s.disk, s.status()))
 		} else {
 			s.sends = append(s.sends, held)
 		}
@@ -222,18 +240,22 @@ func (s *server) releaseOutput() {
 func (s *server) apply(a raft.Apply) {
 	if snapshot := a.Snapshot; snapshot != nil {
 		if snapshot.Index < s.lastApplied {
-			s.record(misapplied{fmt.Sprintf("%v went back from index %d to %d", s.id, s.lastApplied, snapshot.Index)})
+			s.recordViolation(violated(StateMachineSafety, "%v went back from index %d to %d", s.id, s.lastApplied, snapshot.Index))
 		}
 		s.lastApplied = snapshot.Index
+		s.appliedConfig = snapshot.Config
+		s.record(reached{snapshot.Index, snapshot.Term, s.appliedConfig.String()})
 		s.stepService(&kv.Restored{Index: snapshot.Index, State: snapshot.Data})
 	}
 
 	for _, e := range a.Entries {
 		if e.Index != s.lastApplied+1 {
-			s.record(misapplied{fmt.Sprintf("%v applied index %d after %d", s.id, e.Index, s.lastApplied)})
+			s.recordViolation(violated(StateMachineSafety, "%v applied index %d after %d", s.id, e.Index, s.lastApplied))
 		}
 		s.lastApplied = e.Index
+		s.appliedConfig = latestConfig(s.appliedConfig, []raft.Entry{e})
 		s.record(applied{entryOf(e), s.status().Term})
+		s.record(reached{e.Index, e.Term, s.appliedConfig.String()})
 	}
 	if len(a.Entries) > 0 {
 		s.stepService(&kv.Applied{Entries: a.Entries})
@@ -260,7 +282,7 @@ func (s *server) stepService(event kv.ServerEvent) {
 		s.recordReply(reply)
 	}
 	if out.Refused != "" {
-		s.record(misapplied{fmt.Sprintf("%v can't restore its snapshot: %s", s.id, out.Refused)})
+		s.recordViolation(violated(StateMachineSafety, "%v can't restore its snapshot: %s", s.id, out.Refused))
 	}
 
 	var st kv.ServerStatus
@@ -273,6 +295,13 @@ func (s *server) stepService(event kv.ServerEvent) {
 }
 
 func (s *server) record(f fact) { s.facts = append(s.facts, f) }
+
+// recordViolation records v, unless it's nil.
+func (s *server) recordViolation(v *Violation) {
+	if v != nil {
+		s.record(*v)
+	}
+}
 
 func (s *server) recordLog(log logTerms, entries []raft.Entry) {
 	for i, e := range entries {
@@ -290,6 +319,6 @@ func (s *server) recordReply(reply *kv.Reply) {
 	}
 	s.record(appendConfirmed{})
 	if reply.Index > 0 {
-		s.record(appendConfirmedAt{reply.Index})
+		s.record(appendConfirmedAt{reply.Index, int(reply.Seq)})
 	}
 }

@@ -12,7 +12,8 @@ type Kind uint8
 // The kinds of steps. A [Budget] limits those before Deliver, and [Model.Candidates] limits the elections.
 const (
 	Propose     Kind = iota // a leader gets a command, without the service
-	Append                  // the service gets client 1's request
+	Append                  // the service gets client 1's first request
+	NextAppend              // the service gets client 1's second request
 	Get                     // the service gets client 2's request
 	Reconfigure             // a leader is asked to change the membership
 	Heartbeat
@@ -51,7 +52,9 @@ func (s Step) String() string {
 	case Propose:
 		return fmt.Sprintf("%v receives a command", s.Server)
 	case Append:
-		return fmt.Sprintf("%v receives client 1's Append of %q", s.Server, appendedValue)
+		return fmt.Sprintf("%v receives client 1's Append of %q", s.Server, firstValue)
+	case NextAppend:
+		return fmt.Sprintf("%v receives client 1's Append of %q", s.Server, nextValue)
 	case Get:
 		return fmt.Sprintf("%v receives client 2's Get", s.Server)
 	case Reconfigure:
