@@ -53,7 +53,7 @@ func TestTransferMakesTheTargetLeader(t *testing.T) {
 	wantLeader(t, s, 3, 2)
 	wantNotes(t, s, "S1 is asked to transfer leadership to S3",
 		"S3 gets a leadership transfer from S1 and asks for votes in term 2",
-		"S1 has handed over leadership: S3 has started an election")
+		"S1 considers the transfer done: S3 has started an election")
 }
 
 func TestTransferToAnUnreachableServerIsAborted(t *testing.T) {

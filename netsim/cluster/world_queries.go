@@ -278,6 +278,11 @@ func (w *World) Evidence() []Note { return w.evidence }
 // Compare replaces Options.Compare from now on.
 func (w *World) Compare(in func(netsim.EventID) bool) { w.rerun.selects = in }
 
+// RulesOff returns the rules that are switched off now, in table order. It omits a seeded bug's rule.
+func (w *World) RulesOff() []raft.Rule {
+	return slices.DeleteFunc(w.code.Rules(), func(r raft.Rule) bool { return !w.rules.isOpenlyOff(r.Name) })
+}
+
 // Departures returns the events, in order, in which the seeded bug changed a machine's
 // behaviour. It needs Options.Twins. The slice is read-only.
 func (w *World) Departures() []netsim.EventID { return w.rerun.departures }

@@ -19,7 +19,7 @@ import (
 )
 
 // Subject identifies what to explain. Exactly one of Index, Client, Elected, Violation and Event is set, except that
-// Index may accompany Client to select one of the operation's entries.
+// Index may accompany Client to select one of the operation's entries, and Event may accompany Violation.
 type Subject struct {
 	// Index and Term identify a log entry. A Term of 0 selects the first entry to appear at Index.
 	Index raft.Index
@@ -29,7 +29,8 @@ type Subject struct {
 	Seq    uint64
 	// Elected selects a term's election.
 	Elected raft.Term
-	// Violation is a violation's number within its run, starting at 1.
+	// Violation is a violation's number within its run, starting at 1. Wrong results come last in a verdict, so their
+	// numbers change as the run goes on. If Event is set too, it selects the violation that this event revealed.
 	Violation int
 	// Event selects an event, whose causes and direct effects are explained.
 	Event netsim.EventID
@@ -101,6 +102,8 @@ func (s Subject) mayHaveBegun(v *cluster.View) bool {
 // String formats s in the syntax that [ParseSubject] accepts, such as "entry:4".
 func (s Subject) String() string {
 	switch {
+	case s.Violation != 0 && s.Event != 0:
+		return fmt.Sprintf("violation:%d@%d", s.Violation, s.Event)
 	case s.Violation != 0:
 		return fmt.Sprintf("violation:%d", s.Violation)
 	case s.Event != 0:
@@ -118,8 +121,26 @@ func (s Subject) String() string {
 const subjectSyntax = "write `entry:4` for the entry at index 4, `entry:4:2` for the entry at index 4 from term 2, `operation:c1:3` for C1's third operation, `term:5` for the election in term 5, `event:120` for one event, or `violation:1` for the first violation"
 
 // ParseSubject parses a subject, ignoring case: "entry:4", "entry:4:2" (index 4, term 2), "operation:c1:3" (C1's
-// sequence number 3), "term:5", "event:120" or "violation:1".
+// sequence number 3), "term:5", "event:120", "violation:1" or "violation:1@120" (as numbered at event 120).
 func ParseSubject(text string) (Subject, error) {
+	name, event, hasEvent := strings.Cut(text, "@")
+	s := parseName(name)
+	if hasEvent {
+		id, err := strconv.ParseUint(strings.TrimSpace(event), 10, 63)
+		s.Event = netsim.EventID(id)
+		if err != nil || id == 0 || s.Violation == 0 {
+			s = Subject{}
+		}
+	}
+
+	if s == (Subject{}) {
+		return s, fmt.Errorf("%q is not something that can be explained: %s", text, subjectSyntax)
+	}
+	return s, nil
+}
+
+// parseName parses a subject without an "@". It returns the zero value for invalid text.
+func parseName(text string) Subject {
 	parts := strings.Split(strings.ToLower(strings.TrimSpace(text)), ":")
 	// number parses parts[i], returning 0 if it's missing or invalid.
 	number := func(i int) uint64 {
@@ -153,11 +174,7 @@ func ParseSubject(text string) (Subject, error) {
 			s = Subject{}
 		}
 	}
-
-	if s == (Subject{}) {
-		return s, fmt.Errorf("%q is not something that can be explained: %s", text, subjectSyntax)
-	}
-	return s, nil
+	return s
 }
 
 // entryIn returns a server that has the subject's entry, and the entry itself, or nil for both.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftarium/internal/blame"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -29,8 +30,9 @@ type violationTracer struct {
 
 	// Results of the collecting pass.
 	recent            eventRing
-	chain             []netsim.Record // leads to the violation
-	contradictedChain []netsim.Record // leads to the earlier event that the violation contradicts, if any
+	chain             []netsim.Record    // leads to the violation
+	contradictedChain []netsim.Record    // leads to the earlier event that the violation contradicts, if any
+	lastChance        cluster.Difference // see blame.LastChance; zero if there is none
 
 	inChains map[netsim.EventID]bool // the events in either chain, for the marking pass
 }
@@ -41,7 +43,7 @@ type pass uint8
 const (
 	finding    pass = iota // runs up to the violation
 	collecting             // traces the violation's causes
-	marking                // finds the events that a disabled rule would have changed; skipped if none is disabled
+	marking                // finds the events that a disabled rule would have changed; only for a stall
 	concluded              // finished; only the violation is kept
 )
 
@@ -71,9 +73,8 @@ func (vt *violationTracer) work(t *Teller, events int) (done bool) {
 }
 
 func (vt *violationTracer) find(t *Teller) (next pass) {
-	wanted := t.about.Violation // 1-based
-	list := t.session.Judge().Violations()
-	if len(list) < wanted {
+	found := violationSoFar(t.session, t.about)
+	if found == nil {
 		if r := t.step(); r != nil {
 			if _, off := r.Payload.(script.Without); off {
 				vt.hasDisabledRule = true
@@ -83,16 +84,37 @@ func (vt *violationTracer) find(t *Teller) (next pass) {
 			}
 			return finding
 		}
-		list = finalViolations(t.session)
-	}
-	if len(list) < wanted {
-		return concluded // the run has no such violation
+		list := finalViolations(t.session)
+		if len(list) < t.about.Violation || t.about.Event != 0 {
+			return concluded // the run has no such violation
+		}
+		found = &list[t.about.Violation-1]
 	}
 
-	vt.violation = list[wanted-1]
+	vt.violation = *found
 	vt.recent = make(eventRing, min(causeWindow, vt.violation.Event+1))
 	vt.rewind(t)
 	return collecting
+}
+
+// violationSoFar returns the violation that about names, or nil if s hasn't reached it or its number isn't settled.
+func violationSoFar(s *cluster.Session, about Subject) *check.Violation {
+	list := s.Judge().Violations()
+	if about.Event == 0 && len(list) >= about.Violation {
+		return &list[about.Violation-1]
+	}
+	if about.Event == 0 || s.Events() < about.Event {
+		return nil
+	}
+
+	list = slices.Concat(s.Judge().WrongResults(), list)
+	for i, v := range list {
+		// A stall is attributed to the event before the one that reveals it.
+		if v.Event == about.Event || (blame.IsStall(v.Property) && v.Event+1 == about.Event) {
+			return &list[i]
+		}
+	}
+	return nil
 }
 
 // finalViolations returns all violations, including those that only the final check finds, or nil unless the session is
@@ -108,15 +130,17 @@ func finalViolations(s *cluster.Session) []check.Violation {
 	return s.Final().Violations
 }
 
-// rewind restarts from a checkpoint at least causeWindow events before the violation and the event it contradicts, or
-// else from the first checkpoint.
-func (vt *violationTracer) rewind(t *Teller) {
+func (vt *violationTracer) rewind(t *Teller) { t.session = vt.checkpointBeforeCauses().Clone() }
+
+// checkpointBeforeCauses returns a checkpoint at least causeWindow events before the violation and the event it
+// contradicts, or else the first checkpoint.
+func (vt *violationTracer) checkpointBeforeCauses() *cluster.Session {
 	first := min(cmp.Or(vt.violation.Against.Event, vt.violation.Event), vt.violation.Event)
 	i := len(vt.checkpoints) - 1
 	for i > 0 && vt.checkpoints[i].Events()+causeWindow > first {
 		i--
 	}
-	t.session = vt.checkpoints[i].Clone()
+	return vt.checkpoints[i]
 }
 
 // collect buffers recent events, and traces the causes of both the violation and the event that it contradicts.
@@ -134,6 +158,12 @@ func (vt *violationTracer) collect(t *Teller) (next pass) {
 
 	vt.chain = vt.recent.chainTo(vt.violation.Event)
 	if !vt.hasDisabledRule {
+		t.lines = vt.lines(t.session)
+		return concluded
+	}
+
+	if !blame.IsStall(vt.violation.Property) {
+		vt.lastChance, _ = blame.LastChance(vt.checkpointBeforeCauses(), &vt.violation)
 		t.lines = vt.lines(t.session)
 		return concluded
 	}

@@ -20,7 +20,11 @@ import (
 func (vt *violationTracer) lines(s *cluster.Session) (lines []Line) {
 	causes, cut := vt.causes(s)
 	for _, c := range causes {
-		lines = append(lines, c.line())
+		l := c.line()
+		if l.Event == vt.lastChance.Event {
+			l.explain("It was the last chance to avoid this violation.")
+		}
+		lines = append(lines, l)
 	}
 	if cut {
 		lines[0].explain("Earlier causes are not shown.")
@@ -46,7 +50,10 @@ func (vt *violationTracer) lines(s *cluster.Session) (lines []Line) {
 // causes returns the violation's causes, followed by the contradicted event's. cut means that the violation's earliest
 // causes were dropped.
 func (vt *violationTracer) causes(s *cluster.Session) (causes []Cause, cut bool) {
-	blamed := blame.Select(vt.checkpoints[0], &vt.violation, s.Differences())
+	blamed := []cluster.Difference{vt.lastChance}
+	if vt.lastChance.Event == 0 { // only a stall has differences
+		blamed = blame.Select(vt.checkpoints[0], &vt.violation, s.Differences())
+	}
 	marks, firstOfEachRule := Mark(s.Config(), blamed)
 	causes, cut = Chain(vt.chain, marks) // merges repeats, and keeps only the latest causes
 
@@ -63,7 +70,8 @@ func (vt *violationTracer) causes(s *cluster.Session) (causes []Cause, cut bool)
 
 	// If disabling the rule prevented an event, the effect won't be on any chain.
 	chainsHaveMark := slices.ContainsFunc(causes, func(c Cause) bool { return len(c.Without) > 0 })
-	if vt.comparesAllEvents() && !chainsHaveMark {
+	knowsAllMarks := vt.comparesAllEvents() || vt.lastChance.Event != 0
+	if knowsAllMarks && !chainsHaveMark {
 		causes = append(causes, vt.marksOutsideChains(marks, firstOfEachRule)...)
 	}
 	return causes, cut

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,6 +14,50 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 )
+
+// lastChance is the event that [blame.LastChance] blames for a violation. The zero value means that there is none.
+type lastChance struct {
+	record netsim.Record
+	marks  story.Marks // marks only this event
+}
+
+// findLastChances replays sc, and returns each violation's last chance.
+func findLastChances(ctx context.Context, code cluster.Code, sc *script.Scenario, violations []check.Violation) ([]lastChance, error) {
+	chances := make([]lastChance, len(violations))
+	if !disablesRule(sc) {
+		return chances, nil
+	}
+	s, err := cluster.Open(code, sc, cluster.Options{Memory: -1})
+	if err != nil {
+		return nil, err
+	}
+
+	// Taken in event order, all violations can share one replay.
+	var order []int
+	for i := range violations {
+		if !blame.IsStall(violations[i].Property) {
+			order = append(order, i)
+		}
+	}
+	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(violations[a].Event, violations[b].Event) })
+
+	for _, i := range order {
+		if blame.Approach(ctx, s, &violations[i]) != nil {
+			return nil, fmt.Errorf("interrupted at %s, during the search for the violations' causes", s.Now())
+		}
+		d, ok := blame.LastChance(s, &violations[i])
+		if !ok {
+			continue
+		}
+		atChance := s.Checkpoint()
+		for atChance.Events() < d.Event && atChance.Step() {
+		}
+		if record, ok := atChance.Trace(d.Event); ok {
+			chances[i] = lastChance{record: *record, marks: story.Marks{d.Event: {d.Rule}}}
+		}
+	}
+	return chances, nil
+}
 
 // findDifferences replays sc to find which events in the causal chains a disabled rule would have changed. It returns
 // nil if no rule is disabled or the chains are empty.
@@ -36,7 +82,7 @@ func findDifferences(code cluster.Code, sc *script.Scenario, chains ...[]netsim.
 	return found
 }
 
-// marksFor is like [story.Mark], but marks only the rules that led to v.
+// marksFor is like [story.Mark], but marks only the rules that led to the stall v.
 func marksFor(code cluster.Code, sc *script.Scenario, v *check.Violation, found []cluster.Difference) (all, first story.Marks) {
 	if len(found) == 0 {
 		return nil, nil
@@ -71,10 +117,16 @@ func withSuspects(causes []chainLine, code cluster.Code, sc *script.Scenario, v 
 	}
 	for s.Events() < v.Event && s.Step() {
 	}
-	lines := []chainLine{{text: "(the first and last events that would have gone differently with the rules on:)"}}
-	for _, r := range story.Suspects(records, first, v.Server) {
+	const heading = "(the first and last events that would have gone differently with the rules on:)"
+	return prependEvents(causes, heading, all, story.Suspects(records, first, v.Server)...)
+}
+
+// prependEvents puts events that aren't part of a causal chain in front of it, under a heading.
+func prependEvents(causes []chainLine, heading string, marks story.Marks, events ...netsim.Record) []chainLine {
+	lines := []chainLine{{text: heading}}
+	for _, r := range events {
 		r.Cause = 0 // its causes are not needed
-		lines = append(lines, chainLines([]netsim.Record{r}, all)...)
+		lines = append(lines, chainLines([]netsim.Record{r}, marks)...)
 	}
 	if len(causes) > 0 {
 		lines = append(lines, chainLine{text: "(the chain of causes:)"})
@@ -90,7 +142,7 @@ const markLegend = "(<- without RULE: with that rule on, this event would have h
 
 func disablesRule(sc *script.Scenario) bool {
 	return len(sc.Config.Without) > 0 || slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
-		_, off := st.Action.(script.Without)
+		_, off := script.Final(st.Action).(script.Without)
 		return off
 	})
 }

@@ -63,7 +63,7 @@ func parseViolation(flag, text string) (int, error) {
 		return 1, nil
 	}
 	about, err := story.ParseSubject(text)
-	if err != nil {
+	if err != nil || about.Event != 0 {
 		return 0, usageErrorf("%s: found %q: write `violation` for the first violation, or `violation:2` for the second", flag, text)
 	}
 	return about.Violation, nil

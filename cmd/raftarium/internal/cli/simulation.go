@@ -82,9 +82,8 @@ func (s *simulation) advance(ctx context.Context, mon *monitor, end netsim.Time)
 
 		next := min(s.session.Now().Add(chunkDuration), end)
 		reached := s.session.AdvanceWithin(next, events)
-		if !reached { // the session pauses at each new violation
-			s.saveCauses()
-		}
+		s.saveCauses(s.session.Judge().Violations())
+		s.saveCauses(s.session.Judge().WrongResults())
 		done = reached && next == end
 		s.narrate()
 		mon.gc.restoreCollector()
@@ -98,14 +97,14 @@ func (s *simulation) advance(ctx context.Context, mon *monitor, end netsim.Time)
 // finalVerdict runs the final checks, which may add violations and notes.
 func (s *simulation) finalVerdict() check.Verdict {
 	verdict := s.session.Final()
-	s.saveCauses()
+	s.saveCauses(verdict.Violations)
 	s.narrate()
 	return verdict
 }
 
-func (s *simulation) saveCauses() {
+func (s *simulation) saveCauses(violations []check.Violation) {
 	if s.explain != explainNothing {
-		s.causes.save(s.session)
+		s.causes.save(s.session, violations)
 	}
 }
 

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/web/state"
 )
 
-func stateText(st *state.State, now netsim.Time) string {
+func stateText(st *state.State, view *cluster.View) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "state at %s, after %s, seed %d, digest %s\n", now, count(st.Events, "event"), st.Seed, st.Digest)
+	fmt.Fprintf(&b, "state at %s, after %s, seed %d, digest %s\n", view.Now, count(st.Events, "event"), st.Seed, st.Digest)
 	if len(st.Without) > 0 {
 		fmt.Fprintf(&b, "rules off: %s\n", strings.Join(st.Without, ", "))
 	}
@@ -41,7 +41,12 @@ func stateText(st *state.State, now netsim.Time) string {
 		b.WriteString(" " + c.To + ifElse(i == len(st.Cuts)-1, "\n", ""))
 	}
 
-	b.WriteString(ifElse(len(st.Verdict.Violations) == 0, "\nno violation so far\n", "\n"))
+	b.WriteString("\n")
+	if view.Verdict.Undecided() {
+		b.WriteString("undecided: the checkers can't tell whether all results so far are correct\n")
+	} else if len(st.Verdict.Violations) == 0 {
+		b.WriteString("no violation so far\n")
+	}
 	for _, v := range st.Verdict.Violations {
 		fmt.Fprintf(&b, "violation of %s at %.6fs: %s\n", v.Property.InSentence(), v.Time, v.Text)
 		if v.Against != nil {

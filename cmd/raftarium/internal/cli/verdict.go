@@ -3,9 +3,8 @@ package cli
 import (
 	"context"
 	"errors"
-	"maps"
-	"slices"
 
+	"raftarium/internal/blame"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -98,8 +97,8 @@ func newAgainst(a *check.Against) *againstJSON {
 type savedCauses map[netsim.EventID][]netsim.Record
 
 // save captures the causes of new violations before they're evicted from the session's trace.
-func (c savedCauses) save(s *cluster.Session) {
-	for _, v := range s.Judge().Violations() {
+func (c savedCauses) save(s *cluster.Session, violations []check.Violation) {
+	for _, v := range violations {
 		for _, e := range [2]netsim.EventID{v.Event, v.Against.Event} {
 			if _, ok := c[e]; !ok && e != 0 {
 				c[e] = s.Causes(e, story.ChainReach)
@@ -110,38 +109,58 @@ func (c savedCauses) save(s *cluster.Session) {
 
 // addTo fills in the causal chains of lines, where lines[i] is the JSON form of violations[i].
 //
-// Each event that a disabled rule would have changed gets a mark. If the first violation's chains have no marks, addTo
-// prepends suspects, which are marked events from elsewhere in the run. Marks and suspects need replays, so they're
-// skipped after an interrupt.
-func (c savedCauses) addTo(ctx context.Context, played *playedRun, lines []violationJSON, violations []check.Violation) (err error) {
-	var marks map[int]story.Marks // by index in violations
-	if len(c) > 0 && !played.interrupted() {
-		chains := slices.Collect(maps.Values(c))
-		marks, err = awaitGuarded(ctx, func(context.Context) (map[int]story.Marks, error) {
-			found := findDifferences(played.code, played.scenario, chains...)
-			marks := map[int]story.Marks{}
-			for i := range violations {
-				marks[i], _ = marksFor(played.code, played.scenario, &violations[i], found)
-			}
-			return marks, nil
-		})
-	}
+// The marks need replays, so they're left out after an interrupt.
+func (c savedCauses) addTo(ctx context.Context, played *playedRun, lines []violationJSON, violations []check.Violation) error {
 	for i, v := range violations {
-		lines[i].setCauses(c[v.Event], c[v.Against.Event], marks[i])
+		lines[i].setCauses(c[v.Event], c[v.Against.Event], nil)
+	}
+	if len(violations) == 0 || played.interrupted() {
+		return nil
 	}
 
-	needsSuspects := len(lines) > 0 && !lines[0].hasMark()
-	if err != nil || played.interrupted() || !needsSuspects {
-		return err
-	}
-	causes := lines[0].Causes
-	longer, err := awaitGuarded(ctx, func(context.Context) ([]chainLine, error) {
-		return withSuspects(causes, played.code, played.scenario, &violations[0]), nil
+	marked, err := awaitGuarded(ctx, func(ctx context.Context) ([]violationJSON, error) {
+		return c.withMarks(ctx, played.code, played.scenario, violations)
 	})
-	if err == nil {
-		lines[0].Causes = longer
+	for i := range marked {
+		lines[i].Causes = marked[i].Causes
+		lines[i].Against = marked[i].Against
 	}
 	return err
+}
+
+// withMarks returns the violations with their causal chains, in which the events to blame on a disabled rule are
+// marked: a violation's last chance or, for a stall, each event that the rule would have changed.
+func (c savedCauses) withMarks(ctx context.Context, code cluster.Code, sc *script.Scenario, violations []check.Violation) ([]violationJSON, error) {
+	chances, err := findLastChances(ctx, code, sc, violations)
+	if err != nil {
+		return nil, err
+	}
+	var stallChains [][]netsim.Record
+	for _, v := range violations {
+		if blame.IsStall(v.Property) {
+			stallChains = append(stallChains, c[v.Event], c[v.Against.Event])
+		}
+	}
+	differences := findDifferences(code, sc, stallChains...)
+
+	lines := violationsToJSON(violations)
+	for i, v := range violations {
+		line, isStall := &lines[i], blame.IsStall(v.Property)
+		marks := chances[i].marks
+		if isStall {
+			marks, _ = marksFor(code, sc, &v, differences)
+		}
+		line.setCauses(c[v.Event], c[v.Against.Event], marks)
+
+		switch {
+		case line.hasMark():
+		case isStall && i == 0:
+			line.Causes = withSuspects(line.Causes, code, sc, &v)
+		case !isStall && marks != nil:
+			line.Causes = prependEvents(line.Causes, "(the last chance to avoid this violation:)", marks, chances[i].record)
+		}
+	}
+	return lines, nil
 }
 
 // causesOf replays sc up to its first violation, and returns that violation's causal chain and the event it
@@ -158,12 +177,11 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON
 		return nil, nil, errors.New("the run did not fail when it was replayed: the code is not deterministic")
 	}
 
-	line := violationsToJSON(list)[0]
-	own, against := s.Causes(list[0].Event, story.ChainReach), s.Causes(list[0].Against.Event, story.ChainReach)
-	marks, _ := marksFor(code, sc, &list[0], findDifferences(code, sc, own, against))
-	line.setCauses(own, against, marks)
-	if !line.hasMark() {
-		line.Causes = withSuspects(line.Causes, code, sc, &list[0])
+	causes := savedCauses{}
+	causes.save(s, list[:1])
+	lines, err := causes.withMarks(context.Background(), code, sc, list[:1])
+	if err != nil {
+		return nil, nil, err
 	}
-	return line.Causes, line.Against, nil
+	return lines[0].Causes, lines[0].Against, nil
 }

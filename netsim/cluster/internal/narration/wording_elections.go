@@ -173,8 +173,9 @@ func yieldText(n *Note) string {
 
 func yieldEndsText(n *Note) string { return n.server() + " sends heartbeats again" }
 
+// transferDoneText doesn't say that the leader has stepped down, because a faulty one may not.
 func transferDoneText(n *Note) string {
-	return fmt.Sprintf("%s has handed over leadership: %s has started an election", n.server(), n.peer())
+	return fmt.Sprintf("%s considers the transfer done: %s has started an election", n.server(), n.peer())
 }
 
 func transferAbortedText(n *Note) string {
