@@ -97,7 +97,7 @@ func drawSpaceTime(ctx context.Context, s *Subject) (*Picture, error) {
 	// end-of-run checks such as linearizability.
 	if s.Timed {
 		happensNow := func(v check.Violation) bool { return v.Event == session.Events() }
-		if i := slices.IndexFunc(session.Judge().Violations(), happensNow); i >= 0 {
+		if i := slices.IndexFunc(session.Judge().Quick().Violations, happensNow); i >= 0 {
 			violation = i + 1
 		}
 	} else if len(session.Clone().Final().Violations) > 0 {
@@ -123,6 +123,9 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 	// Replay a copy of the run to find the causal chain, with one line per event.
 	if violation != noViolation {
 		about := story.Subject{Violation: violation}
+		if s.Timed && violation > len(s.Run.Session().Judge().Violations()) { // a wrong result, whose number isn't final
+			about.Event = end.Events
+		}
 		teller := story.New(s.Run.Copy(about.Before), about, end.Events)
 		if err := repeatUntil(ctx, func() bool { return teller.Work(eventsPerStep) }); err != nil {
 			return nil, err

@@ -2,10 +2,12 @@ package picture
 
 import (
 	"context"
+	"slices"
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -48,9 +50,8 @@ func (v View) Open(ctx context.Context, code cluster.Code, sc *script.Scenario, 
 		// More events may follow the stop at the same time, but its text describes the state before them. Rewind to the
 		// stop, unless that would hide a violation.
 		stop := stops[len(stops)-1]
-		violations := run.Session().Judge().Violations()
-		violationFollows := len(violations) > 0 && violations[len(violations)-1].Event > stop.Event
-		if !violationFollows {
+		followsStop := func(v check.Violation) bool { return v.Event > stop.Event }
+		if !slices.ContainsFunc(run.Session().Judge().Quick().Violations, followsStop) {
 			s.Caption = stop.Text
 			s.Asking = stop.Ask != nil
 			run.SeekEvent(stop.Event)

@@ -187,8 +187,8 @@ func (m *model) demonstratedRule() *raft.Rule {
 	return nil
 }
 
-// expectDamage requests a final verdict for a demonstration's first future. Otherwise the top bar would miss a stale read
-// that only the full search of the history finds.
+// expectDamage requests a final verdict for a demonstration's first future. Otherwise the top bar would miss a
+// violation that only the end of the run reveals, such as a lost write.
 func (m *model) expectDamage() {
 	if m.demonstratedRule() != nil && m.travel.Current().Parent() == nil {
 		m.player.ExpectViolation()

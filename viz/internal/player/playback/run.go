@@ -17,6 +17,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene"
@@ -138,6 +139,18 @@ func (r *Run) hideProperties() {
 		hidden[i].Property = rule.HiddenProperty
 	}
 	r.View.Verdict.Violations = hidden
+}
+
+// Pin makes a violation's number at the playhead valid for the whole run, in which a wrong result may get a different
+// number. It returns other subjects unchanged.
+func (r *Run) Pin(about story.Subject) story.Subject {
+	if about.Violation == 0 || about.Violation > len(r.NamedViolations) || about.Event != 0 {
+		return about
+	}
+	if v := r.NamedViolations[about.Violation-1]; hasViolation(r.World.Judge().WrongResults(), v) {
+		about.Event = v.Event
+	}
+	return about
 }
 
 // Violation returns the violation that last paused the run, or nil.

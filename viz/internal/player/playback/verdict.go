@@ -45,15 +45,31 @@ func hasViolation(list []check.Violation, v check.Violation) bool {
 	return slices.ContainsFunc(list, func(o check.Violation) bool { return o.Property == v.Property && o.Event == v.Event })
 }
 
+// firstNew returns the index of the first violation in list that isn't known. It needn't come after the known ones,
+// because wrong results stay at the end of a verdict.
+func firstNew(list, known []check.Violation) int {
+	i := slices.IndexFunc(list, func(v check.Violation) bool { return !hasViolation(known, v) })
+	if i < 0 {
+		return len(list) - 1
+	}
+	return i
+}
+
 // addLate adds the late violations up to the playhead to a new view of the current future.
 func (f *finalVerdict) addLate(view *cluster.View, current *travel.Future) {
 	now := &view.Verdict
+	if f.future != current {
+		return
+	}
+
+	// The view already lists wrong results, but links number them as the final verdict does.
+	isLate := func(v check.Violation) bool { return hasViolation(f.late, v) && v.Property == check.Linearizability }
+	now.Violations = slices.DeleteFunc(slices.Clone(now.Violations), isLate)
 	for _, v := range f.late {
-		if f.future != current || v.Event > view.Events || hasViolation(now.Violations, v) {
+		if v.Event > view.Events || hasViolation(now.Violations, v) {
 			continue
 		}
-		// Clip forces append to copy, because the view shares the backing array.
-		now.Violations = append(slices.Clip(now.Violations), v)
+		now.Violations = append(now.Violations, v)
 		switch v.Property {
 		case check.Linearizability:
 			now.Linearizable = check.No
