@@ -104,7 +104,7 @@ func TestTheCaptionNamesAViolationAfterItsCardCloses(t *testing.T) {
 	}
 }
 
-func TestTheVerdictPutsFailuresFirst(t *testing.T) {
+func TestTheVerdictGivesAFailureOneBox(t *testing.T) {
 	r := atViolation(t, laptop, "workload append\nloss 5%\nwithout session-table\n")
 	r.click("verdict")
 
@@ -113,10 +113,12 @@ func TestTheVerdictPutsFailuresFirst(t *testing.T) {
 		t.Fatalf("the verdict's findings are %+v, want at least 3", findings)
 	}
 	expect.Contains(t, "the first heading", findings[0].Heading, "Violated at", "exactly once")
-	expect.Equal(t, "the second heading", findings[1].Heading, "Exactly once: no")
-	expect.Equal(t, "the tone of the violated \"Exactly once\"", findings[1].Tone, widget.Violated)
-	expect.Equal(t, "the third heading", findings[2].Heading, "Safety: yes")
-	expect.Equal(t, "the tone of the satisfied \"Safety\"", findings[2].Tone, widget.Right)
+	expect.Contains(t, "the failure's box", findings[0].Text, "Exactly once: no, a write was repeated")
+	expect.Equal(t, "the second heading", findings[1].Heading, "Safety: yes")
+	expect.Equal(t, "the tone of the satisfied \"Safety\"", findings[1].Tone, widget.Right)
+	for _, f := range findings[1:] {
+		expect.Equal(t, f.Heading+" has a red box too", f.Tone == widget.Violated, false)
+	}
 }
 
 func TestTheServiceCutsAllValuesAtTheSameWrite(t *testing.T) {

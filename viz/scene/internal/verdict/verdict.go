@@ -68,10 +68,10 @@ func describeVerdict(v *check.Verdict) (text string, status Status) {
 		return "not linearizable", Failed
 	case v.Progress == check.No:
 		return "safe · no progress", Failed
+	case v.Undecided():
+		return "undecided", Undecided
 	case v.Judged != nil: // only some properties are checked; check.Contract always is, but is not listed, hence the +1
 		return fmt.Sprintf("no violation · %d of %d", len(v.Judged)+1, len(check.Properties())), Undecided
-	case v.Linearizable == check.Unknown:
-		return "undecided", Undecided
 	}
 	return "safe · linearizable", Passed
 }
