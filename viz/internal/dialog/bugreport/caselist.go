@@ -21,7 +21,7 @@ const casesHelp = "Read a user's report, watch five steps, and find the one that
 
 // caseRows returns a heading and a grid of buttons, for a list of the given width.
 func caseRows(c widget.Surface, width float32, cases []Case) []widget.Row {
-	const minButtonWidth, gapBelow = 190, 10
+	const minButtonWidth, gapBelow = 145, 10
 	columns := max(int(width/c.Size(minButtonWidth)), 1)
 	buttonWidth := (width+widget.Gap)/float32(columns) - widget.Gap
 

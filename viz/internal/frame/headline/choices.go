@@ -22,14 +22,14 @@ type choiceGrid struct {
 	area     draw.Rect
 }
 
-// columns starts with up to four columns, and keeps halving that while any choice needs three or more lines.
+// columns starts with a column for each choice, and uses fewer while any choice needs three or more lines.
 func (g *choiceGrid) columns(narrow bool) int {
-	const maxColumns = 4
-	columns := min(len(g.options), maxColumns)
+	fewer := [...]int{2: 1, 3: 1, 4: 2, 5: 3} // indexed by the number of columns
+	columns := min(len(g.options), len(fewer)-1)
 	// A line is taller than its font size, so two lines stay below three times that size, and three exceed it.
 	hasThreeLines := func(o ui.Button) bool { return g.labelHeight(o, columns) > 3*g.fontSize }
 	for columns > 1 && slices.ContainsFunc(g.options, hasThreeLines) {
-		columns /= 2
+		columns = fewer[columns]
 	}
 	// On a phone, the height matters more than the number of lines.
 	if narrow && columns == 1 && g.layOut(2, measuring) < g.layOut(1, measuring) {

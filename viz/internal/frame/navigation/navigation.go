@@ -100,6 +100,8 @@ func (s *State) Buttons(c widget.Surface, caption *guide.Caption) []ui.Button {
 		return []ui.Button{{ID: next.ID, Label: backToScenarioLabel, Kind: ui.Primary}}
 	case s.AtQuestion: // the user must answer first
 		next.Disabled = true
+	case g.Case.Choosing(): // the next thing to do is to answer
+		next.Kind = back.Kind
 	case isLastStop && g.Demo() != nil: // an answer's demo supplies its own final label
 		next.Label = g.Demo().Last.Label
 	case isLastStop: // Onward leads past the end, for example to the next lesson

@@ -19,7 +19,8 @@ type Focus struct {
 	Since netsim.EventID
 	// Heartbeats makes heartbeats as visible as other messages.
 	Heartbeats bool
-	// Evidence draws the commit indexes although the tools are hidden, because the user has to judge the run by them.
+	// Evidence draws the commit indexes and all ticks, even without the tools and during a question, because the user
+	// has to judge the run by them.
 	Evidence bool
 }
 

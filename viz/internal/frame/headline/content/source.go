@@ -19,6 +19,7 @@ import (
 	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -114,6 +115,9 @@ func (in *Source) annotateFromText(card *headline.Card, caption *guide.Caption) 
 		}
 	case guide.Watching:
 		card.Subject = pointing.AfterQuestion(card.Text, in.View, stops)
+	}
+	if in.Guide.Case.Unsolved() { // a frame around an entry would single out one step, or its evidence
+		card.Subject = scene.Subject{Server: card.Subject.Server}
 	}
 }
 
