@@ -38,14 +38,14 @@ var basicQuestions = []Question{
 		Text:     "What is a term?",
 		Answer:   definition("term"),
 		Scenario: "term-and-vote",
-		keywords: "election term, logical clock, duration, Figure 5",
+		keywords: "logical clock, duration, Figure 5",
 	},
 	{
 		Subject: aboutElections,
 		Text:    "What does a server do with a message from another term?",
 		Answer: "It rejects a request from an earlier term, and ignores a reply to a request that it sent in an earlier term. " +
 			"If the message has a later term, the server adopts that term and becomes a follower.",
-		Scenario: "lesson-3",
+		Scenario: "broken-link",
 		keywords: "stale term, old term, higher term, stale reply, outdated RPC",
 	},
 	{
