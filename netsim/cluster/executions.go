@@ -20,6 +20,7 @@ type Execution struct {
 	First raft.Index
 	// Skipped means that the command had no effect: it was a duplicate, or its session had ended.
 	Skipped bool
+	Expired bool // it was skipped because the server had no session for it
 	Swapped bool // the result of a CompareAndSwap
 }
 
@@ -93,7 +94,7 @@ func (x *executions) recordFirst(sys *system, s *server, p *kv.Performed, entrie
 		return // the service may use its own encoding
 	}
 
-	e := &Execution{Command: command, Index: entry.Index, Term: entry.Term, Skipped: p.Duplicate || p.Expired, Swapped: p.Swapped}
+	e := &Execution{Command: command, Index: entry.Index, Term: entry.Term, Skipped: p.Duplicate || p.Expired, Expired: p.Expired, Swapped: p.Swapped}
 	x.service.Executions = appendRecent(x.service.Executions, e)
 	x.service.hasSwaps = x.service.hasSwaps || e.Op.Kind == kv.CompareAndSwap
 	if !e.Op.Kind.Writes() || p.Expired {
@@ -108,16 +109,17 @@ func (x *executions) recordFirst(sys *system, s *server, p *kv.Performed, entrie
 	}
 }
 
-// recordDeviation notes when s handles a repeated entry differently from the first server that applied it, which
+// recordDeviation notes when s handles an entry differently from the first server that applied it, which
 // happens if their session tables differ.
 func (x *executions) recordDeviation(s *server, p *kv.Performed) {
-	i, found := slices.BinarySearchFunc(x.service.Repeats, p.Index, byIndex)
+	first := cmp.Or(executionAt(x.service.Repeats, p.Index), executionAt(x.service.Executions, p.Index))
 	skipped := p.Duplicate || p.Expired
-	if !found || x.service.Repeats[i].Skipped == skipped {
+	if first == nil || (first.Skipped == skipped && first.Expired == p.Expired) {
 		return
 	}
-	own := *x.service.Repeats[i]
+	own := *first
 	own.Skipped = skipped
+	own.Expired = p.Expired
 	x.deviations[s.id-1] = appendRecent(slices.Clip(x.deviations[s.id-1]), &own) // clones share the list
 }
 
@@ -129,6 +131,14 @@ func (x *executions) recordCachedReply(s *server, r *kv.Reply, now netsim.Time) 
 	if e := x.service.Find(r.Client, r.Seq); e != nil {
 		x.service.Duplicate = DuplicateView{At: now, Server: s.id, Of: e, Answered: true}
 	}
+}
+
+// executionAt returns the element of a sorted list with the given index, or nil.
+func executionAt(list []*Execution, index raft.Index) *Execution {
+	if i, found := slices.BinarySearchFunc(list, index, byIndex); found {
+		return list[i]
+	}
+	return nil
 }
 
 func byIndex(e *Execution, index raft.Index) int { return cmp.Compare(e.Index, index) }

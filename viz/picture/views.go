@@ -61,9 +61,9 @@ const (
 func drawCluster(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
-	// The logs show matchIndex, nextIndex and the session tables only if the scenario's text mentions them.
 	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Hidden: v.Hidden, Progress: scene.AboutProgress(s.Scenario)}
 	o.Sessions = scene.AboutSessions(s.Scenario)
+	o.Leases = scene.AboutLeases(s.Scenario)
 	return Slide(&v, o, s.Caption, Width, Height, slideFontSize), nil
 }
 

@@ -4,28 +4,68 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/kv"
+	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/scene/internal/logs"
+	"raftarium/viz/internal/rule"
 )
 
-// The logs show matchIndex, nextIndex and session tables in lessons that mention them. Scenarios have no keyword for
-// this, so we search the author's text.
+// Some drawings only appear in scenarios about their topic. A seeded bug's scenario has no topic, because that would be
+// a clue.
 
-// AboutProgress reports whether sc mentions nextIndex or matchIndex. See Options.Progress.
+// AboutProgress reports whether sc mentions nextIndex or matchIndex. See Options.Progress. Every run uses them, so only
+// the author's text can tell.
 func AboutProgress(sc *script.Scenario) bool {
-	return mentions(sc, "nextIndex") || mentions(sc, "matchIndex")
+	mentions := func(text string) bool {
+		return strings.Contains(text, "nextIndex") || strings.Contains(text, "matchIndex")
+	}
+	return hasAction(sc, func(a script.Action) bool { return slices.ContainsFunc(textsOf(a), mentions) })
 }
 
-// AboutSessions reports whether sc mentions the session table. See Options.Sessions.
-func AboutSessions(sc *script.Scenario) bool { return mentions(sc, logs.SessionTitle) }
+// AboutLeases reports whether sc ever reads by lease. See Options.Leases.
+func AboutLeases(sc *script.Scenario) bool {
+	choosesLeases := func(a script.Action) bool {
+		reads, ok := a.(script.Reads)
+		return ok && reads.By == kv.ReadsByLease
+	}
+	return sc.Config.Bug == "" && (sc.Config.Reads == kv.ReadsByLease || hasAction(sc, choosesLeases))
+}
 
-// mentions reports whether phrase appears in a note, question or task in any of sc's futures.
-func mentions(sc *script.Scenario, phrase string) bool {
-	hasPhrase := func(text string) bool { return strings.Contains(text, phrase) }
+// AboutSessions reports whether sc's settings or actions concern the session table. See Options.Sessions. Actions only
+// count in a scenario with stops, so that free play looks the same after a reload.
+func AboutSessions(sc *script.Scenario) bool {
+	if sc.Config.Bug != "" {
+		return false
+	}
+	if sc.Config.Sessions > 0 || slices.ContainsFunc(sc.Config.Without, rule.IsAboutSessions) {
+		return true
+	}
+	hasStops, _ := lecture.Has(sc)
+	return hasStops && hasAction(sc, concernsSessions)
+}
+
+// concernsSessions reports whether a switches a session rule, or loses a reply, so that a client retries a request
+// that has taken effect.
+func concernsSessions(a script.Action) bool {
+	switch a := a.(type) {
+	case script.Without:
+		return slices.ContainsFunc(a.Rules, rule.IsAboutSessions)
+	case script.With:
+		return slices.ContainsFunc(a.Rules, rule.IsAboutSessions)
+	case script.LoseReply:
+		return true
+	case script.Cut:
+		return a.OneWay && a.To.Client != 0
+	}
+	return false
+}
+
+// hasAction reports whether an action in any of sc's futures matches.
+func hasAction(sc *script.Scenario, matches func(script.Action) bool) bool {
 	for _, future := range sc.Branches() {
 		for _, step := range future.Steps {
 			// Final strips any "when" conditions from the action.
-			if slices.ContainsFunc(textsOf(script.Final(step.Action)), hasPhrase) {
+			if matches(script.Final(step.Action)) {
 				return true
 			}
 		}

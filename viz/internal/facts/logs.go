@@ -145,14 +145,28 @@ func LastShownIndex(s *cluster.ServerView) raft.Index {
 // it. A duplicate carries the same request as an earlier entry. The result is nil if the entry isn't a duplicate or s
 // hasn't applied it.
 func RepeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Execution {
-	// Repeats covers the whole cluster, so check that this server has the same entry.
-	list := UpTo(v.Service.Repeats, min(i, s.KV.Applied))
+	return outcomeAt(v.Service.Repeats, s, i)
+}
+
+// SkipOrRepeatAt is like [RepeatAt], but also returns the outcome of any other entry that s skipped, such as one whose
+// session had expired.
+func SkipOrRepeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Execution {
+	if x := outcomeAt(v.Service.Executions, s, i); x != nil && x.Skipped {
+		return x
+	}
+	return RepeatAt(v, s, i)
+}
+
+// outcomeAt returns the outcome on s of its entry i, or nil if s hasn't applied that entry or list lacks it.
+func outcomeAt(list []*cluster.Execution, s *cluster.ServerView, i raft.Index) *cluster.Execution {
+	list = UpTo(list, min(i, s.KV.Applied))
 	if len(list) == 0 {
 		return nil
 	}
-	repeat, own := list[len(list)-1], s.Raft.Entry(i)
-	if repeat.Index == i && own != nil && own.Term == repeat.Term {
-		return s.Outcome(repeat)
+	// The list covers the whole cluster, so check that this server has the same entry.
+	x, own := list[len(list)-1], s.Raft.Entry(i)
+	if x.Index == i && own != nil && own.Term == x.Term {
+		return s.Outcome(x)
 	}
 	return nil
 }

@@ -60,6 +60,7 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 			Asking:   stop.Ask != nil || stop.Task || i < firstQuestion,
 			Progress: scene.AboutProgress(sc),
 			Sessions: scene.AboutSessions(sc),
+			Leases:   scene.AboutLeases(sc),
 			Hidden:   view.Hidden,
 			Lesson:   view.Hidden != 0,
 		}

@@ -102,8 +102,8 @@ func (d *describer) sentences() (verdict, reason string) {
 // shape returns the entry's shape in the log table.
 func (d *describer) shape() Shape {
 	s := d.server
-	// repeat is nil unless the entry is a later copy of a write, as after a retry.
-	repeat := facts.RepeatAt(d.View, s, d.entry.Index)
+	// repeat is nil unless the entry was skipped, or is a later copy of a write.
+	repeat := facts.SkipOrRepeatAt(d.View, s, d.entry.Index)
 	switch {
 	case d.overwritten:
 		return StruckCell

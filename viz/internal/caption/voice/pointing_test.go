@@ -130,6 +130,10 @@ var proposals = map[voice.Step]struct {
 	voice.LoseReply: {"Press More, then Lose a reply", func(p *player) bool { return !p.session.LosesReply() && !p.hasNoLeader() }},
 	voice.Lesson:    {"Press Lessons for lesson 1", func(*player) bool { return true }},
 	voice.TimeOut:   {"Press Time out S", func(p *player) bool { return p.hasQuorum(p.server(p.sentence.Target)) }},
+	voice.Promote: {"Press Promote S", func(p *player) bool {
+		s := p.server(p.sentence.Target)
+		return running(s) && s.Standing == cluster.Learner && len(p.view.Changes) == 0 && !p.hasNoLeader()
+	}},
 	voice.Restart: {"Restart ", func(p *player) bool {
 		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return !s.Up })
 	}},

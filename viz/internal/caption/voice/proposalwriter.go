@@ -15,7 +15,7 @@ type Controls struct {
 	LoseReply string // "Lose a reply" or "More, then Lose a reply"
 	Lesson    string // "Lessons for a guided path", or "" if no lesson is due
 	NoKeys    bool   // the user may have no keyboard
-	TimeOut   bool   // the cluster view can show a Time out button
+	TimeOut   bool   // the cluster view can show a Time out or Promote button
 }
 
 // proposalWriter appends a proposal to a caption. The caller chooses the step.
@@ -61,6 +61,9 @@ func (w proposalWriter) proposal(step Step, subject raft.ID) (proposals []phrase
 	switch step {
 	case TimeOut:
 		return []phrase{compose("Press Time out %v.", subject)}, subject
+	case Promote:
+		learner := readyLearner(w.run)
+		return []phrase{compose("Press Promote %v to give it a vote.", learner), compose("Press Promote %v.", learner)}, learner
 	case Restart:
 		if crashed := query.CrashedMembers(w.run); len(crashed) == 1 {
 			return []phrase{compose("Restart %v.", crashed[0])}, crashed[0]

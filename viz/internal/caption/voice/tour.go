@@ -23,6 +23,7 @@ type tour struct {
 	fullTour   bool // if false, only the first two lines above are proposed
 	losesReply bool // the network will lose the next reply to a client
 	hasLesson  bool // a lesson is due
+	mayPromote bool // the caption can offer a Promote button
 }
 
 // nextStep continues the experiment whose fault is still active, or starts a new one.
@@ -40,7 +41,9 @@ func (t tour) nextStep(run *diagnosis.Run, leader *cluster.ServerView) Step {
 		return Restart
 	case t.fullTour && !hasNetworkFault && len(query.PausedMembers(run)) > 0:
 		return Resume
-	case !hasClients: // only the repairs above make sense without requests
+	case t.mayPromote && !hasNetworkFault && readyLearner(run) != raft.None:
+		return Promote
+	case !hasClients: // only the steps above make sense without requests
 		return NoStep
 	case hasNetworkFault || query.HasDisruptiveServer(run): // a second fault would hide the effect of the first
 		return Fire
@@ -67,6 +70,25 @@ func (t tour) newExperiment(run *diagnosis.Run, leader *cluster.ServerView) Step
 		return Lesson
 	}
 	return Fire
+}
+
+// readyLearner returns a learner that has caught up with the leader. It returns raft.None if there is none, or while a
+// membership change is under way.
+func readyLearner(run *diagnosis.Run) raft.ID {
+	leader := run.Leader()
+	if leader == nil || !run.Settled || len(run.Changes) > 0 {
+		return raft.None
+	}
+	for _, id := range run.Config.Learners {
+		peer := facts.Peer(leader, id)
+		if peer == nil || peer.Silent || !facts.IsRunning(run.Server(id)) {
+			continue
+		}
+		if peer.CaughtUp || peer.Match >= leader.Raft.Commit { // a Raft needn't report CaughtUp
+			return id
+		}
+	}
+	return raft.None
 }
 
 // survivesCrash reports whether the other voters could elect a replacement for leader.

@@ -37,6 +37,8 @@ type In struct {
 	ButtonRoom float32
 	// Places, if not empty, maps each server to its slot on a figure's ring. See pinsServers.
 	Places map[raft.ID]int
+	// TagsLeases tags a leader while it holds a lease.
+	TagsLeases bool
 
 	Labels  bool // show each message's contents beside it
 	Live    bool // the user can act on the run, so show Restart buttons and the drag hint

@@ -14,6 +14,7 @@ import (
 // A message travels along a path (path.go) from its sender to its receiver, in step with virtual time. Several types
 // share the work:
 //   - flightPainter draws a message in flight, as a line of tokens (tokens.go) or a glyph (glyph.go).
+//   - crowds selects the messages to draw where too many share a link.
 //   - lossPainter draws a lost message's cross. messagePen holds the strokes that both painters use.
 //   - messageFormatter chooses a label's text, and labelPainter places it.
 //   - messageNodes makes messages clickable.
@@ -50,7 +51,7 @@ func drawTraffic(pen messagePen, formatter messageFormatter, subject subjectOper
 	losses.draw()
 
 	tokens := tokenPainter{Canvas: pen.Canvas, geo: pen.geo, subject: subject, carried: pen.carried, lettered: mem.tokens[:0]}
-	flights := flightPainter{messagePen: pen, formatter: formatter, tokens: &tokens, out: out}
+	flights := flightPainter{messagePen: pen, formatter: formatter, tokens: &tokens, crowds: &mem.crowds, out: out}
 	flights.draw()
 	tokens.drawLettered()
 	mem.tokens = tokens.lettered
