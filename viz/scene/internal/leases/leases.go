@@ -4,7 +4,7 @@
 //	S1    [#lease######################|:::::65 ms left::]
 //	S2    -[ promise to S1 ]   [#leads#|
 //	S3    -[ promise to S1 ]           |
-//	                       |_the lease outlasts the promises_|
+//	                       |_no majority backs the lease_|
 //
 // A bar starts at its latest renewal, and a thin line before it stands for the earlier ones. The simulator supplies all
 // times, in cluster.View.Leases. arrange (layout.go) selects what to show, and [Draw] paints it.
@@ -52,9 +52,8 @@ func Split(style canvas.Style, area draw.Rect, n int) (logs, bars draw.Rect) {
 	return logs, bars
 }
 
-// Draw draws the bars in an area that [Split] returned. asking means that a question is open, which the bracket could
-// answer.
-func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, asking bool) {
+// Draw draws the bars in an area that [Split] returned. hidesClues omits the bracket, which could give away an answer.
+func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, hidesClues bool) {
 	if len(v.Leases) == 0 {
 		return
 	}
@@ -77,7 +76,7 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, asking bool) {
 		more := cv.Texts.Begin().Num(uint64(p.omitted)).Str(" more").End()
 		cv.Text(draw.Point{X: p.left, Y: p.plot.Y + p.plot.H + cv.Pt(barHeight/2)}, more, draw.Sans, canvas.Small, draw.Left, cv.Theme.Dim)
 	}
-	if p.lease != nil && !asking {
+	if p.lease != nil && !hidesClues {
 		p.drawBracket()
 	}
 }
@@ -185,7 +184,13 @@ func (p *painter) drawBar(bar *cluster.LeasePeriod, y float32) {
 // drawRead marks the last read that a lease served, and shrinks free to the longer part beside the mark.
 func (p *painter) drawRead(lease *cluster.LeasePeriod, free *draw.Rect) {
 	at := draw.Point{X: p.x(lease.ReadAt), Y: free.Center().Y}
-	p.List.Circle(at, p.Pt(3.5), p.Theme.OnTerm, 0, 0)
+	wrong := p.Damage.WrongResult()
+	isWrong := wrong != nil && wrong.Client == lease.Reader && wrong.Call <= lease.ReadAt && lease.ReadAt <= wrong.Return
+	if isWrong {
+		p.DrawCauseBadge(at, p.Pt(7))
+	} else {
+		p.List.Circle(at, p.Pt(3.5), p.Theme.OnTerm, 0, 0)
+	}
 
 	after := *free
 	before := plane.CutLeft(&after, min(at.X-free.X, free.W))
