@@ -133,6 +133,7 @@ func (m *model) newRun(played *playback.Run, name string) run {
 		name:          name,
 		aboutProgress: scene.AboutProgress(played.Base),
 		aboutSessions: scene.AboutSessions(played.Base),
+		aboutLeases:   scene.AboutLeases(played.Base),
 	}
 }
 

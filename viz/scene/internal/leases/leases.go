@@ -52,8 +52,8 @@ func Split(style canvas.Style, area draw.Rect, n int) (logs, bars draw.Rect) {
 	return logs, bars
 }
 
-// Draw draws the bars in an area that [Split] returned. hidesClues omits the bracket, which could give away an answer.
-func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, hidesClues bool) {
+// Draw draws the bars in an area that [Split] returned.
+func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect) {
 	if len(v.Leases) == 0 {
 		return
 	}
@@ -76,7 +76,7 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, hidesClues bool) {
 		more := cv.Texts.Begin().Num(uint64(p.omitted)).Str(" more").End()
 		cv.Text(draw.Point{X: p.left, Y: p.plot.Y + p.plot.H + cv.Pt(barHeight/2)}, more, draw.Sans, canvas.Small, draw.Left, cv.Theme.Dim)
 	}
-	if p.lease != nil && !hidesClues {
+	if p.lease != nil && !cv.Damage.IsHidden() { // the bracket could give away an answer
 		p.drawBracket()
 	}
 }
