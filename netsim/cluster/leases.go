@@ -21,6 +21,8 @@ type LeasePeriod struct {
 	// The period has lasted without a break since Began, and its timer last started at Renewed. Until is when it
 	// ended, or when it will end unless it's renewed or cut short. Leadership has no timer, so it lasts until now.
 	Began, Renewed, Until netsim.Time
+	// Crashed means that a crash cut the period short.
+	Crashed bool
 
 	// UnbackedFrom and UnbackedUntil bound the latest time in which a lease had no majority behind it, or will have
 	// none. They're equal if there is no such time.
@@ -100,6 +102,9 @@ func (l *leases) track(sim *netsim.Sim, s *server, kind PeriodKind) {
 		last.Until = current.Until
 		last.running = true
 	default:
+		if !s.up && last.Until > sim.Now() {
+			last.Crashed = true
+		}
 		last.end(sim.Now())
 		l.begin(current)
 	}

@@ -68,3 +68,22 @@ func TestEveryViewOfEveryScenarioIsDrawn(t *testing.T) {
 		}
 	}
 }
+
+func TestAPictureHasTheDrawingsOfItsScenariosTopic(t *testing.T) {
+	const run = "servers 3\nclients 2\nworkload none\nfor 1s\nat 0s timeout s1\nat 200ms get c1 x\nat 400ms add s4\n"
+	for setting, want := range map[string]string{
+		"reads lease":         "promise to S1",
+		"sessions registered": "session table",
+		"reads log":           "+S4",
+	} {
+		sc, err := script.Parse(strings.NewReader(setting+"\n"+run), "topic.txt")
+		if err != nil {
+			t.Fatalf("parsing the scenario with %q: %v", setting, err)
+		}
+		svg, err := drawn(t, picture.Views()[0], sc)
+		if err != nil {
+			t.Fatalf("with %q: %v", setting, err)
+		}
+		expect.Equal(t, fmt.Sprintf("the picture with %q says %q", setting, want), strings.Contains(svg, want), true)
+	}
+}

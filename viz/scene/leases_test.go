@@ -96,6 +96,13 @@ func TestLeaseBarsEndWhenTheirServersStopKeepingThem(t *testing.T) {
 	}
 }
 
+func TestOnlyAPromiseThatWasStillRunningIsLostInACrash(t *testing.T) {
+	for crash, want := range map[string]bool{"at 300ms crash s2": true, "at 325ms crash s2": false} {
+		f := drawnLogs(viewAt(t, leaseHeader, firstRead+"at 185ms isolate s1; "+crash, 330), scene.Options{Leases: true})
+		expect.Equal(t, "the bars blame the crash "+crash, strings.Contains(scenetest.JoinedText(f.List), "lost in a crash"), want)
+	}
+}
+
 func TestAPhoneTagsTheLeaderOnlyWhileItHoldsALease(t *testing.T) {
 	for at, want := range map[time.Duration]bool{90: false, 250: true, 300: false} {
 		f := drawnLogs(viewAt(t, leaseHeader, firstRead+"at 185ms isolate s1", at), scene.Options{Leases: true, Narrow: true})

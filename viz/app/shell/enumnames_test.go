@@ -69,4 +69,5 @@ var enumNames = map[any]string{
 	voice.RepairNetwork: "RepairNetwork",
 	voice.FreeDisks:     "FreeDisks",
 	voice.TimeOut:       "TimeOut",
+	voice.Promote:       "Promote",
 }

@@ -126,8 +126,12 @@ func (p *painter) drawLane(l *lane, y float32) {
 	drawnUntil := p.from
 	for i := range l.bars {
 		bar := &l.bars[i]
-		p.drawEarlierRenewals(p.span(max(bar.Began, drawnUntil), bar.Renewed, y), bar.Term)
-		p.drawBar(bar, y)
+		before := p.span(max(bar.Began, drawnUntil), bar.Renewed, y)
+		if hasTitle := p.drawBar(bar, y); !hasTitle {
+			long, medium, short := p.titles(bar)
+			p.write(&before, draw.Right, p.Theme.Text, long, medium, short)
+		}
+		p.drawEarlierRenewals(before, bar.Term)
 		drawnUntil = bar.Until
 	}
 	if l.leads && drawnUntil <= p.now {
@@ -147,7 +151,8 @@ func (p *painter) drawEarlierRenewals(r draw.Rect, term raft.Term) {
 }
 
 // drawBar draws a period with its labels. A leader's bar is filled, a follower's is open, and time still to run is pale.
-func (p *painter) drawBar(bar *cluster.LeasePeriod, y float32) {
+// It reports whether the title fitted.
+func (p *painter) drawBar(bar *cluster.LeasePeriod, y float32) (hasTitle bool) {
 	th := p.Theme
 	color := th.Term(bar.Term)
 	past := p.span(bar.Renewed, min(bar.Until, p.now), y)
@@ -167,6 +172,10 @@ func (p *painter) drawBar(bar *cluster.LeasePeriod, y float32) {
 		paint(past, color, 0)
 		pastInk = th.OnTerm
 	}
+	if bar.Until > p.to { // it continues beyond the axis
+		tip := draw.Point{X: ahead.X + ahead.W + p.Pt(sideMargin/2), Y: ahead.Center().Y}
+		draw.Chevron(p.List, tip, p.Pt(4), draw.Point{X: 1}, p.StrokeColor(color))
+	}
 
 	// No label crosses the line of the present. The title goes in the longer part.
 	if bar.Reader != 0 && bar.ReadAt >= max(bar.Renewed, p.from) {
@@ -174,11 +183,12 @@ func (p *painter) drawBar(bar *cluster.LeasePeriod, y float32) {
 	}
 	long, medium, short := p.titles(bar)
 	if past.W >= ahead.W {
-		p.write(&past, draw.Left, pastInk, long, medium, short)
+		hasTitle = p.write(&past, draw.Left, pastInk, long, medium, short)
 	} else {
-		p.write(&ahead, draw.Left, th.Text, long, medium, short)
+		hasTitle = p.write(&ahead, draw.Left, th.Text, long, medium, short)
 	}
 	p.write(&ahead, draw.Right, th.Text, p.Texts.Begin().Duration(bar.Until.Sub(p.now)).Str(" left").End())
+	return hasTitle
 }
 
 // drawRead marks the last read that a lease served, and shrinks free to the longer part beside the mark.
@@ -210,10 +220,10 @@ func (p *painter) drawRead(lease *cluster.LeasePeriod, free *draw.Rect) {
 }
 
 // write draws the first text that fits at the left or right end of free, and removes its space from free.
-func (p *painter) write(free *draw.Rect, align draw.Align, ink draw.Color, texts ...string) {
+func (p *painter) write(free *draw.Rect, align draw.Align, ink draw.Color, texts ...string) (fitted bool) {
 	text := p.FirstFitting(free.W-p.Pt(1.5*padding), draw.Sans, canvas.Small, texts...)
 	if text == "" {
-		return
+		return false
 	}
 	used := p.Width(text, draw.Sans, canvas.Small) + p.Pt(1.5*padding)
 	at := draw.Point{X: free.X + free.W - p.Pt(padding), Y: free.Center().Y}
@@ -223,6 +233,7 @@ func (p *painter) write(free *draw.Rect, align draw.Align, ink draw.Color, texts
 	}
 	free.W -= used
 	p.Text(at, text, draw.Sans, canvas.Small, align, ink)
+	return true
 }
 
 // titles returns three names for a bar.
@@ -235,11 +246,14 @@ func (p *painter) titles(bar *cluster.LeasePeriod) (long, medium, short string) 
 		long = t.Begin().Str("leads term ").Num(uint64(bar.Term)).End()
 		return long, long, "leads"
 	case bar.Leader == raft.None:
-		return "promise kept to be safe: ignores candidates", "ignores candidates", "promise"
+		return "promise: ignores candidates", "ignores candidates", "promise"
 	}
 	medium = t.Begin().Str("promise to ").Server(bar.Leader).End()
 	long = t.Begin().Str(medium).Str(": ignores candidates").End()
-	return long, medium, t.Begin().Str("to ").Server(bar.Leader).End()
+	if bar.Crashed {
+		long = t.Begin().Str(medium).Str(", lost in a crash").End()
+	}
+	return long, medium, "promise"
 }
 
 // describe returns a lane's screen reader text.
