@@ -22,7 +22,7 @@ type outline struct {
 // The IDs here and in parentOf and sortKey are plain strings. If you rename a node, update them too, or it will
 // silently lose its place.
 var panelOrder = [...]string{
-	"top", "", "stage", "keys", "tools", "logs",
+	"top", "", "stage", "keys", "tools", "logs", "leases",
 	"panel", "inspector", "inspector/outlook", "inspector/story", "story", "recording", "narration",
 	"time", "bar", "transport", "drawer",
 }
