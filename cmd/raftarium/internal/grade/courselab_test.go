@@ -70,7 +70,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 	expect.Contains(t, "the replay command", persistence.Replay, ".rec.txt")
 	var text, page strings.Builder
 	WriteText(&text, all)
-	expect.Equal(t, "WriteHTML's error", WriteHTML(&page, all), nil)
+	expect.Equal(t, "writeClassReport's error", writeClassReport(&page, review{all: all}), nil)
 	expect.Contains(t, "the text report", text.String(), "warning: forgotten vote")
 	expect.Contains(t, "the HTML report", page.String(), "Warning: forgotten vote")
 	expect.Equal(t, "the empty lab's points", all[1].Points, 0)
@@ -137,7 +137,7 @@ func TestDifferentExercisesAreReported(t *testing.T) {
 			}
 		}
 		var page strings.Builder
-		if err := WriteHTML(&page, all); err != nil {
+		if err := writeClassReport(&page, review{all: all}); err != nil {
 			t.Fatalf("writing the page for %q: %v", c.class, err)
 		}
 		expect.Contains(t, fmt.Sprintf("the page for %q", c.class), page.String(), c.want)

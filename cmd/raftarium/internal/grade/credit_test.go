@@ -26,7 +26,7 @@ func TestOneSlipKeepsTheCreditOfOtherStepsInAllOutputs(t *testing.T) {
 	var text strings.Builder
 	WriteText(&text, all)
 	outputs := []string{page, text.String()}
-	for i, write := range []func(io.Writer, []Submission) error{WriteGradescope, WriteHTML} {
+	for i, write := range []func(io.Writer, []Submission) error{WriteGradescope, new(commandOptions).writeHTML} {
 		var out strings.Builder
 		if err := write(&out, all); err != nil {
 			t.Fatalf("writing the %s report: %v", []string{"Gradescope", "HTML"}[i], err)

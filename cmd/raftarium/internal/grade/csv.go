@@ -14,15 +14,7 @@ import (
 // WriteCSV writes one row per submission. If an exercise has ungraded points, its cell and the total are blank, and the
 // "note" column says why. Platform downloads get two extra columns, for the student's name and ID.
 func WriteCSV(w io.Writer, all []Submission) error {
-	var exercises []string
-	for i := range all {
-		for _, e := range all[i].Exercises {
-			exercises = append(exercises, e.Name)
-		}
-	}
-	slices.Sort(exercises)
-	exercises = slices.Compact(exercises)
-
+	exercises := gradedExercises(all)
 	heading := slices.Concat([]string{"submission"}, exercises, []string{"total", "possible", "note"})
 	fromPlatform := slices.ContainsFunc(all, func(s Submission) bool { return s.student.Platform != "" })
 	if fromPlatform {
@@ -42,16 +34,33 @@ func WriteCSV(w io.Writer, all []Submission) error {
 	return err
 }
 
+// gradedExercises returns the sorted names of all the submissions' exercises.
+func gradedExercises(all []Submission) []string {
+	var exercises []string
+	for i := range all {
+		for _, e := range all[i].Exercises {
+			exercises = append(exercises, e.Name)
+		}
+	}
+	slices.Sort(exercises)
+	return slices.Compact(exercises)
+}
+
 func csvLine(cells []string) string { return strings.Join(cells, ",") + "\r\n" }
 
-func (s *Submission) csvRow(exercises []string) []string {
+// pointsByExercise returns a table cell for each exercise. It's blank unless the exercise was fully graded.
+func (s *Submission) pointsByExercise(exercises []string) []string {
 	points := make([]string, len(exercises))
 	for _, e := range s.Exercises {
 		if e.NotGraded == 0 {
 			points[slices.Index(exercises, e.Name)] = strconv.Itoa(e.Points)
 		}
 	}
-	row := append([]string{textCell(s.Name)}, points...)
+	return points
+}
+
+func (s *Submission) csvRow(exercises []string) []string {
+	row := append([]string{textCell(s.Name)}, s.pointsByExercise(exercises)...)
 	notes := append(s.limitNotes(), s.Warnings...)
 	if s.student.Platform != "" && s.student.Doubt != "" {
 		notes = append(notes, "The match to a student is uncertain: "+s.student.Doubt)

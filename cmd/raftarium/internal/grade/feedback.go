@@ -75,6 +75,9 @@ type feedbackTest struct {
 	Command, Folder string // the student runs Command in Folder
 	HasRun          bool   // Command prints how to watch the failing run
 	Note            string // a caveat about Command, or why there is none
+
+	// Graded holds the seed and the teacher's commands. It's set only in the class report.
+	Graded *lab.Result
 }
 
 type feedbackPicture struct {
@@ -189,18 +192,25 @@ func exerciseFeedback(e *Exercise, all []Test, clean func(string) string) feedba
 			return cmp.Or(cmp.Compare(a.rank(e.undone), b.rank(e.undone)), exam.CompareFailures(&a.Result, &b.Result))
 		})
 	}
-	for _, tests := range groupFailures(public, e.Name, alike) {
-		group := feedbackGroup{First: tests[0].feedback(clean), AlsoFails: alsoFails(tests, "your code")}
-		for _, t := range tests[1:] {
-			group.Others = append(group.Others, t.feedback(clean))
-		}
-		shown.Failures = append(shown.Failures, group)
-	}
+	forStudent := func(t *Test) feedbackTest { return t.feedback(clean) }
+	shown.Failures = feedbackGroups(groupFailures(public, e.Name, alike), "your code", forStudent)
 	if !isIndependent {
 		shown.FixFirst = fixFirst(shown.Failures, exam, e.undone, clean)
 	}
 	if len(shown.Failures) > 0 && hasKind(e.Name, syllabus.Service) {
 		shown.Note = "If your service runs on the course's Raft, the commands below may give a different run, because the grader's Raft is more complete than your handout's."
+	}
+	return shown
+}
+
+// feedbackGroups applies show to the results of groupFailures. code is passed to alsoFails.
+func feedbackGroups(groups [][]*Test, code string, show func(*Test) feedbackTest) (shown []feedbackGroup) {
+	for _, tests := range groups {
+		group := feedbackGroup{First: show(tests[0]), AlsoFails: alsoFails(tests, code)}
+		for _, t := range tests[1:] {
+			group.Others = append(group.Others, show(t))
+		}
+		shown = append(shown, group)
 	}
 	return shown
 }

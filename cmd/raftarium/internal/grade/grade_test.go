@@ -450,7 +450,7 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 	if err := WriteJUnit(&junit, all); err != nil {
 		t.Fatalf("writing the JUnit report: %v", err)
 	}
-	if err := WriteHTML(&html, all); err != nil {
+	if err := writeClassReport(&html, review{all: all}); err != nil {
 		t.Fatalf("writing the HTML report: %v", err)
 	}
 	WriteText(&plain, all)

@@ -16,7 +16,7 @@ func TestThePageShowsTheCausesOfAViolation(t *testing.T) {
 	all, notes := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{name}, Seeds: []uint64{1}, Scenarios: t.TempDir(), Pictures: true})
 	var page strings.Builder
 	expect.Len(t, "the grader's problems", notes, 0)
-	if err := WriteHTML(&page, all); err != nil {
+	if err := writeClassReport(&page, review{all: all}); err != nil {
 		t.Fatalf("writing the page: %v", err)
 	}
 	violated := slices.DeleteFunc(all[0].Tests, func(r Test) bool { return r.Violation == 0 })

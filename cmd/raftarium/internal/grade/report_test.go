@@ -24,7 +24,7 @@ func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
 	all[2].add(&limited)
 	var text, page, junit, data strings.Builder
 	WriteText(&text, all)
-	expect.Equal(t, "WriteHTML's error", WriteHTML(&page, all), nil)
+	expect.Equal(t, "writeClassReport's error", writeClassReport(&page, review{all: all}), nil)
 	expect.Equal(t, "WriteJUnit's error", WriteJUnit(&junit, all), nil)
 	expect.Equal(t, "the JSON encoder's error", json.NewEncoder(&data).Encode(all), nil)
 	for _, c := range []struct {
@@ -36,9 +36,9 @@ func TestPointsThatCouldNotBeGradedAreNeverShownAsLost(t *testing.T) {
 			"   4/4    alice (30 more points could not be graded)", "   -/-    bob (could not be graded)", "   -/-    dave (could not be graded)",
 		}, []string{" 0 of ", " 0/", "FAIL"}},
 		{"HTML", page.String(), []string{
-			`bob</a><td class="n"><mark>could not be graded`, `stays<td class="n"><mark>could not be graded`,
-			"carol: 10 of 10 points; 10 more could not be graded", "Reason: it is &lt;empty&gt;.", "<td>Passed: it leads",
-		}, []string{">0 of ", " 0 of ", `class="fail"`, "was wrong"}},
+			`bob</a><td class="n"><td class="n"><td class="n"><td colspan="2"><mark>could not be graded`, `figure8 <span>could not be graded`,
+			"carol</b> <span>10 of 10 points; 10 more could not be graded", "Reason: it is &lt;empty&gt;.", "4 of 4 points: it leads",
+		}, []string{">0 of ", " 0 of ", "<b>0</b>", "<section>", "Most common failures", "was wrong"}},
 		{"JUnit", junit.String(), []string{
 			`name="alice" tests="2" failures="0" errors="1"`, `name="dave" tests="1" failures="0" errors="1"`, `<error message="time limit">`,
 		}, []string{"<failure"}},

@@ -49,7 +49,8 @@ func (t *Test) rank(undone *course.Undone) int {
 	return 0
 }
 
-func (t *Test) feedback(clean func(string) string) feedbackTest {
+// describe returns the fields that the feedback page and the class report share.
+func (t *Test) describe(clean func(string) string) feedbackTest {
 	shown := feedbackTest{
 		Name: t.Name, Score: t.score(), What: t.What, Section: t.Section,
 		NotGraded: t.NotGraded > 0, Reason: t.Reason, Pictures: publicPictures(&t.Result, clean),
@@ -58,7 +59,18 @@ func (t *Test) feedback(clean func(string) string) feedbackTest {
 	if len(shown.Pictures) > 0 {
 		shown.Small = clean(t.Small)
 	}
+	return shown
+}
 
+// forTeacher describes the graded run, with nothing redacted.
+func (t *Test) forTeacher() feedbackTest {
+	shown := t.describe(func(text string) string { return text })
+	shown.Graded = &t.Result
+	return shown
+}
+
+func (t *Test) feedback(clean func(string) string) feedbackTest {
+	shown := t.describe(clean)
 	switch {
 	case t.repro != nil:
 		shown.Report = publicReport(t.repro.Details(), clean)
