@@ -4,13 +4,13 @@ package cli
 
 import (
 	"encoding/binary"
+	"fmt"
 	"hash/crc32"
 	"io"
 	"slices"
 	"strings"
 
 	"raftarium/internal/outfile"
-	"raftarium/netsim/cluster/script"
 )
 
 var (
@@ -25,16 +25,19 @@ func isHistoryPage(contents string) bool {
 	return isDiagram(contents) || isEmpty(contents)
 }
 
-// isGeneratedScenario reports whether contents is a scenario exactly as we would format it. Users write scenarios too,
-// so a single added comment makes the file theirs.
-func isGeneratedScenario(contents string) bool {
-	sc, err := script.Parse(strings.NewReader(contents), "")
-	if err != nil {
-		return false
-	}
-	var formatted strings.Builder
-	_, err = sc.WriteTo(&formatted)
-	return err == nil && formatted.String() == contents
+// checksumComment starts the last line of a `hunt --out` file. Nothing else distinguishes that file from a scenario
+// that the user has edited or saved from the visualizer.
+const checksumComment = "# Written by hunt, which may replace this file unless you edit it. Checksum: "
+
+// withChecksum appends a checksum comment to a scenario.
+func withChecksum(scenario string) string {
+	return fmt.Sprintf("%s\n%s%08x\n", scenario, checksumComment, crc32.ChecksumIEEE([]byte(scenario)))
+}
+
+// isUntouchedHuntResult reports whether contents is exactly as withChecksum returned it.
+func isUntouchedHuntResult(contents string) bool {
+	scenario, _, _ := strings.Cut(contents, "\n"+checksumComment)
+	return contents == withChecksum(scenario)
 }
 
 const (

@@ -14,26 +14,13 @@ import (
 	"raftarium/internal/outfile"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/history"
-	"raftarium/netsim/cluster/script"
 )
 
-func TestScenariosAreRecognizedAndOnlyUneditedSavesCountAsGenerated(t *testing.T) {
+func TestScenariosAreRecognizedAsInput(t *testing.T) {
 	for _, file := range scenarios.All() {
 		if kind := inputKind(file.Text); kind != scenarioInput && kind != logsInput {
 			t.Errorf("inputKind of %s = %q, want %q or %q", file.File(), kind, scenarioInput, logsInput)
 		}
-		expect.Equal(t, file.File()+", as shipped, counts as generated", isGeneratedScenario(file.Text), false)
-
-		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
-		if err != nil {
-			t.Fatalf("parsing %s: %v", file.File(), err)
-		}
-		var saved strings.Builder
-		if _, err := sc.WriteTo(&saved); err != nil {
-			t.Fatalf("saving %s: %v", file.File(), err)
-		}
-		expect.Equal(t, file.File()+" counts as generated after WriteTo", isGeneratedScenario(saved.String()), true)
-		expect.Equal(t, file.File()+" counts as generated after a user adds a comment", isGeneratedScenario(saved.String()+"# mine\n"), false)
 	}
 }
 

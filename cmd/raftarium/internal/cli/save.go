@@ -15,7 +15,7 @@ import (
 // temporary file, avoiding those left by earlier hunts.
 func saveScenario(out string, seed uint64, text []byte, notes io.Writer) (string, error) {
 	if out != "" {
-		if err := outfile.Write(out, text, isGeneratedScenario, notes); err != nil {
+		if err := outfile.Write(out, []byte(withChecksum(string(text))), isUntouchedHuntResult, notes); err != nil {
 			return "", fmt.Errorf("--out: %w", err)
 		}
 		return out, nil

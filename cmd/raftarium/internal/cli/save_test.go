@@ -1,11 +1,15 @@
 package cli
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/internal/outfile"
+	"raftarium/internal/testutil/expect"
 )
 
 // On a machine with many users, the usual file of a hunt may belong to another user.
@@ -39,6 +43,29 @@ func TestAHuntSavesUnderANewNameIfTheUsualOneIsTaken(t *testing.T) {
 	}
 	if _, err := saveScenario(usual, 7, nil, io.Discard); err == nil || !strings.HasPrefix(err.Error(), "--out: ") {
 		t.Errorf("saving to a folder: got the error %v, want one that begins with `--out: `", err)
+	}
+}
+
+func TestAHuntReplacesOnlyItsUntouchedResultWithoutACopy(t *testing.T) {
+	const scenario = "servers 3\nseed 53\n\nat 1s crash s2\n"
+	result := withChecksum(scenario)
+	wantsCopy := map[string]bool{result: false, scenario: true, result + "at 2s heal\n": true}
+	for i := range result {
+		wantsCopy[result[:i]+string(result[i]^1)+result[i+1:]] = true
+	}
+
+	dir := t.TempDir()
+	out := filepath.Join(dir, "a.raft")
+	kept := filepath.Join(dir, "a-old-1.raft")
+	for earlier, want := range wantsCopy {
+		if err := os.WriteFile(out, []byte(earlier), 0o666); err != nil {
+			t.Fatalf("writing the earlier file: %v", err)
+		}
+		if _, err := saveScenario(out, 1, []byte("servers 5\n"), io.Discard); err != nil {
+			t.Fatalf("replacing %q: %v", earlier, err)
+		}
+		expect.Equal(t, fmt.Sprintf("%q is copied", earlier), outfile.Peek(kept) == earlier, want)
+		os.Remove(kept)
 	}
 }
 
