@@ -22,6 +22,10 @@ type plan struct {
 // testSteps returns the steps of the named test.
 func testSteps(test string, cfg script.Config) []job.Step {
 	p := &plan{servers: cfg.Servers, random: rand.New(rand.NewPCG(cfg.Seed, 0))}
+	if test == stickyClerkRun {
+		strandClerks(p)
+		return p.steps
+	}
 	for _, t := range allTests() {
 		if t.Name == test {
 			t.addSteps(p)

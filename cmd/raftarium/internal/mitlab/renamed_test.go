@@ -64,3 +64,13 @@ func TestTheLogsAreDrawnWithoutAReadableRole(t *testing.T) {
 		t.Errorf("with roles called modeA to modeC: want no server labelled as a follower, got:\n%s", text)
 	}
 }
+
+func TestNumericRolesNeedConstantsAndRepliesMustBeEmpty(t *testing.T) {
+	dir := edited(t, "roleFollower", "modeA", "roleCandidate", "modeB", "roleLeader", "modeC",
+		"b Ballot) {\n\tvar a Answer", "b Ballot) {\n\ta := Answer{Term: -1}")
+	report := expectReport(t, variant(t, dir, "raft", "election"), 0,
+		"Declare constants named Follower, Candidate and Leader", "Give each RPC an empty reply")
+	if text := plainText(t, report); strings.Contains(text, "--field") {
+		t.Errorf("with roles called modeA to modeC: want no advice to use --field, got:\n%s", text)
+	}
+}

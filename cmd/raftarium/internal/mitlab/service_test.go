@@ -72,6 +72,32 @@ func TestCorrectServicesPass(t *testing.T) {
 	}
 }
 
+func TestOnlyAClerkThatNeverLeavesACutOffLeaderGetsAWarning(t *testing.T) {
+	const sticky = "clerk keeps retrying one server"
+	for _, c := range []struct{ pkg, variant, warning string }{
+		{"kvraft", "sticky-Append", sticky}, {"kvraft", "sticky-Get", sticky},
+		{"kvraft", "", ""}, {"kvraft", "three-tries", ""}, {"kvraft", "twenty-tries", ""}, {"kvraft", "no-timeout", ""},
+		{"kvraft", "worker", ""}, {"kvraft1", "", ""},
+	} {
+		for seed := uint64(1); seed <= 3; seed++ {
+			t.Run(fmt.Sprintf("%s %s seed %d", c.pkg, c.variant, seed), func(t *testing.T) {
+				r := smallService(t, c.pkg, c.variant, 1)
+				r.Tests = []string{deposedTest}
+				r.Seeds = []uint64{seed}
+
+				report := expectReport(t, r, 0)
+
+				warnings := ""
+				for _, w := range report.Warnings {
+					warnings += w.Rule
+				}
+				expect.Equal(t, "the warnings' rules", warnings, c.warning)
+				expect.Equal(t, "the number of counted runs", report.Tests[0].Runs, 1)
+			})
+		}
+	}
+}
+
 func TestServiceBugsGetTheirCause(t *testing.T) {
 	for _, c := range []struct{ pkg, bug, rule, cause, evidence string }{
 		{"kvraft", "new-sequence", judge.ExactlyOnce, judge.ChangedRetry, "} instead of {Number: "},

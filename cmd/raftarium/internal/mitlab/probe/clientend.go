@@ -70,7 +70,8 @@ func warnOfReuse(reply reflect.Value, at site) {
 	// Comparing as text ignores harmless differences, such as an empty slice instead of nil.
 	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) {
 		warn("reused reply", "Your code sent an RPC with a reply variable that already held values. "+
-			"If the handler sets a field to false, 0 or \"\", the field keeps its old value. Use a new variable for each RPC.", at.String())
+			"If the handler sets a field to false, 0 or \"\", the field keeps its old value. "+
+			"Give each RPC an empty reply: declare a new variable, and set none of its fields.", at.String())
 	}
 }
 

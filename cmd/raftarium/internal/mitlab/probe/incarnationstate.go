@@ -42,6 +42,7 @@ func (inc *incarnation) inspectRaft() {
 	inc.reader.locks = stateLocks(raft)
 	if !thisJob.Single {
 		requireState(raftType)
+		requireRoleConstants(layoutOf(raftType).get(raft, job.Role))
 	}
 	lastApplied := layoutOf(raftType).readInt(raft, job.Applied)
 	if lastApplied > 0 && inc.isRecorded() {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
 )
 
 // If the probe can't find a field that the checkers need, it warns the student and lists the likely candidates, so that
@@ -68,6 +69,14 @@ func require(t reflect.Type, need neededField) bool {
 func requireState(raft reflect.Type) {
 	for _, need := range []neededField{needTerm, needVote, needRole, needCommit, needLog} {
 		require(raft, need)
+	}
+}
+
+// requireRoleConstants warns if the Raft's role field holds a number that no constants explain. The caller holds mu.
+func requireRoleConstants(role reflect.Value) {
+	if len(student.roles) == 0 && readInt(unwrapAtomicValue(role)) != tape.Unknown {
+		warn(job.NotJudged, "checks that need the field \"role\", because `lab` can't tell which number stands for which role.\n"+
+			"  Declare constants named Follower, Candidate and Leader for these numbers, outside any function.")
 	}
 }
 
