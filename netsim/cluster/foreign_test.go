@@ -55,7 +55,7 @@ func TestAServerThatBreaksTheContractIsStopped(t *testing.T) {
 			out.Sends = append(out.Sends, raft.Send{To: 2, Msg: (*raft.RequestVote)(nil)})
 		}), "panic: runtime error"},
 		"a message to itself":        {onStart(func(id raft.ID, out *raft.Effects) { out.SendRequestVote(id, 0, raft.RequestVote{}) }), "sent RequestVote to s"},
-		"a message to nobody":        {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sent RequestVote to nobody, which is not"},
+		"a message to nobody":        {onTimer(func(out *raft.Effects) { out.SendRequestVote(0, 0, raft.RequestVote{}) }), "sent RequestVote to 0, which isn't a server"},
 		"a message to an unknown ID": {onTimer(func(out *raft.Effects) { out.SendRequestVote(99, 0, raft.RequestVote{}) }), "sent RequestVote to s99"},
 		"a wrong save number":        {save(raft.Save{Seq: 3}), "gave a save the number 3, but the next number must be 1"},
 		"a save that leaves a gap":   {save(raft.Save{Seq: 1, From: 5, Entries: []raft.Entry{{Index: 5}}}), "saved entries from index 5 on, but its log ends at 0"},

@@ -159,6 +159,10 @@ func (w *World) refuseSend(s *server, snd *raft.Send) {
 		w.fail(s, "sent a nil message (Send.Msg) to %s", snd.To)
 		return
 	}
+	if snd.To == raft.None {
+		w.fail(s, "sent %s to 0, which isn't a server: IDs start at 1", snd.Msg.Kind())
+		return
+	}
 	w.fail(s, "sent %s to %s, which is not another server in the cluster", snd.Msg.Kind(), snd.To)
 }
 

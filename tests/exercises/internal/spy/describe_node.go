@@ -135,7 +135,8 @@ func (n *narrator) describeSends(sends []raft.Send) (did []string) {
 	var receivers []raft.ID
 	for i, s := range sends {
 		receivers = append(receivers, s.To)
-		if i+1 < len(sends) && sends[i+1].After == s.After && reflect.DeepEqual(sends[i+1].Msg, s.Msg) {
+		nextIsEqual := i+1 < len(sends) && sends[i+1].After == s.After && reflect.DeepEqual(sends[i+1].Msg, s.Msg)
+		if nextIsEqual && s.To != raft.None { // a message to ID 0 is a mistake, so it gets its own phrase
 			continue
 		}
 		did = append(did, fmt.Sprintf("send %s to %s%s: %s", typeName(s.Msg), serverNames(receivers), afterSave(s.After), n.fields(s.Msg)))
@@ -288,7 +289,11 @@ func serverNames(ids []raft.ID) string {
 	}
 	var names []string
 	for _, id := range ids {
-		names = append(names, serverName(id))
+		if id == raft.None {
+			names = append(names, "0 (not a server)")
+		} else {
+			names = append(names, serverName(id))
+		}
 	}
 	return strings.Join(names, " ")
 }
