@@ -12,6 +12,7 @@ import (
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -45,6 +46,24 @@ func TestALargeClassReportOpensWithItsOverview(t *testing.T) {
 	expect.Equal(t, "folded students", len(captures(regexp.MustCompile(`<details class="student" id="(\w+)">`), details)), 200)
 }
 
+func TestStudentsWhoFailTheSameTestAreCountedByTheirStep(t *testing.T) {
+	asks := &course.Undone{Exercise: 1, Step: 3, StepTitle: "Ask", Result: lab.Result{Name: "asks"}}
+	appends := &course.Undone{Exercise: 2, Step: 2, StepTitle: "Append", Result: lab.Result{Name: "appends"}}
+	exam := &catalog.All()[2]
+	var all []Submission
+	for i, undone := range []*course.Undone{asks, appends, appends} {
+		s := Submission{Name: fmt.Sprint("student", i)}
+		s.add(&task{name: exam.Name, exercise: exam, findings: findings{undone: undone}, results: []lab.Result{{Name: "hunt", Of: 1, Seed: 1}}})
+		all = append(all, s)
+	}
+
+	overview, _, _ := strings.Cut(classReportOf(t, review{all: all}), "<h2>Details")
+
+	_, common, _ := strings.Cut(overview, "<h2>Most common")
+	want := []string{"2", "Step 2, “Append”", "1", "Step 3 of exercise 1, “Ask”"}
+	expect.DeepEqual(t, "the common failures", captures(regexp.MustCompile(`<b>(.+?)</b>`), common), want)
+}
+
 func TestTheDetailsGiveAnExercisesReasonOnce(t *testing.T) {
 	s := Submission{Name: "ann"}
 	s.add(&task{name: election, results: catalog.All()[1].Unplayed(unchanged)})
@@ -59,7 +78,7 @@ func TestOnlyTheClassReportHasSecretSeeds(t *testing.T) {
 	s := Submission{Name: "ann", redactor: newRedactor("ann", []uint64{seed})}
 	s.add(&task{name: election, results: []lab.Result{{Name: "stays", Of: 1, Seed: seed, Replay: "try seed987654.raft", Scenario: "seed 987654"}}})
 
-	expect.Contains(t, "the class report", classReportOf(t, review{all: []Submission{s}}), "Seed 987654.", "try seed987654.raft", "<pre>seed 987654")
+	expect.Contains(t, "the class report", classReportOf(t, review{all: []Submission{s}}), "used seed 987654.", "try seed987654.raft", "<pre>seed 987654")
 	expectParts(t, "the feedback page", pageOf(t, &s), nil, []string{"987654"})
 }
 

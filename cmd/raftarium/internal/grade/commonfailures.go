@@ -1,54 +1,72 @@
 package grade
 
 import (
+	"fmt"
 	"slices"
 
 	"raftarium/tests/exercises/syllabus"
 )
 
-// maxCommonFailures limits the class report's list of common failures.
-const maxCommonFailures = 8
-
-// commonFailure is a test at which some submissions first go wrong.
-type commonFailure struct {
+// mistake is the failure that best shows what went wrong in a student's exercise.
+type mistake struct {
 	Exercise string
-	Example  feedbackTest // the first student's failure
+	Step     string // as in `step 3, “Ask for votes”`; "" if unknown
+	Test     feedbackTest
+}
+
+// mistakesIn returns an exercise's first failure, if it has any. That's the one at which `next` stops, if known,
+// because almost any mistake fails the tests that run a whole cluster. The seeded bugs are independent, so for them it
+// returns every failure. sorted holds e's tests in the order of its steps.
+func mistakesIn(e *Exercise, sorted []Test) (mistakes []mistake) {
+	for _, t := range sorted {
+		if !t.Passed && t.NotGraded == 0 && t.BlockedBy == "" {
+			mistakes = append(mistakes, mistake{Exercise: e.Name, Test: t.forTeacher()})
+		}
+	}
+	if len(mistakes) == 0 || hasKind(e.Name, syllabus.Bugs) {
+		return mistakes
+	}
+	if e.undone == nil {
+		return mistakes[:1]
+	}
+
+	step := fmt.Sprint("step ", e.undone.Step)
+	if e.undone.Exercise != e.exam.Number {
+		step += fmt.Sprint(" of exercise ", e.undone.Exercise)
+	}
+	first := Test{Exercise: e.Name, Result: e.undone.Result}
+	return []mistake{{Exercise: e.Name, Step: fmt.Sprintf("%s, “%s”", step, e.undone.StepTitle), Test: first.forTeacher()}}
+}
+
+// commonFailure lists the students whose mistakes show in the same test.
+type commonFailure struct {
+	Example  mistake // the first student's
 	Students []*classStudent
 }
 
-// commonFailures ranks the tests by how many students fail them first. Counting every failure would rank the random
-// tests highest, because almost any mistake fails them. The seeded bugs are independent, so each of those counts.
+// maxCommonFailures limits the class report's list of common failures.
+const maxCommonFailures = 8
+
+// commonFailures groups the students' mistakes, the most frequent first.
 func commonFailures(students []classStudent) (common []commonFailure) {
-	add := func(student *classStudent, exercise string, test feedbackTest) {
-		i := slices.IndexFunc(common, func(c commonFailure) bool { return c.Exercise == exercise && c.Example.Name == test.Name })
+	add := func(student *classStudent, m mistake) {
+		i := slices.IndexFunc(common, func(c commonFailure) bool {
+			return c.Example.Exercise == m.Exercise && c.Example.Step == m.Step && c.Example.Test.Name == m.Test.Name
+		})
 		if i < 0 {
 			i = len(common)
-			common = append(common, commonFailure{Exercise: exercise, Example: test})
+			common = append(common, commonFailure{Example: m})
 		}
 		common[i].Students = append(common[i].Students, student)
 	}
 	for i := range students {
 		for _, e := range students[i].Sections {
-			failed := ownFailures(e)
-			if !hasKind(e.Name, syllabus.Bugs) {
-				failed = failed[:min(len(failed), 1)]
-			}
-			for _, test := range failed {
-				add(&students[i], e.Name, test)
+			for _, m := range e.Mistakes {
+				add(&students[i], m)
 			}
 		}
 	}
 
 	slices.SortStableFunc(common, func(a, b commonFailure) int { return len(b.Students) - len(a.Students) })
 	return common[:min(len(common), maxCommonFailures)]
-}
-
-// ownFailures lists the failed tests in a result of exerciseForTeacher. It omits ungraded tests, and those that fail
-// only because another test does.
-func ownFailures(e feedbackExercise) (failed []feedbackTest) {
-	for _, group := range e.Failures {
-		failed = append(failed, group.First)
-		failed = append(failed, group.Others...)
-	}
-	return slices.DeleteFunc(failed, func(t feedbackTest) bool { return t.NotGraded || t.Graded.BlockedBy != "" })
 }

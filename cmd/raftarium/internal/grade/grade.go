@@ -82,6 +82,7 @@ type Options struct {
 
 	book            *gradebook.Book // resolves ambiguous Canvas file names; may be nil
 	findsFreePoints bool            // see [builder.markFreePoints]
+	findsSteps      bool            // finds the step at which `next` stops, even without Feedback
 }
 
 // Run grades the submissions. The results are in argument order, with each submission's tests in exercise order. An
@@ -359,9 +360,10 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 			return exerciseRepros(e, again), err
 		})
 	}
-	if points, of := lab.Sum(results); o.Feedback && points < of && len(e.Steps) > 0 {
+	needsStep := o.Feedback || o.findsSteps
+	if points, of := lab.Sum(results); needsStep && points < of && len(e.Steps) > 0 {
 		if t.undone, err = course.FirstUndone(ctx, e, process, sources); err != nil {
-			stepErr = fmt.Errorf("the feedback page and the student's `next` command may name different steps: %w", err)
+			stepErr = fmt.Errorf("the report and the student's `next` command may name different steps: %w", err)
 		}
 	}
 	saveErr := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
