@@ -349,7 +349,11 @@ func (cv *Canvas) DrawCauseBox(t thing.Thing, r draw.Rect, radius float32) {
 // DrawDamageFrame marks r as damage, with a red frame and the violation badge on its top right corner. fill may be 0.
 func (cv *Canvas) DrawDamageFrame(r draw.Rect, radius float32, fill draw.Color) {
 	cv.List.Box(r, radius, fill, cv.Theme.Danger, 2)
-	cv.DrawCauseBadge(draw.Point{X: r.X + r.W - 1, Y: r.Y + 1}, plane.Clamp(r.H/4, cv.Pt(5), cv.Pt(9)))
+	size := plane.Clamp(r.H/4, cv.Pt(5), cv.Pt(9))
+	if cv.Narrow { // a phone has no margins for the badge to reach into
+		r = r.Inset(size - cv.Pt(3))
+	}
+	cv.DrawCauseBadge(draw.Point{X: r.X + r.W, Y: r.Y}, size)
 }
 
 // DamageFill returns the background for red text inside a damage frame.

@@ -1,6 +1,8 @@
 package logs
 
 import (
+	"cmp"
+
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/damage"
 	"raftarium/viz/internal/plane"
@@ -17,6 +19,7 @@ type damageLine struct {
 	damage.Sentence
 	rect     draw.Rect
 	lines    []string // Text, or Requirement if that's all that fits
+	font     draw.Font
 	fontSize float32
 }
 
@@ -48,19 +51,23 @@ func placeDamageLine(cv *canvas.Canvas, s damage.Sentence, g *geometry, legend *
 	}
 
 	// Line up with the legend and use a large font, unless the sentence then needs more lines than it can have.
-	d := damageLine{Sentence: s, rect: alignLegend(&cv.Style, g, *legend), fontSize: largeFont}
+	d := damageLine{Sentence: s, rect: alignLegend(&cv.Style, g, *legend), font: draw.SansBold, fontSize: largeFont}
 	d.lines = wrapDamage(&cv.Style, s.Text, d.fontSize, d.rect.W)
 	roomy := !cv.Narrow && legend.H >= cv.Pt((maxDamageLines+1)*legendLine)
 	if roomy && len(d.lines) == 1 && !d.fitsProperty(cv) {
-		d.lines = append(d.lines, "")
+		d.lines = append(d.lines, "") // the property gets a line of its own
 	}
-	if len(d.lines) > room || !d.fitsProperty(cv) || (len(d.lines) > 1 && !roomy) {
+	crowdsLegend := len(d.lines) > 1 && !roomy
+	if len(d.lines) > room || crowdsLegend || !d.fitsProperty(cv) {
 		d.rect = *legend
 		d.fontSize = canvas.Small
 		d.lines = wrapDamage(&cv.Style, s.Text, d.fontSize, d.rect.W)
 	}
 	if len(d.lines) > room {
-		d.lines = []string{cv.Fit(s.Requirement, draw.SansBold, d.fontSize, d.rect.W-cv.Pt(legendIndent))}
+		d.font = draw.Sans // narrower than the bold font
+		width := d.rect.W - cv.Pt(legendIndent)
+		line := cmp.Or(cv.FirstFitting(width, d.font, d.fontSize, s.Text), cv.Fit(s.Requirement, d.font, d.fontSize, width))
+		d.lines = []string{line}
 	}
 
 	d.rect.H = cv.Pt(legendLine) * float32(len(d.lines))
@@ -73,7 +80,7 @@ func placeDamageLine(cv *canvas.Canvas, s damage.Sentence, g *geometry, legend *
 func (d *damageLine) propertyX(cv *canvas.Canvas) float32 {
 	x := d.rect.X + cv.Pt(legendIndent)
 	if last := d.lines[len(d.lines)-1]; last != "" {
-		x += cv.Width(last, draw.SansBold, d.fontSize) + cv.Pt(legendSpacing)
+		x += cv.Width(last, d.font, d.fontSize) + cv.Pt(legendSpacing)
 	}
 	return x
 }
@@ -94,7 +101,7 @@ func (d *damageLine) draw(cv *canvas.Canvas) {
 		if i > 0 {
 			y += cv.Pt(d.fontSize + 5)
 		}
-		cv.Text(draw.Point{X: r.X, Y: y}, line, draw.SansBold, d.fontSize, draw.Left, cv.Theme.Danger)
+		cv.Text(draw.Point{X: r.X, Y: y}, line, d.font, d.fontSize, draw.Left, cv.Theme.Danger)
 	}
 	if d.fitsProperty(cv) {
 		cv.Text(draw.Point{X: d.propertyX(cv), Y: y}, d.Property, draw.Sans, canvas.Small, draw.Left, cv.Theme.Dim)
