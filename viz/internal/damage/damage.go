@@ -1,7 +1,7 @@
 // Package damage decides which clients, cells and values are marked as a violation's damage, and states that damage in
 // one sentence.
 //
-// Every view asks the same [Report], so the marks can't contradict each other. A run without a violation gets no marks.
+// Every view asks the same [Report], so the marks can't contradict each other. A correct run gets no marks.
 package damage
 
 import (
@@ -108,8 +108,11 @@ func (r Report) Cell(s *cluster.ServerView) raft.Index {
 
 // Contradicts returns a server that has the same applied index as s but another value for key, or nil if s's value isn't
 // marked. If only one of the two has applied a wrong entry, only that server's value is marked.
+//
+// Two such values are proof enough, even before the checkers compare the stores at the end of the run. But values can be
+// long, so don't call this for every server in every frame of a healthy run.
 func (r Report) Contradicts(s *cluster.ServerView, key string) *cluster.ServerView {
-	if !r.Exists() || !hasValues(s) {
+	if r.IsHidden() || !hasValues(s) {
 		return nil
 	}
 	own, _ := facts.ValueAt(s, key)

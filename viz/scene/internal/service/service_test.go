@@ -47,7 +47,8 @@ func TestWrongAndLaggingValuesAreMarked(t *testing.T) {
 			late++
 		}
 	}
-	expect.Equal(t, "values outlined as wrong (S3 has x=132 in place of 123)", wrong, 1)
+	expect.Equal(t, "values outlined as wrong (x is 123 on S1 and 132 on S3, and either may be right)", wrong, 2)
+	expect.Contains(t, "the legend", scenetest.JoinedText(fr.List), "dashed: server is behind")
 	expect.Equal(t, "values dashed as lagging (S2 is behind on x and y)", late, 2)
 	const want = "3 bytes, ends in 123, differs on 2 servers"
 	n := fr.Tree.Find("key/x")
