@@ -37,7 +37,7 @@
 // searches for any valid order: over each key's first 250 operations as a cross-check, and over up to 20,000 for a key
 // that the witness rejects. A Get that bypasses the log may return any value that its key held while it was in flight,
 // looking back at least 256 writes. Any other result triggers an immediate search, so that a stale read can stop the
-// run as soon as it returns.
+// run as soon as it returns. With reads through the log, such a search only adds to the verdict: see wrongresults.go.
 //
 // Membership is derived from the logs. To be elected, a server needs a majority of the latest configuration that it had
 // as a candidate (candidacy.go). An applied entry must be durable on a majority of one of its leader's configurations:
