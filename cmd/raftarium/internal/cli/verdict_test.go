@@ -41,13 +41,13 @@ func TestAtAndExplainShowAStaleReadFromItsReturn(t *testing.T) {
 }
 
 func TestAtSearchesALongHistoryOrIsUndecided(t *testing.T) {
-	const text = "servers 3\nclients 3\nkeys 1\nlatency 100us..1ms\nfor 60s\nat %[1]ds without reads-through-log\nat %[1]ds loss 10%%\n"
+	const text = "servers 3\nclients 2\nkeys 1\nlatency 100us..1ms\nfor 60s\nat %[1]ds without reads-through-log\nat %[1]ds loss 10%%\n"
 	for _, c := range []struct {
 		healthySeconds, status int
 		want                   string
 	}{
 		{4, StatusNotLinear, "\nviolation of linearizability"},
-		{30, StatusOK, "\nundecided: "},
+		{45, StatusOK, "\nundecided: "},
 	} {
 		status, out := runScenarioText(t, fmt.Sprintf(text, c.healthySeconds), "--at", fmt.Sprint(c.healthySeconds+5, "s"))
 		what := fmt.Sprintf("with stale reads after %d s, the ", c.healthySeconds)
