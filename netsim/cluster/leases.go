@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"math"
 	"slices"
 
 	"raftarium/kv"
@@ -45,7 +44,7 @@ const (
 )
 
 // forever is the end of a period that no timer limits.
-const forever = netsim.Time(math.MaxInt64)
+const forever = never
 
 // leases records each server's latest periods. A timer says nothing once it has stopped, but a stale read is explained
 // by promises that have already ended.

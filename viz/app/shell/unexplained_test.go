@@ -21,14 +21,15 @@ func (r *rig) timesWritten(text string) (n int) {
 	return n
 }
 
-// withRemovedServer fills the logs until their cells are narrow, and then removes a follower.
-func withRemovedServer(t *testing.T, size draw.Point) *rig {
+// withDemotedServer fills the logs until their cells are narrow, and then demotes a follower. A
+// demotion has no sign of its own.
+func withDemotedServer(t *testing.T, size draw.Point) *rig {
 	r := open(t, size).lead().withoutOffer()
 	for range 2 {
 		r.Apply(fire(r.model))
 		r.Pass(300 * time.Millisecond)
 	}
-	r.mustDo(fmt.Sprintf("remove s%d", r.leader()%5+1))
+	r.mustDo(fmt.Sprintf("demote s%d", r.leader()%5+1))
 	r.Pass(100 * time.Millisecond)
 	r.tick(60)
 	return r
@@ -37,9 +38,9 @@ func withRemovedServer(t *testing.T, size draw.Point) *rig {
 func TestANarrowConfigurationEntryHasASignAndALegend(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
-			r := withRemovedServer(t, size)
+			r := withDemotedServer(t, size)
 			if got := r.timesWritten("±"); got < 4+1 {
-				t.Errorf("got %d ± signs, want at least 5: one for each remaining server and one in the legend", got)
+				t.Errorf("got %d ± signs, want at least 5: one for each remaining voter and one in the legend", got)
 			}
 			if got := r.timesWritten("membership change"); got != 1 {
 				t.Errorf("the legend's \"membership change\" is drawn %d times, want once", got)
