@@ -72,6 +72,19 @@ func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
 	d.List(c, r, "bugs", "Cases and seeded bugs", heights, func(i int, r draw.Rect) { rows[i].Draw(r) })
 }
 
+// openPrefix and a bug's name make up the node ID of the button that opens the bug.
+const openPrefix = "bug/"
+
+// ListIntent returns the intent of a bug's button, even if it's scrolled out of view, or nil if id is no such button.
+func ListIntent(bugs []cluster.Bug, id string) widget.Intent {
+	for i := range bugs {
+		if id == openPrefix+bugs[i].Name {
+			return Open{bugs[i].Name}
+		}
+	}
+	return nil
+}
+
 const bugsHelp = "These come without steps. Open one, and search its run for the first violated property, the first wrong event, " +
 	"and the missing rule."
 
@@ -107,7 +120,7 @@ func drawBug(c widget.Surface, r draw.Rect, b *cluster.Bug, current bool) {
 	c.Add(ui.Node{ID: "noticed/" + b.Name, Role: ui.RoleText, Label: text, Rect: draw.Rect{X: r.X, Y: y, W: r.W, H: h}})
 	y += h + 6
 
-	button := ui.Button{ID: c.On("bug/"+b.Name, Open{b.Name}), Label: "Look for it", Icon: draw.IconPlay}
+	button := ui.Button{ID: c.On(openPrefix+b.Name, Open{b.Name}), Label: "Look for it", Icon: draw.IconPlay}
 	if current {
 		answer := ui.Button{ID: c.On("answer/open", OpenAnswer{}), Label: "Answer", Kind: ui.Primary}
 		w := c.ButtonWidth(answer)
