@@ -214,7 +214,7 @@ func TestTheLegendHasOnlyTheMarksInUse(t *testing.T) {
 	}
 }
 
-func TestTheVotersReplaceTheValueWhileTheyDiffer(t *testing.T) {
+func TestTheVotersJoinTheValueWhileTheyDiffer(t *testing.T) {
 	f := twoLeaders()
 	for i := range f.View.Servers {
 		f.View.Servers[i].Raft.Config.Voters = []raft.ID{1, 2, 3}
@@ -223,8 +223,8 @@ func TestTheVotersReplaceTheValueWhileTheyDiffer(t *testing.T) {
 	expect.Equal(t, "S3's third column with equal voters", textsInRow(fr, 3)[2], "DABCE")
 	f.Server(1).Raft.Config = raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
 	fr, _ = logsOf(f, scene.Options{}, laptopLogs)
-	expect.Equal(t, "S1's third column with different voters", textsInRow(fr, 1)[2], "1–3 & 1–5")
-	expect.Equal(t, "S3's third column with different voters", textsInRow(fr, 3)[2], "1–3")
+	expect.Equal(t, "S1's fourth column with different voters", textsInRow(fr, 1)[3], "1–3 & 1–5")
+	expect.Equal(t, "S3's fourth column with different voters", textsInRow(fr, 3)[3], "1–3")
 }
 
 func TestLogsUnderLoadShowTheFollowersToo(t *testing.T) {
