@@ -4,6 +4,7 @@ import (
 	"raftarium/internal/cases"
 	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/widget"
 )
 
@@ -52,5 +53,5 @@ func (m *model) nextCaseButton() widget.Item {
 	if next := m.caseNumber(); next < len(all) { // the number is 1-based, so it's also the next case's index
 		return widget.Item{Label: "Next case", Intent: openFromLibrary{Scenario: &all[next]}}
 	}
-	return widget.Item{Label: "All cases", Intent: bugreport.OpenList{}}
+	return widget.Item{Label: "All cases", Intent: showDialog{onscreen.DialogBugs}}
 }

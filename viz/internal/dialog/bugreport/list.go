@@ -50,7 +50,10 @@ type ListIn struct {
 // has a seeded bug, the bugs come first, starting with that one.
 func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
 	width := textWidth(d)
-	rows := []widget.Row{headingRow(c, width, "bugs", "Exercise 10: seeded bugs", bugsHelp)}
+	var rows []widget.Row
+	if len(in.Bugs) > 0 {
+		rows = append(rows, headingRow(c, width, "bugs", "Exercise 10: seeded bugs", bugsHelp))
+	}
 	for i := range in.Bugs {
 		b := &in.Bugs[i]
 		isCurrent := b.Name == in.Current
