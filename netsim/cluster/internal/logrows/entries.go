@@ -16,14 +16,14 @@ import (
 func termsOfPairs(text string) ([]string, error) {
 	groups := strings.Split(text, "(")
 	if len(splitWords(groups[0])) > 0 {
-		return nil, errPairs
+		return nil, notAPairError(groups[0])
 	}
 
 	var left, right []string
 	for _, group := range groups[1:] {
 		pair := splitWords(group)
 		if len(pair) != 2 {
-			return nil, errPairs
+			return nil, notAPairError("(" + group)
 		}
 		left = append(left, pair[0])
 		right = append(right, pair[1])
@@ -36,6 +36,11 @@ func termsOfPairs(text string) ([]string, error) {
 		return left, nil
 	}
 	return nil, errPairs
+}
+
+func notAPairError(text string) error {
+	return fmt.Errorf("%.30q isn't a pair of an index and a term: write pairs like `(1,1) (2,1) (3,2)`, or only the terms, like `S1: 1 1 2`",
+		strings.Trim(text, " "+tableDelimiters))
 }
 
 var errPairs = errors.New("the indexes in these pairs must count up from 1, like `(1,1) (2,1) (3,2)`")

@@ -57,8 +57,14 @@ func cutLabel(line string) (l label, rest string) {
 	return label{text: text[:end]}, text[end:]
 }
 
+// csvCells matches the rest of a CSV row after its label.
+const csvCells = ` *[,;] *(\d\d?|-)? *([,;]\PL*)?$`
+
 // csvLabel matches "server, 1, 2" and "alice,1,", but not a title such as "midterm, 2024".
-var csvLabel = regexp.MustCompile(`^(\pL+\d*) *[,;] *(\d\d?|-)? *([,;]\PL*)?$`)
+var csvLabel = regexp.MustCompile(`^(\pL+\d*)` + csvCells)
+
+// csvHostName matches "node-a,1,2" and "db.example.com,1". See delimitHostNames.
+var csvHostName = regexp.MustCompile(`^\pL[\pL\d_]*([-.][\pL\d_]+)+` + csvCells)
 
 // labelWithTerm matches "leader for term 8  1 1" and "s1, current term 2: 1 1".
 var labelWithTerm = regexp.MustCompile(`^(?P<name>.*?)(?P<preposition> for| of| in| at)? *(?:current *)?` +

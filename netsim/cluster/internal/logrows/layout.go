@@ -51,6 +51,25 @@ func findLayout(rows []row) (layout, error) {
 	return l, cmp.Or(checkUnlabelled(title, table), checkTitle(title, &table[0]))
 }
 
+// delimitHostNames accepts the labels of CSV rows such as "node-a,1,2", provided that every log has such a label.
+// Otherwise it returns rows unchanged, because among other labels, "mid-term,2" is more likely a title.
+func delimitHostNames(rows []row) []row {
+	hasHostName := func(r row) bool { return csvHostName.MatchString(strings.TrimSpace(r.text)) }
+	if count(rows, hasHostName) < 2 {
+		return rows
+	}
+
+	delimited := slices.Clone(rows)
+	for i, r := range rows {
+		delimited[i].delimited = r.delimited || hasHostName(r)
+	}
+	l, _ := findLayout(delimited) // Read reports the error
+	if count(l.logs, hasHostName) < len(l.logs) {
+		return rows
+	}
+	return delimited
+}
+
 // trimText cuts the titles and questions from both ends of rows. below is in reverse order. A row that is written
 // like the others is a server, unless it has a title word of its own (see isTitle) or is like "Raft, 1".
 func trimText(rows []row) (above, table, below []row) {
@@ -105,13 +124,32 @@ func sharesTitleWord(r row, rows []row) bool {
 	others := count(rows, func(o row) bool {
 		return o.separator == r.separator && o.name != r.name && findTitleWord(o.name) == word
 	})
-	if word == "" || others == 0 || r.hasTextCells() {
+	if word == "" || others == 0 || r.hasTextCells() || numbersQuestions(word, rows) {
 		return false
 	}
 
 	isHostName := r.delimited && !strings.Contains(r.name, " ")
 	fillsTable := 2*others+1 >= len(rows)
 	return isHostName || fillsTable
+}
+
+// numbersQuestions reports whether the rows with the given title word are a list such as "Task 1: 5" and "Task 2: 3".
+// None of them may have a longer log, and the other rows must make a table without them.
+func numbersQuestions(word string, rows []row) bool {
+	otherLogs := 0
+	for _, r := range rows {
+		name, number := cutDigits(r.name)
+		mayBeHostName := !strings.Contains(name, " ") && word != "question" // "task1"
+		switch {
+		case r.delimited && findTitleWord(r.name) == word:
+			if number == "" || mayBeHostName || !r.isTitle() {
+				return false
+			}
+		case !r.isTitle() && !isNonServerLabel(r.name):
+			otherLogs++
+		}
+	}
+	return otherLogs > 1
 }
 
 // isTitleWithComma reports whether r is like "Raft, 1". Among rows that are written the same way, it must have one number

@@ -77,14 +77,19 @@ func TestLabelsNameLeadersAndCrashedServers(t *testing.T) {
 
 func TestARefusalNamesTheLineAndTheCause(t *testing.T) {
 	for text, want := range map[string]string{
-		"     7 8 9\nS1:  2\nS2:  2 2 3": "line 1: this heading starts at index 7",
-		"index 0 1\nS1: 1 1\nS2: 1":      "line 1: this heading starts at index 0",
-		"S1: 2.1 2.2\nS2: 2.2":           "line 2: the entry 2.2 at index 1 does not fit TERM.NUMBER",
-		"S1: 2.1 2\nS2: 2.1":             `line 1: "2.1" isn't a term`,
-		"S1: 1 1...\nS2: 1":              `line 1: "1..." isn't a term`,
-		"S1: 1\nS2: 1,,2":                "line 2: index 2 is empty",
-		"\\begin{tabular}{ccc}\nS1&&2":   "line 2: index 1 is empty",
-		"S1: 1\n1 1":                     "line 2: only some rows have a label",
+		"     7 8 9\nS1:  2\nS2:  2 2 3":   "line 1: this heading starts at index 7",
+		"index 0 1\nS1: 1 1\nS2: 1":        "line 1: this heading starts at index 0",
+		"S1: 2.1 2.2\nS2: 2.2":             "line 2: the entry 2.2 at index 1 does not fit TERM.NUMBER",
+		"S1: 2.1 2\nS2: 2.1":               `line 1: "2.1" isn't a term`,
+		"S1: 1 1...\nS2: 1":                `line 1: "1..." isn't a term`,
+		"S1: 1\nS2: 1,,2":                  "line 2: index 2 is empty",
+		"\\begin{tabular}{ccc}\nS1&&2":     "line 2: index 1 is empty",
+		"S1: (1,1,a) (2,2,b)\nS2: (1,1,a)": `line 1: "(1,1,a)" isn't a pair of an index and a term`,
+		"S1: (1) (2)\nS2: (1)":             `line 1: "(1)" isn't a pair`,
+		"S1: 1 (2,1) (3,1)\nS2: (1,1)":     `line 1: "1" isn't a pair`,
+		"S1: (1,1) (3,1)\nS2: (1,1)":       "line 1: the indexes in these pairs must count up",
+		"node-a,1,1\nBob,1,1\nCy,1":        `line 1: "node-a,1,1" doesn't look like a server's log`,
+		"S1: 1\n1 1":                       "line 2: only some rows have a label",
 	} {
 		if _, err := Read(text); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("Read(%q): got the error %v, want one starting with %q", text, err, want)
