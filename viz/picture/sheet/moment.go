@@ -37,6 +37,11 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 	if err != nil {
 		return err
 	}
+	return visitStops(ctx, code, sc, stops, visit)
+}
+
+// visitStops is Walk for a caller that has already found the stops.
+func visitStops(ctx context.Context, code cluster.Code, sc *script.Scenario, stops []lecture.Stop, visit func(*Moment)) error {
 	run, err := travel.Open(code, sc, travel.Options{})
 	if err != nil {
 		return err

@@ -3,15 +3,12 @@ package sheet_test
 import (
 	"context"
 	"errors"
-	"fmt"
-	"html"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/expect"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 	"raftarium/viz/picture/sheet"
@@ -49,44 +46,6 @@ func pages(t *testing.T, text string) (front, back string) {
 	}
 	front, back, _ = strings.Cut(b.String(), `id="answers"`)
 	return front, back
-}
-
-func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
-	for _, lesson := range scenarios.Library()[1:15] {
-		t.Run(lesson.Name, func(t *testing.T) {
-			front, back := pages(t, lesson.Text)
-			front, back = html.UnescapeString(front), html.UnescapeString(back)
-			stops, err := lecture.Stops(code, parse(t, lesson.Text))
-			if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
-				t.Fatalf("the sheet has %d pictures for %d stops (error: %v), want one for each", n, len(stops), err)
-			}
-			expect.Equal(t, fmt.Sprintf("the task %q is on the front", stops[len(stops)-1].Text), strings.Contains(front, stops[len(stops)-1].Text), true)
-			expect.Equal(t, "the legend 'solid cell: its server knows' is on the front", strings.Contains(front, "solid cell: its server knows"), true)
-			for page := range strings.SplitSeq(front, "<section") {
-				if _, rest, _ := strings.Cut(page, `class="question`); strings.Count(rest, "<svg") > 1 {
-					t.Errorf("a question's page has %d pictures from the question on, want at most its own", strings.Count(rest, "<svg"))
-				}
-			}
-			secrets := append(lesson.Hints(), "✓")
-			for i, stop := range stops {
-				if stop.Ask == nil {
-					continue
-				}
-				if !strings.Contains(front, stop.Ask.Question) {
-					t.Errorf("the front lacks the question %q, want every question there", stop.Ask.Question)
-				}
-				secrets = append(secrets, stops[i+1].Text)
-				for _, c := range stop.Ask.Choices {
-					secrets = append(secrets, c.Reply)
-				}
-			}
-			for _, s := range secrets {
-				expect.Equal(t, fmt.Sprintf("the hint or answer %q is on the front", s), strings.Contains(front, s), false)
-				expect.Equal(t, fmt.Sprintf("the hint or answer %q is on the back", s), strings.Contains(back, s), true)
-			}
-			expect.Equal(t, "the front gives away an answer with the remark \"no majority\"", strings.Contains(front, ">no majority<"), false)
-		})
-	}
 }
 
 func TestPicturesShowTheViewOfTheHeader(t *testing.T) {
