@@ -65,6 +65,10 @@ func writePicture(ctx context.Context, w io.Writer, d cli.Drawing) (warning stri
 }
 
 func writeSheet(ctx context.Context, w io.Writer, d cli.Drawing) (warning string, err error) {
+	if d.History != nil {
+		_, err := io.WriteString(w, figures.History(d.History))
+		return "", err
+	}
 	s, err := sheet.New(ctx, d.Code, d.Scenario)
 	if err != nil {
 		return "", err

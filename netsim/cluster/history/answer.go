@@ -105,36 +105,10 @@ func (a *Answer) Explanation(maxValues int) (lines []string) {
 	if a.Reason != "" {
 		add("%s", a.Reason)
 	}
-	switch {
-	case len(a.Proof) == 1:
-		add("No order of the writes explains this result:")
-	case a.Minimal:
-		add("No order of the writes explains all of these results. Each of them is needed for the contradiction:")
-	case a.Proof != nil:
-		add("No order of the writes explains all of these results. A smaller set may be enough, but the search reached its limit:")
-	case a.Order != nil:
-		add("This order explains all the results:")
+	if !a.generated { // a generated question's Reason already names the results
+		lines = append(lines, a.proofLines()...)
 	}
-	shown := a.Proof
-	if len(shown) > maxListedResults+1 {
-		// The last results complete the contradiction.
-		shown = shown[len(shown)-maxListedResults:]
-		add("  %d earlier results, and", len(a.Proof)-maxListedResults)
-	}
-	for _, i := range shown {
-		o := &a.Ops[i]
-		add("  %s's %s, from %s to %v", o.Client, o, a.timeText(o.Start), a.FormatTime(o.End))
-	}
-	for n, s := range a.Order {
-		o, effect := &a.Ops[s.Op], ""
-		if s.Result != "" {
-			effect = ", which returns " + s.Result + " in this order"
-		}
-		if o.Kind != Get {
-			effect += fmt.Sprintf(": %s is %s", valueName(o.Key), s.Value)
-		}
-		add("  %d. At %s, %s's %s%s", n+1, a.timeText(s.Point), o.Client, o, effect)
-	}
+	lines = append(lines, a.orderLines()...)
 	for i := range a.Ops {
 		if a.Linearizable == check.Yes && a.Rank(i) == 0 {
 			add("%s has no reply. In this order, it never takes effect.", a.describe(i))
@@ -148,6 +122,54 @@ func (a *Answer) Explanation(maxValues int) (lines []string) {
 		outcomes(subject, o)
 	}
 	return append(lines, a.Notes...)
+}
+
+// proofLines lists the results that contradict each other, if any.
+func (a *Answer) proofLines() (lines []string) {
+	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
+	switch {
+	case len(a.Proof) == 1:
+		add("No order of the writes explains this result:")
+	case a.Minimal:
+		add("No order of the writes explains all of these results. Each of them is needed for the contradiction:")
+	case a.Proof != nil:
+		add("No order of the writes explains all of these results. A smaller set may be enough, but the search reached its limit:")
+	}
+
+	shown := a.Proof
+	if len(shown) > maxListedResults+1 {
+		// The last results complete the contradiction.
+		shown = shown[len(shown)-maxListedResults:]
+		add("  %d earlier results, and", len(a.Proof)-maxListedResults)
+	}
+	for _, i := range shown {
+		o := &a.Ops[i]
+		add("  %s's %s, from %s to %v", o.Client, o, a.timeText(o.Start), a.FormatTime(o.End))
+	}
+	return lines
+}
+
+// orderLines lists the steps of the linearization, if there is one.
+func (a *Answer) orderLines() []string {
+	if a.Order == nil {
+		return nil
+	}
+	lines := []string{"This order explains all the results:"}
+	for n, s := range a.Order {
+		o := &a.Ops[s.Op]
+		step := fmt.Sprintf("At %s, %s's %s", a.timeText(s.Point), o.Client, o)
+		if a.generated {
+			step = a.describe(s.Op)
+		}
+		if s.Result != "" {
+			step += ", which returns " + s.Result + " in this order"
+		}
+		if o.Kind != Get {
+			step += fmt.Sprintf(": %s is %s", valueName(o.Key), s.Value)
+		}
+		lines = append(lines, fmt.Sprintf("  %d. %s", n+1, step))
+	}
+	return lines
 }
 
 // Rank returns an operation's 1-based position in Order, or 0 if it's absent.

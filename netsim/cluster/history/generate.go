@@ -35,6 +35,7 @@ func Generate(number uint64) *Answer {
 		if h.decide(fullBudget) != want {
 			continue
 		}
+		h.generated = true
 		a := h.Check()
 		if want == check.No && a.anomaly == g.anomaly {
 			return a

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/origin"
 	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -60,8 +60,8 @@ func config(servers int) script.Config {
 type history struct {
 	session *cluster.Session
 	*random
-	summaries []string // a description of each term, for the answer
-	err       error    // the first error
+	story []origin.RoundText // a description of each term, for the answer
+	err   error              // the first error
 }
 
 // newHistory plays three to five terms.
@@ -101,10 +101,6 @@ type group struct {
 // keep returns the group with only its first n followers.
 func (g group) keep(n int) group { return group{g.leader, g.followers[:n]} }
 
-func (g group) followerNames() string {
-	return cmp.Or(words.Names(slices.Sorted(slices.Values(g.followers))), "no follower")
-}
-
 // connect partitions g's servers off from the rest.
 func (h *history) connect(g group) {
 	ids := append([]raft.ID{g.leader}, g.followers...)
@@ -118,9 +114,9 @@ func (h *history) connect(g group) {
 // playTerm elects a leader that can reach fewer and fewer servers and then crashes, so that the logs diverge as in
 // Figure 7 of the paper. For example, S3 sends its first entry to S1 and S5, but its second only to S5.
 func (h *history) playTerm(servers int) {
+	before := logsOf(h.session)
 	g := h.elect(servers)
 	term := h.session.Glance(g.leader).Term
-	text := "" // describes what follows the election
 
 	// After the first term, a leader reaches at most a bare majority. It may first repair the logs of these
 	// followers, and then lose them too.
@@ -128,19 +124,22 @@ func (h *history) playTerm(servers int) {
 		g = g.keep(h.below(raft.Quorum(servers)))
 		h.connect(g)
 		if len(g.followers) > 0 && h.below(2) == 0 {
-			text += h.repairLogs(g)
+			h.session.Advance(repairWait)
 			g = g.keep(0)
 		}
 	}
 
 	// The leader appends one or two entries, and may lose followers after each.
 	for range 1 + h.below(2) {
-		text += h.appendEntry(g, term)
+		h.appendEntry(g, term)
 		g = g.keep(h.below(len(g.followers) + 1))
 	}
 
-	h.summaries = append(h.summaries, fmt.Sprintf("S%d wins term %d.%s", g.leader, term, text))
-	h.do("note S%d has won term %d.%s Then it crashes and restarts.", g.leader, term, text)
+	// Every server got the vote request, so all of them are in this term.
+	round := origin.Round{Term: term, Leader: g.leader, Logs: logsOf(h.session)}
+	text := round.Text(before, slices.Repeat([]raft.Term{term}, servers))
+	h.story = append(h.story, text)
+	h.do("note %v Then it crashes and restarts.", text)
 	h.connect(g.keep(0))
 	h.do("crash %v", g.leader)
 	h.do("restart %v", g.leader)
@@ -167,25 +166,14 @@ func (h *history) elect(servers int) group {
 	return g
 }
 
-// repairLogs lets the leader replicate its older entries. It returns a description, or "" if no log changed.
-func (h *history) repairLogs(g group) string {
-	before := logsOf(h.session)
-	h.session.Advance(repairWait)
-	if slices.EqualFunc(before, logsOf(h.session), slices.Equal) {
-		return ""
-	}
-	return " Its older entries reach " + g.followerNames() + "."
-}
-
-// appendEntry has the leader append an entry and send it to its group, and returns a description.
-func (h *history) appendEntry(g group, term raft.Term) string {
+// appendEntry has the leader append an entry and send it to its group.
+func (h *history) appendEntry(g group, term raft.Term) {
 	h.connect(g)
 	h.do("put c1 x %d via %v", term, g.leader)
 	h.session.Advance(putWait)
 	for waited := time.Duration(0); waited < maxReplyWait && h.session.Busy(1); waited += latency {
 		h.session.Advance(latency)
 	}
-	return fmt.Sprintf(" It appends entry %d, and sends its log up to that entry to %s.", h.session.Glance(g.leader).Stored, g.followerNames())
 }
 
 // logsOf returns each server's log on disk, as a list of terms.

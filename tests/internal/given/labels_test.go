@@ -92,7 +92,7 @@ func TestAnnotationsInPastedLogsAffectTheAnswerOrGetARemark(t *testing.T) {
 	}{
 		{"leader label", "S1: 1 1\nS2 (leader, term 2): 1 2\nS3: 1 2", cluster.Yes, "S2 wins term 2"},
 		{"leader needs voters in its term", "S1: 1 1\nS2: 1 1\nS3 (leader, term 2): 1 1", cluster.Yes, "if S1 and S2 are in term 2"},
-		{"leader without own entries", "S1: 1 1\nS2: 1 1\nS3 (leader, term 2): 1 1", cluster.Yes, "S3 has not changed any log yet"},
+		{"leader without own entries", "S1: 1 1\nS2: 1 1\nS3 (leader, term 2): 1 1", cluster.Yes, "It has not changed any log yet"},
 		{"leader lacks a committed entry", "S1 (leader, term 3): 1\nS2: 1 2\nS3: 1 2\ncommitted 2", cluster.No, "lacks a committed entry"},
 		{"leader named above the logs", "S1 is the leader for term 3.\n" + behind, cluster.No, "impossible that S1 leads term 3"},
 		{"leader named below the logs", behind + "The leader of term 3 is server 1", cluster.No, "Line 4 is read as part of S1's label"},

@@ -85,7 +85,8 @@ func TestHistoriesOnASheetKeepTheOtherQuestions(t *testing.T) {
 		t.Fatalf("the added question is %q, want it to begin with %q", question, want)
 	}
 	diagram := strings.ReplaceAll(question[strings.Index(question, "   C1:"):], "   C", "C")
-	if _, answer, errs := command(t.Context(), program(), diagram, false, "history", "-"); answer == "" || !strings.Contains(key, "2. "+answer) {
-		t.Errorf("got the key\n%s\nwant answer 2 to be what `history` prints:\n%s%s", key, answer, errs)
+	_, answer, errs := command(t.Context(), program(), diagram, false, "history", "-")
+	if verdict, _, _ := strings.Cut(answer, "\n"); verdict == "" || !strings.Contains(key, "2. "+verdict) {
+		t.Errorf("got the key\n%s\nwant answer 2 to have the verdict that `history` prints:\n%s%s", key, answer, errs)
 	}
 }

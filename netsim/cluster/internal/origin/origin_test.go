@@ -200,9 +200,9 @@ func TestStoryNamesVotersAndReceivers(t *testing.T) {
 		{Term: 1, Leader: 1, Logs: picture("1 1 | 1 | ").Logs},
 		{Term: 2, Leader: 2, Logs: picture("1 1 | 1 2 | 1 2").Logs},
 	}}
-	want := [][2]string{
-		{"S1 wins term 1 with the votes of S1, S2 and S3.", "S1 appends entries 1-2, and sends its log up to index 1 to S2."},
-		{"S2 wins term 2 with the votes of S2 and S3.", "S2 appends entry 2, and sends its log up to index 2 to S3."},
+	want := []RoundText{
+		{"S1 wins term 1 with the votes of S1, S2 and S3.", "appends entries 1-2 and copies entry 1 to S2"},
+		{"S2 wins term 2 with the votes of S2 and S3.", "appends entry 2 and copies entries 1-2 to S3"},
 	}
 	expect.DeepEqual(t, "Story() of a run in which S1 leads term 1 and S2 term 2", r.Story(), want)
 }

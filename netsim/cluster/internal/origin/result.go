@@ -2,7 +2,6 @@ package origin
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"raftarium/internal/words"
@@ -19,18 +18,42 @@ func Describe(log []raft.Term) string {
 	return "the log " + strings.Trim(fmt.Sprint(log), "[]")
 }
 
-// Story returns two sentences per round, describing the election and the log changes.
-func (r *Result) Story() (story [][2]string) {
+// RoundText describes a round. Every answer and caption about the origin of logs uses these words.
+type RoundText struct {
+	// Election is a sentence such as "S1 wins term 2 with the votes of S1 and S3."
+	Election string
+	// Changes says what the leader does to the logs, as in "appends entry 2 and copies it to S3".
+	Changes string
+}
+
+// String describes the whole round in one line.
+func (t RoundText) String() string { return t.Election + " It " + t.Changes + "." }
+
+// Story describes each round of the run.
+func (r *Result) Story() (story []RoundText) {
 	before := make([][]raft.Term, len(r.Terms))
 	for _, round := range r.Run {
-		story = append(story, [2]string{round.electionText(before, r.Terms), round.replicationText(before)})
+		story = append(story, round.Text(before, r.Terms))
 		before = round.Logs
 	}
 	return story
 }
 
-// electionText returns a sentence like "S1 wins term 2 with the votes of S1 and S3." before holds the logs at the start
-// of the round. A server whose final term is lower than the round's cannot have voted.
+// Summary returns an introductory sentence, followed by a line for each round.
+func Summary(story []RoundText) string {
+	lines := []string{"This run produces them, starting from empty logs:"}
+	for _, round := range story {
+		lines = append(lines, round.String())
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Text describes the round. before holds the logs at its start, and finalTerms the servers' terms at the end of the run.
+func (r Round) Text(before [][]raft.Term, finalTerms []raft.Term) RoundText {
+	return RoundText{Election: r.electionText(before, finalTerms), Changes: r.changesText(before)}
+}
+
+// electionText names the winner and its voters. A server whose final term is lower than the round's cannot have voted.
 func (r Round) electionText(before [][]raft.Term, finalTerms []raft.Term) string {
 	var voters []raft.ID
 	for i, log := range before {
@@ -42,28 +65,56 @@ func (r Round) electionText(before [][]raft.Term, finalTerms []raft.Term) string
 	return fmt.Sprintf("%s wins term %d with the %s of %s.", words.Name(r.Leader), r.Term, votes, words.Names(voters))
 }
 
-// replicationText describes the entries that the leader appends and sends.
-func (r Round) replicationText(before [][]raft.Term) string {
-	var actions []string
-	oldLength, newLength := len(before[r.Leader-1]), len(r.Logs[r.Leader-1])
-	if newLength > oldLength {
-		actions = append(actions, "appends "+words.Span(raft.Index(oldLength+1), raft.Index(newLength)))
+// changesText describes the entries that the leader appends and copies.
+func (r Round) changesText(before [][]raft.Term) string {
+	appended := gainedEntries(before[r.Leader-1], r.Logs[r.Leader-1])
+
+	var copied []entryRange
+	receivers := map[entryRange][]raft.ID{}
+	for i, log := range r.Logs {
+		id := raft.ID(i + 1)
+		gained := gainedEntries(before[i], log)
+		if id == r.Leader || gained.isEmpty() {
+			continue
+		}
+		if receivers[gained] == nil {
+			copied = append(copied, gained)
+		}
+		receivers[gained] = append(receivers[gained], id)
 	}
 
-	receivers := make([][]raft.ID, newLength+1) // grouped by last index
-	for i, log := range r.Logs {
-		if id := raft.ID(i + 1); id != r.Leader && !slices.Equal(log, before[i]) {
-			receivers[len(log)] = append(receivers[len(log)], id)
+	var copies []string
+	for _, entries := range copied {
+		name := entries.String()
+		if len(copied) == 1 && entries == appended {
+			name = words.ByCount(entries.last-entries.first+1, "it", "them")
 		}
+		copies = append(copies, name+" to "+words.Names(receivers[entries]))
 	}
-	var sends []string
-	for index, ids := range slices.Backward(receivers) {
-		if ids != nil {
-			sends = append(sends, fmt.Sprintf("up to index %d to %s", index, words.Names(ids)))
-		}
+
+	switch {
+	case appended.isEmpty() && copies == nil:
+		return "has not changed any log yet"
+	case appended.isEmpty():
+		return "appends nothing, but copies " + strings.Join(copies, ", and ")
+	case copies == nil:
+		return "appends " + appended.String() + " to its own log only"
 	}
-	if sends != nil {
-		actions = append(actions, "sends its log "+strings.Join(sends, ", and "))
-	}
-	return words.Name(r.Leader) + " " + strings.Join(actions, ", and ") + "."
+	return "appends " + appended.String() + " and copies " + strings.Join(copies, ", and ")
 }
+
+// entryRange is an inclusive range of log indexes.
+type entryRange struct{ first, last raft.Index }
+
+// gainedEntries returns the entries of after that follow its common prefix with before.
+func gainedEntries(before, after []raft.Term) entryRange {
+	shared := 0
+	for shared < min(len(before), len(after)) && before[shared] == after[shared] {
+		shared++
+	}
+	return entryRange{first: raft.Index(shared + 1), last: raft.Index(len(after))}
+}
+
+func (e entryRange) isEmpty() bool { return e.first > e.last }
+
+func (e entryRange) String() string { return words.Span(e.first, e.last) }

@@ -57,7 +57,6 @@ func (q *Practice) Next(code cluster.Code) error {
 	case q.Logs != nil && q.History == nil && last%logsPerHistory == 0: // a history is due
 		q.historyNumber = max(q.historyNumber, q.storedNumber(historyKey)) + 1
 		q.History = history.Generate(q.historyNumber)
-		q.History.Diagram = false // we draw a time axis, so don't refer to a text diagram's columns
 	default:
 		next, err := practice.New(code, last+1)
 		if err != nil {

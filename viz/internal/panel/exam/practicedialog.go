@@ -106,7 +106,11 @@ func (q *Practice) addAnswer(card *card) {
 	}
 	card.addLead("practice/verdict", fmt.Sprintf("%s. Your score: %d of %d.", verdict, q.correct, q.answered), color)
 	if q.History == nil {
-		card.addText("outlook/answer", q.Logs.Answer.String(), th.Text)
+		lines := strings.Split(q.Logs.Answer.String(), "\n")
+		card.addText("outlook/answer", lines[0], th.Text)
+		for i, line := range lines[1:] {
+			card.addText("practice/reason/"+strconv.Itoa(i), line, th.Text)
+		}
 		card.addLaterVotes(&q.Logs.Answer)
 		return
 	}
