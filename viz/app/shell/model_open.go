@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
-	"raftarium/internal/reload"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -99,8 +98,7 @@ func (m *model) load(o openRequest) (run, error) {
 		return m.newRun(played, names.Printable(cmp.Or(rec.Title, "Recording"), maxFieldBytes)), nil
 	}
 
-	options := travel.Options{Clock: m.realTime}
-	*reload.In(&options) = o.base
+	options := travel.Options{Clock: m.realTime, Base: o.base}
 	bug := o.scenario.Config.Bug
 	if bug != "" {
 		options.Cluster.Trace = bugTraceEvents
@@ -211,6 +209,10 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		m.sayProblem("In " + file.Name + ", " + warning + ".")
 	}
 	m.player.Preview() // show the whole scenario on the timeline before it plays
+	if m.guide.InCase() {
+		m.screen.DismissToast() // it would hide the report's heading
+		m.guide.JumpTo(0)
+	}
 	if m.failed != nil {
 		m.screen.DismissToast() // it would hide the test's name
 		m.visitFailure(nil)
