@@ -157,6 +157,22 @@ func (s *Solution) event(id netsim.EventID) netsim.Record {
 	return netsim.Record{ID: id} // unreachable: the trace holds the whole run
 }
 
+// Trace returns all of the run's events in order, from event 1 to the violation.
+func (s *Solution) Trace() []netsim.Record {
+	events := make([]netsim.Record, s.Violation.Event)
+	for i := range events {
+		events[i] = s.event(netsim.EventID(i + 1))
+	}
+	return events
+}
+
+// InChain reports whether an event is among the causes of the violation, or of the event that the violation
+// contradicts. A stall has no such causes.
+func (s *Solution) InChain(id netsim.EventID) bool {
+	inChain, _ := s.findInChains(id)
+	return inChain
+}
+
 // Holds reports whether the same scenario passes without the bug.
 func (s *Solution) Holds(code cluster.Code) (bool, error) {
 	sc, err := Scenario(code, s.bug)

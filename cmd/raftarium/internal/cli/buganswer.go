@@ -31,6 +31,8 @@ func newBugAnswer(p Program, s Streams) *cobra.Command {
 %d for the guarantee that breaks first, %d for the first wrong event, and %d for
 the missing rule. A later event earns half of the event's points if it is also
 wrong, or if it is a cause of the violation and comes after a wrong cause.
+The last chance to avoid the violation earns all of them, unless it is the
+violation's own event.
 
 After a correct answer, or with --solution, it explains the bug and repeats the run
 with the rule on. The exit status is 0 if you are right, 1 if not, and 2 for a usage
@@ -46,7 +48,7 @@ error.`,
 				return err
 			}
 			if o.event == 0 && cmd.Flags().Changed("event") {
-				return usageErrorf("--event: found 0, but events are numbered from 1: `%s run bug:%s --explain` shows their numbers", p.name(), b.Name)
+				return usageErrorf("--event: found 0, but events are numbered from 1: `%s bug show %s --events` shows their numbers", p.name(), b.Name)
 			}
 			return runBugAnswer(p, b, o, s.Out)
 		},
@@ -91,7 +93,7 @@ func runBugAnswer(p Program, b *cluster.Bug, o answerOptions, w io.Writer) error
 	if o.json {
 		err = printJSON(w, r)
 	} else {
-		_, err = io.WriteString(w, answerText(r))
+		_, err = io.WriteString(w, answerText(p, r))
 	}
 	if err == nil && !r.Full() {
 		err = statusError(StatusFailed)
@@ -99,13 +101,16 @@ func runBugAnswer(p Program, b *cluster.Bug, o answerOptions, w io.Writer) error
 	return err
 }
 
-func answerText(r *bug.Report) string {
+func answerText(p Program, r *bug.Report) string {
 	var b strings.Builder
 	for _, line := range r.Words() {
 		if line.Indent > 0 {
 			line.Text = wrap(line.Text, line.Indent)
 		}
 		fmt.Fprintln(&b, line.Text)
+	}
+	if !r.Event.Right && r.Solution == nil {
+		fmt.Fprintf(&b, "`%s bug show %s --events` lists every event.\n", p.name(), r.Bug)
 	}
 	return b.String()
 }
