@@ -22,7 +22,49 @@ func (h *History) Fitted(now netsim.Time, width float32) plot.Window {
 		last = max(last, min(to, h.knownUntil()))
 	}
 	// Without operations, first is still End and last is 0. The window is then the whole run.
-	return plot.Around(min(first, last), max(first, last))
+	return h.Scale().Around(min(first, last), max(first, last))
+}
+
+// Scale shortens the long periods in which no operation begins, takes effect or returns. Linearizability depends only
+// on the order of those instants, and at a true scale, a few seconds between two clicks would reduce the bars to
+// slivers. It returns nil if the bars are wide enough anyway, or if the history is long.
+func (h *History) Scale() plot.Scale {
+	const maxCalls = 40
+	const maxLinearSpan = 6 // in typical operations
+	if len(h.Key.Calls) > maxCalls {
+		return nil
+	}
+
+	var instants, lengths []netsim.Time
+	for i := range h.Key.Calls {
+		c := &h.Key.Calls[i]
+		from, to := c.Interval()
+		instants = append(instants, from, min(to, h.knownUntil()))
+		if c.Rank > 0 {
+			instants = append(instants, c.Point)
+		}
+		if to <= h.knownUntil() {
+			lengths = append(lengths, to-from)
+		}
+	}
+	if len(lengths) == 0 {
+		return nil
+	}
+	slices.Sort(instants)
+	slices.Sort(lengths)
+	typical := max(lengths[(len(lengths)-1)/2], plot.ShortestWindow)
+	if instants[len(instants)-1]-instants[0] <= maxLinearSpan*typical {
+		return nil
+	}
+
+	var scale plot.Scale
+	margin := typical / 8 // stays at the true scale, on both sides of a break
+	for i, to := range instants[1:] {
+		if from := instants[i]; to-from > 2*typical {
+			scale = append(scale, plot.Break{Window: plot.Window{From: from + margin, To: to - margin}, Shown: typical / 2})
+		}
+	}
+	return scale
 }
 
 // callsAround returns the indexes of as many consecutive operations as fit in width. If possible, two thirds of them
@@ -40,7 +82,7 @@ func (h *History) callsAround(now netsim.Time, width float32) (chosen []int) {
 		chosen = append(chosen, i)
 	}
 	// Zoom in further only if the history fills more than two such windows.
-	if len(calls) > 2*n {
+	if len(calls) > 2*n && h.Scale() == nil {
 		return h.dropFarthest(chosen, now, width)
 	}
 	return chosen

@@ -21,7 +21,8 @@ const LectureHallScale = 1.7
 // Plot holds the layout of a whole-run view. Reuse it between frames.
 type Plot struct {
 	Window
-	Area draw.Rect // the window spans its full width
+	Scale Scale
+	Area  draw.Rect // the window spans its full width
 	// Hidden is the height in points by which the content overflows, and so the maximum scroll offset.
 	Hidden float32
 	// Coarse means that the window is too long to show individual messages. Set it and Hidden after Plotter.Begin,
@@ -46,7 +47,8 @@ type Target struct {
 
 // X converts a time to an x coordinate, which may be far outside the area.
 func (p *Plot) X(at netsim.Time) float32 {
-	return p.Area.X + p.Area.W*float32(float64(at-p.From)/float64(max(p.Length(), 1)))
+	shown := p.Scale.positions(p.Window)
+	return p.Area.X + p.Area.W*float32(float64(p.Scale.position(at)-shown.From)/float64(max(shown.Length(), 1)))
 }
 
 // Overhang is how far shapes may extend past the area, so that their ends are clipped off.
@@ -59,7 +61,8 @@ func (p *Plot) Edge(at netsim.Time) float32 {
 
 // TimeAt returns the time at x.
 func (p *Plot) TimeAt(x float32) netsim.Time {
-	return p.From + netsim.Time(float64((x-p.Area.X)/max(p.Area.W, 1))*float64(p.Length()))
+	shown := p.Scale.positions(p.Window)
+	return p.Scale.time(shown.From + netsim.Time(float64((x-p.Area.X)/max(p.Area.W, 1))*float64(shown.Length())))
 }
 
 // Pick returns the subject of the element nearest to the given point, or the zero Subject if none is within reach.

@@ -19,7 +19,8 @@ import (
 // Plot, unless you fill in the Plot yourself.
 type Plotter struct {
 	*canvas.Canvas
-	Now netsim.Time // the playhead
+	Now   netsim.Time // the playhead
+	Scale Scale       // Begin copies it to the Plot
 }
 
 // axisHeight is the time axis's unscaled height.
@@ -33,6 +34,7 @@ func (pl *Plotter) Begin(p *Plot, area draw.Rect, w Window, namesWidth float32) 
 	width := max(area.W-namesWidth-scrollbarWidth, 1)
 	*p = Plot{
 		Window:  w,
+		Scale:   pl.Scale,
 		Area:    draw.Rect{X: area.X + namesWidth, Y: area.Y + top, W: width, H: max(area.H-top, 1)},
 		Targets: p.Targets[:0],
 	}
@@ -41,6 +43,27 @@ func (pl *Plotter) Begin(p *Plot, area draw.Rect, w Window, namesWidth float32) 
 	y := area.Y + pl.Pt(11)
 	flag := pl.drawTimeFlag(p, area, y)
 	pl.drawTicks(p, area, y, flag)
+	pl.drawBreaks(p)
+}
+
+// drawBreaks shades each shortened period, and marks it with the two slashes of a broken axis.
+func (pl *Plotter) drawBreaks(p *Plot) {
+	const label = "not to scale"
+	for _, b := range p.Scale {
+		band := draw.Rect{X: p.Edge(b.From), Y: p.Area.Y, W: p.Edge(b.To) - p.Edge(b.From), H: p.Area.H}.Intersect(p.Area)
+		if band.Empty() {
+			continue
+		}
+		pl.List.Rect(band, 0, pl.Theme.Line.Fade(0.35))
+		at := draw.Point{X: band.Center().X, Y: band.Y + pl.Pt(9)}
+		for _, mark := range []string{"// " + label + " //", label, "//"} {
+			if pl.Width(mark, draw.Sans, canvas.Small) <= band.W {
+				pl.Text(at, mark, draw.Sans, canvas.Small, draw.Center, pl.Theme.Dim)
+				pl.Reserve(pl.TextRect(at, pl.Width(mark, draw.Sans, canvas.Small), canvas.Small, draw.Center))
+				break
+			}
+		}
+	}
 }
 
 // drawTimeFlag draws the playhead's time in a small box on the axis at y. It returns the box, which is empty if the
@@ -60,15 +83,24 @@ func (pl *Plotter) drawTimeFlag(p *Plot, area draw.Rect, y float32) draw.Rect {
 // drawTicks draws grid lines at round times, labelled at y unless the flag is in the way.
 func (pl *Plotter) drawTicks(p *Plot, area draw.Rect, y float32, flag draw.Rect) {
 	const minDistance = 76 // unscaled distance between ticks
-	step, digits := tickStep(float64(p.Length()) * float64(pl.Pt(minDistance)/p.Area.W))
-	firstTick := (p.From + step - 1) / step * step // p.From, rounded up
-	for at := firstTick; at <= p.To; at += step {
+	step, digits := tickStep(float64(p.Scale.positions(p.Window).Length()) * float64(pl.Pt(minDistance)/p.Area.W))
+	var ticks []netsim.Time
+	for _, part := range p.Scale.linearParts(p.Window) {
+		first := (part.From + step - 1) / step * step // rounded up
+		for at := first; at <= part.To; at += step {
+			ticks = append(ticks, at)
+		}
+	}
+
+	var previous draw.Rect // ticks on either side of a break can be close
+	for _, at := range ticks {
 		mid := draw.Point{X: p.X(at), Y: y}
 		pl.List.Rect(draw.Rect{X: mid.X - 0.5, Y: p.Area.Y - 3, W: 1, H: p.Area.H + 3}, 0, pl.Theme.Line.Fade(0.55))
 
 		label := strconv.FormatFloat(at.Duration().Seconds(), 'f', digits, 64) + " s"
 		r := pl.TextRect(mid, pl.Width(label, draw.Sans, canvas.Small)+8, canvas.Small, draw.Center)
-		if plane.Inside(r, area) && !plane.Overlap(r, flag) {
+		if plane.Inside(r, area) && !plane.Overlap(r, flag) && !plane.Overlap(r, previous) {
+			previous = r
 			pl.Text(mid, label, draw.Sans, canvas.Small, draw.Center, pl.Theme.Dim)
 		}
 	}
