@@ -32,7 +32,8 @@ func (a Answer) Standard() Answer {
 }
 
 // Points for each part of an answer. Naming a later faulty event earns half credit, as does an event that follows a
-// faulty one in a causal chain.
+// faulty one in a causal chain. The last chance to avoid the violation earns full credit, unless it's the violation's
+// own event.
 const (
 	PointsProperty = 1
 	PointsEvent    = 2
@@ -162,6 +163,8 @@ func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
 		p.markRight()
 	case given == 0:
 		p.Hint = "no event was named: follow the causes of the violation back, and check each event against the rules of Raft"
+	case given == s.lastChance:
+		p.markRight()
 	case given > s.Violation.Event:
 		p.Hint = fmt.Sprintf("that event comes after the violation, which is in event %d", s.Violation.Event)
 	case afterFaulty || (late && isFaulty):
@@ -213,13 +216,9 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 		return nil
 	}
 
-	sc, err := Scenario(code, s.bug)
+	sc, err := s.scenarioWithout(code, given)
 	if err != nil {
 		return err
-	}
-	sc.Config.Bug = ""
-	if !slices.Contains(sc.Config.Without, given) {
-		sc.Config.Without = append(slices.Clone(sc.Config.Without), given)
 	}
 	other, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {

@@ -17,7 +17,8 @@ type Report struct {
 	// Solution is set for a correct answer, or on request.
 	Solution *Explanation `json:"solution,omitempty"`
 
-	answer Answer
+	answer     Answer
+	lastChance netsim.EventID // see Solution
 }
 
 // Explanation is a bug's solution as shown in a report.
@@ -41,7 +42,7 @@ func Mark(code cluster.Code, b *cluster.Bug, a Answer, explain bool) (*Report, e
 	if err != nil {
 		return nil, err
 	}
-	r := &Report{Bug: b.Name, Of: Points, answer: a}
+	r := &Report{Bug: b.Name, Of: Points, answer: a, lastChance: sol.lastChance}
 	r.Marks, err = sol.Grade(code, a)
 	if err != nil {
 		return nil, err
@@ -116,7 +117,11 @@ func (r *Report) Words() []Told {
 	}
 	addLine(0, "%s: %d", where, s.Event)
 	addLine(4, "%s", s.Happened)
-	if r.Event.Right && r.answer.Event != s.Event {
+	switch {
+	case !r.Event.Right || r.answer.Event == s.Event:
+	case r.answer.Event == r.lastChance:
+		addLine(4, "Your event %d is right too: it's the last chance to avoid the violation by obeying the rule.", r.answer.Event)
+	default:
 		addLine(4, "Your event %d is right too: it's the first wrong event in another chain of causes, or in the whole run.", r.answer.Event)
 	}
 

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/blame"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -39,6 +40,8 @@ type Solution struct {
 	chains [][]netsim.Record
 	// fullCredit lists the events that earn full credit, in order. It includes First.
 	fullCredit []netsim.EventID
+	// lastChance earns full credit too, and is 0 if there is none. See findLastChance.
+	lastChance netsim.EventID
 
 	bug     *cluster.Bug
 	digest  uint64           // the run's digest at the violation
@@ -97,7 +100,42 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 		return nil, fmt.Errorf("in the scenario of the bug %s no machine breaks the rule", b.Name)
 	}
 	s.chooseFirst()
+	if err := s.findLastChance(code); err != nil {
+		return nil, fmt.Errorf("the bug %s: %w", b.Name, err)
+	}
 	return &s, nil
+}
+
+// findLastChance finds the event from which obeying the rule avoids the violation, while obeying it only afterwards
+// doesn't. Failure reports mark that event, so a student who has learnt from them may name it. The violation's own event
+// doesn't count, because it can be copied from the screen.
+func (s *Solution) findLastChance(code cluster.Code) error {
+	sc, err := s.scenarioWithout(code, s.bug.Rule) // a seeded bug's rule can't be switched on again
+	if err != nil {
+		return err
+	}
+	start, err := cluster.Open(code, sc, cluster.Options{})
+	if err != nil {
+		return err
+	}
+	chance, ok := blame.LastChance(start, &s.Violation)
+	if ok && chance.Rule == s.bug.Rule && chance.Event != s.Violation.Event {
+		s.lastChance = chance.Event
+	}
+	return nil
+}
+
+// scenarioWithout returns the bug's scenario, with the given rule switched off in place of the bug.
+func (s *Solution) scenarioWithout(code cluster.Code, rule string) (*script.Scenario, error) {
+	sc, err := Scenario(code, s.bug)
+	if err != nil {
+		return nil, err
+	}
+	sc.Config.Bug = ""
+	if !slices.Contains(sc.Config.Without, rule) {
+		sc.Config.Without = append(slices.Clone(sc.Config.Without), rule)
+	}
+	return sc, nil
 }
 
 // runToViolation runs s until its first violation or the given end time, and returns the violations found.
@@ -114,7 +152,7 @@ func runToViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 // We therefore accept the first faulty event in each chain. If the violation's own chain has none, we also accept the
 // first in the run.
 func (s *Solution) chooseFirst() {
-	if !isStall(s.Violation.Property) {
+	if !blame.IsStall(s.Violation.Property) {
 		s.chains = [][]netsim.Record{s.Chain, s.session.Causes(s.Violation.Against.Event, traceLength)}
 	}
 	for _, chain := range s.chains {
@@ -145,9 +183,6 @@ func (s *Solution) firstFaulty(chain []netsim.Record) netsim.EventID {
 	}
 	return 0
 }
-
-// isStall reports whether p is a liveness property.
-func isStall(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds }
 
 // event looks up id in the trace.
 func (s *Solution) event(id netsim.EventID) netsim.Record {

@@ -239,8 +239,25 @@ func pointsByOneChain(s *bug.Solution, chain []netsim.Record, id netsim.EventID)
 	return points, at >= 0
 }
 
+// lastChances lists the events that earn full points only because they are the last chance to avoid the violation.
+var lastChances = map[string]netsim.EventID{"barbel": 61, "flounder": 299, "goby": 6, "sprat": 6}
+
+func TestTheLastChanceEarnsFullPoints(t *testing.T) {
+	code := code()
+	for name, event := range lastChances {
+		b, _ := code.Bug(name)
+		r, err := bug.Mark(code, b, bug.Answer{Event: event}, true)
+		if err != nil {
+			t.Fatalf("marking %s: %v", name, err)
+		}
+		what := fmt.Sprintf("%s, event %d", name, event)
+		expect.Equal(t, what+": points", r.Event.Points, bug.PointsEvent)
+		expect.Contains(t, what+": the report", fmt.Sprint(r.Words()), "last chance")
+	}
+}
+
 // Each event of each run gets the better of its grades by the chain of the violation and by that of the
-// contradicted event.
+// contradicted event, except for lastChances.
 func TestBothChainsOfCausesCount(t *testing.T) {
 	slow.Test(t, "runs all seeded bugs")
 	code := code()
@@ -268,6 +285,9 @@ func TestBothChainsOfCausesCount(t *testing.T) {
 			if other, found := pointsByOneChain(s, contradicted, id); found && other > want {
 				want = other
 				raised++
+			}
+			if id == lastChances[b.Name] {
+				want = bug.PointsEvent
 			}
 			if want == bug.PointsEvent/2 {
 				halves++
