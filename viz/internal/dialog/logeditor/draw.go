@@ -1,7 +1,6 @@
 package logeditor
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -11,11 +10,12 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
-// From top to bottom, the dialog shows the log grid, a status message saying whether Raft can produce the logs, a
+// From top to bottom, the dialog shows a banner that says whether Raft can produce the logs, the log grid, help, a
 // keypad on touch screens, and the buttons.
 //
 // Lengths are in points. Those passed through c.Size scale with the text, for example on a projector, and the rest are
@@ -25,61 +25,58 @@ import (
 // CursorID is the node ID of the cell at the cursor.
 const CursorID = "editor/cursor"
 
-// buttonWidth is the unscaled width of the "Start" and "Show me" buttons, in points.
+// buttonWidth is the unscaled width of the "Start" button, in points.
 const buttonWidth = 96
 
 // buttonGap is the distance between two buttons or keys, in points.
 const buttonGap = 4
 
-// Draw draws the dialog over the logs. It reserves space for seven servers and an explanation, so that cells don't move
-// as the user types.
+// Draw draws the dialog. It reserves space for seven servers and an explanation, so that cells don't move as the user
+// types.
 func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
-	const dialogWidth, narrowBelow = 860, 600
+	const dialogWidth, dialogHeight, narrowBelow = 920, 680, 600
 	const minServers = 7
-	const atBottom = 0.98 // vertical position, from 0 (top) to 1 (bottom)
+	const helpHeight = 40
 	width := d.Width(c.Size(dialogWidth))
 	narrow := width < narrowBelow
-	buttonHeight := c.ControlHeight()
-	text, ink := e.status(c)
-
-	// The status message needs more lines in a narrow dialog.
-	statusHeight := c.Size(56)
 	keyRows := 0
 	if c.Touch {
 		keyRows = 1
 	}
 	if narrow {
-		statusHeight = 116
 		keyRows *= 2
 	}
-	keypadHeight := float32(keyRows) * (buttonHeight + buttonGap)
-	gridRows := max(len(e.Logs), minServers) + 2 // plus the index row and the new-server row
-	// The last two summands cover the footer, title and margins.
-	height := c.Size(rowHeight)*float32(gridRows) + statusHeight + keypadHeight + 2*buttonHeight + c.Size(58)
 
-	body := c.DialogAt(d.Window, atBottom, "dialog", "Edit the logs", width, height)
+	body := c.Dialog(d.Window, "dialog", "Edit the logs", width, c.Size(dialogHeight))
 	c.On("dialog/backdrop", nil) // a stray click must not discard the draft
-	footer := widget.CutBottom(&body, buttonHeight)
-	keys := widget.CutBottom(&body, keypadHeight+buttonGap)
-	status := widget.CutBottom(&body, c.ParagraphHeight(body.W, text, draw.Sans, ui.SizeBody)+4)
+	footer := widget.CutBottom(&body, c.ControlHeight())
+	keys := widget.CutBottom(&body, float32(keyRows)*(c.ControlHeight()+buttonGap)+buttonGap)
+	status := e.status(c.Theme)
+	banner := widget.CutTop(&body, bannerHeight(c, body, narrow))
+	rows := float32(max(len(e.Logs), minServers) + 1) // with the new-server row
+	rowHeight := plane.Clamp((body.H-c.Size(minRowHeight+helpHeight))/rows, c.Size(minRowHeight), c.Size(maxRowHeight))
 
-	// "Show me" plays a run that produces these logs. It normally sits to the left of Start.
-	if e.origin.Possible && len(e.origin.Run) > 0 {
-		at := draw.Rect{X: footer.X + footer.W - 2*c.Size(buttonWidth) - buttonGap, Y: footer.Y}
-		if narrow { // the footer is full, so go above it
-			at = widget.CutBottom(&body, buttonHeight+buttonGap)
-		}
-		show := ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true}
-		c.Button(draw.Rect{X: at.X, Y: at.Y, W: c.Size(buttonWidth), H: buttonHeight}, show)
+	// The banner never grows, so a detail that doesn't fit there replaces the help.
+	note, ink := help(c.Touch), c.Theme.Dim
+	if detailFits := status.draw(c, banner); !detailFits {
+		note, ink = status.detail, c.Theme.Text
 	}
+	below := widget.CutBottom(&body, c.ParagraphHeight(body.W, note, draw.Sans, ui.SizeBody)+4)
+	e.drawGrid(c, d, body, rowHeight)
+	c.Paragraph(below, note, draw.Sans, ui.SizeBody, ink)
+	c.Add(ui.Node{ID: "editor/help", Role: ui.RoleText, Label: note, Rect: below})
 
-	e.drawGrid(c, d, body)
-	c.Paragraph(status, text, draw.Sans, ui.SizeBody, ink)
-	c.Add(ui.Node{ID: "editor/status", Role: ui.RoleStatus, Label: text, Rect: status})
 	if keyRows > 0 {
 		drawKeypad(c, keys, keyRows)
 	}
 	e.drawButtons(c, footer)
+}
+
+func help(touch bool) string {
+	if touch {
+		return "Enter each entry's term. Tap an index to mark the entries up to it as committed."
+	}
+	return "Type each entry's term, and press Enter for the next server. Or paste rows of numbers. Click an index to mark the entries up to it as committed."
 }
 
 func (e *Editor) drawButtons(c widget.Surface, footer draw.Rect) {
@@ -95,32 +92,30 @@ func (e *Editor) drawButtons(c widget.Surface, footer draw.Rect) {
 	c.Button(footer, ui.Button{ID: c.On("dialog/ok", Start{}), Label: "Start", Kind: ui.Primary, Centered: true, Disabled: !e.Valid()})
 }
 
-// status returns the message below the grid, which says whether Raft can produce the logs and may add help.
-func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
-	th := c.Theme
-	help := "Type each entry's term, and press Enter for the next server. Or paste rows of numbers. Click an index to mark the entries up to it as committed."
-	if c.Touch {
-		help = "Enter each entry's term. Tap an index to mark the entries up to it as committed."
-	}
-
+// status says whether Raft can produce the logs.
+func (e *Editor) status(th *ui.Theme) status {
 	// The answer combines two checks. origin says whether Raft can reach the draft from empty logs, and may be
 	// undecided. contradiction is set if a run can't start from the draft with its current terms.
 	o := &e.origin
+	var s status
 	switch {
 	case e.errorText != "":
-		return e.errorText, th.Danger
+		return status{heading: "That didn't work.", detail: e.errorText, color: th.Warning}
 	case o.Impossible:
-		text, ink = "Impossible. "+o.Reason, th.Danger
+		s = status{heading: "Impossible.", detail: o.Reason, color: th.Danger}
 	case e.contradiction != nil:
-		text, ink = "Impossible with these current terms. "+e.contradiction.String(), th.Danger
-	case o.Possible && e.inferred != 0:
-		text, ink = fmt.Sprintf("Raft can produce these logs, with current term %d (shown on the left).", e.inferred), th.Dim
+		s = status{heading: "Impossible with these current terms.", detail: e.contradiction.String(), color: th.Danger}
 	case o.Possible:
-		return "Raft can produce these logs. " + cmp.Or(e.remark, help), th.Dim
+		s = status{heading: "Raft can produce these logs.", color: th.OK}
+		if e.inferred != 0 {
+			s.detail = fmt.Sprintf("This assumes current term %d, as shown on the left.", e.inferred)
+		}
 	default:
-		text, ink = "Not decided. "+o.Reason, th.Dim
+		s = status{heading: "Not decided.", detail: o.Reason, color: th.Text}
 	}
-	return strings.TrimSpace(text + " " + e.remark), ink
+	s.detail = strings.TrimSpace(s.detail + " " + e.remark)
+	s.hasRun = o.Possible && len(o.Run) > 0
+	return s
 }
 
 // drawKeypad draws a keypad for touch screens, where the system keyboard would cover the logs.
@@ -144,11 +139,12 @@ func drawKeypad(c widget.Surface, r draw.Rect, rows int) {
 
 // Grid dimensions, in points before scaling.
 const (
-	rowHeight  = 28
-	namesWidth = 30 // server name column
+	minRowHeight, maxRowHeight = 28, 56
+
+	namesWidth = 36 // server name column
 	termsWidth = 40 // current term column
 
-	minCellWidth, maxCellWidth = 20, 44
+	minCellWidth, maxCellWidth = 20, 64
 	termsGap                   = 6 // after the term column; not scaled
 )
 
@@ -156,6 +152,7 @@ const (
 type grid struct {
 	names, terms float32 // the widths of the first two columns
 	pitch        float32 // the width of an entry's cell
+	textSize     float32 // unscaled; it grows with the cells
 	first, end   int     // half-open range of visible entry columns
 }
 
@@ -172,9 +169,8 @@ func (g grid) cell(row draw.Rect, column int) draw.Rect {
 // Each row shows a server's name, its current term and a cell per entry. Clicking an index in the header marks the
 // entries up to it as committed. Rows and columns are 0-based, so column 0 holds log index 1. An empty cell after each
 // log and an empty row at the bottom let the user add more.
-func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
-	height := c.Size(rowHeight)
-	head := widget.CutTop(&r, height)
+func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect, height float32) {
+	head := widget.CutTop(&r, c.Size(minRowHeight))
 	longest := 0
 	for _, log := range e.Logs {
 		longest = max(longest, len(log))
@@ -185,6 +181,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect) {
 	g := grid{names: c.Size(namesWidth), terms: c.Size(termsWidth)}
 	available := r.W - g.names - g.terms - termsGap
 	g.pitch = float32(int(min(max(available/float32(longest+1), c.Size(minCellWidth)), c.Size(maxCellWidth))))
+	g.textSize = plane.Clamp(float32(int(0.42*min(g.pitch, height)/c.Size(1))), ui.SizeBody, 19)
 	columns := max(int(available/g.pitch), 3) // at least the cursor and its two neighbours
 
 	// e.firstColumn scrolls horizontally, in columns. d.ScrollY scrolls vertically, in points, and d.List clamps it.
@@ -242,19 +239,23 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 		if e.row == row {
 			addCell(0, g.cell(r, 0), "New log", "")
 			at := draw.Point{X: g.cell(r, 1).X + 8, Y: r.Center().Y}
-			c.Text(at, "Type a term to add "+name+", or Enter to start.", draw.Sans, ui.SizeSmall, draw.Left, r.X+r.W-at.X, th.Dim)
+			hint := "Type a term to add " + name + ", or Enter to start."
+			if c.Touch {
+				hint = "Enter a term to add " + name + "."
+			}
+			c.Text(at, hint, draw.Sans, ui.SizeSmall, draw.Left, r.X+r.W-at.X, th.Dim)
 		}
 		return
 	}
 
 	// Current terms are bold if the user entered them, and dim if inferred.
-	c.List.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, c.Size(ui.SizeBody), draw.Left, th.Text)
+	c.List.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, c.Size(g.textSize), draw.Left, th.Text)
 	current := fmt.Sprint(e.Complete().Term(id))
 	font, ink := draw.Sans, th.Dim
 	if _, set := e.Terms[id]; set {
 		font, ink = draw.SansBold, th.Text
 	}
-	c.List.Text(g.cell(r, termColumn).Center(), current, font, c.Size(ui.SizeBody), draw.Center, ink)
+	c.List.Text(g.cell(r, termColumn).Center(), current, font, c.Size(g.textSize), draw.Center, ink)
 	addCell(termColumn, g.cell(r, termColumn), "Current term", current)
 
 	// As in a run's logs, committed entries are solid and the rest are dashed.
@@ -275,7 +276,7 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 		default:
 			c.List.DashedBox(cell.Inset(2.5), 4, th.Panel.Mix(color, 0.2), color, 1.25, 4, 3)
 		}
-		c.Text(cell.Center(), term, draw.SansBold, ui.SizeBody, draw.Center, cell.W, ink)
+		c.Text(cell.Center(), term, draw.SansBold, g.textSize, draw.Center, cell.W, ink)
 		addCell(column, cell, "Entry "+strconv.Itoa(column+1), value)
 	}
 

@@ -107,7 +107,7 @@ func (e *Editor) Complete() script.Given { return withTerm(e.Given, len(e.Logs),
 // Scenario returns a scenario with the complete draft and the default settings.
 func (e *Editor) Scenario() *script.Scenario { return scenarioOf(e.Complete(), len(e.Logs)) }
 
-// ShowProblem shows an error below the logs, until the next change.
+// ShowProblem shows an error in place of the verdict, until the next change.
 func (e *Editor) ShowProblem(text string) { e.errorText = text }
 
 // contradictingCells returns the cells that make the logs impossible. If both checks fail, origin takes precedence, as
@@ -198,7 +198,7 @@ func (e *Editor) toggleCommitted(index raft.Index) {
 }
 
 // PasteLog replaces server's log with the first log in g. If server is None, it replaces the log at the cursor. remark
-// is shown below the logs.
+// is shown with the verdict.
 func (e *Editor) PasteLog(server raft.ID, g script.Given, remark string) {
 	server = cmp.Or(server, e.server())
 	row := int(server) - 1
@@ -214,7 +214,7 @@ func (e *Editor) PasteLog(server raft.ID, g script.Given, remark string) {
 	e.remark = remark // after moveCursor, which clears it
 }
 
-// PasteLogs replaces all logs. remark appears below them.
+// PasteLogs replaces all logs. remark is shown with the verdict.
 func (e *Editor) PasteLogs(g script.Given, remark string) {
 	e.replace(g, len(g.Logs))
 	e.moveCursor(len(g.Logs), 0)
