@@ -29,6 +29,9 @@ type Playback struct {
 	Unordered string
 	// Founders lists the initial members in a recording of real processes. It is nil for a lab.
 	Founders []raft.ID
+	// Passed says whether a whole run of real processes kept safety, exactly once and linearizability. It's
+	// check.Unknown if the recording doesn't settle that, as after a gap in the records, and "" for a lab.
+	Passed check.Answer
 	// Outcomes and Absences implement Outcome and Absence.
 	Outcomes func(kv.ClientID, uint64) string
 	Absences func(raft.ID, netsim.Time) string

@@ -159,7 +159,7 @@ func (w *tapeWriter) endBeforeInput() {
 // end cuts the recording short. Only the first reason is kept.
 func (w *tapeWriter) end(reason string) {
 	if !w.ended() {
-		w.endNote = fmt.Sprintf("The recording ends at %s: %s.", words.InSeconds(w.now), reason)
+		w.endNote = tape.CutShort + fmt.Sprintf("%s: %s.", words.InSeconds(w.now), reason)
 		w.withdrawGuesses()
 	}
 }

@@ -153,6 +153,7 @@ func (b *builder) addServerEvent(e *tape.Event) {
 	case tape.Change:
 		if b.playback.Real() {
 			b.real.change(s, e.State)
+			b.description.noteFirstLeader(e.State)
 		} else {
 			b.lab.change(s, e.State)
 		}

@@ -56,6 +56,26 @@ func (d *description) annotate(e *tape.Event) {
 	}
 }
 
+// noteFirstLeader is called for each new state of a real process.
+func (d *description) noteFirstLeader(st *tape.State) {
+	if st.Role == tape.Leader && d.result.FirstLeader == 0 {
+		d.result.FirstLeader = d.timeline.stepTime
+	}
+}
+
+// passed returns the verdict on a whole run of real processes. Its recording lists linearizability as judged only if the
+// checkers saw everything and decided it. But a recording that was cut short lacks any failure that they found later.
+func (d *description) passed() check.Answer {
+	isCutShort := slices.ContainsFunc(d.result.Remarks, func(remark string) bool { return strings.HasPrefix(remark, tape.CutShort) })
+	switch {
+	case d.result.Failure != nil:
+		return check.No
+	case isCutShort || !slices.Contains(d.judged, check.Linearizability):
+		return check.Unknown
+	}
+	return check.Yes
+}
+
 // addFailure stores e's finding. If a property was violated, it also attaches the violation to a step.
 func (d *description) addFailure(e *tape.Event, violated check.Property) {
 	f := e.Finding

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
@@ -20,6 +21,8 @@ type Recording struct {
 	Remarks  []string
 	// Failure is the failure that ended the run, or nil.
 	Failure *tape.Finding
+	// FirstLeader is the time at which a run of real processes first has a leader. It's 0 for a lab, or if no server leads.
+	FirstLeader netsim.Time
 }
 
 // Read parses a recording. Call [Is] first to check that text is one.
@@ -57,6 +60,9 @@ func build(data []byte, source script.Source) (*Recording, error) {
 	rec := b.description.result // copied so that the result doesn't keep the builder alive
 	rec.Scenario = &script.Scenario{Config: b.config(), Steps: b.timeline.actions, Set: map[string]bool{}, Source: source}
 	rec.Code = b.code()
+	if b.playback.Real() {
+		b.playback.Passed = b.description.passed()
+	}
 	rec.End = travel.Moment{Events: 1 << 40, At: end} // more events than any recording has, so only At matters
 	return &rec, nil
 }

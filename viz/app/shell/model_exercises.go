@@ -2,7 +2,9 @@ package shell
 
 import (
 	"strings"
+	"time"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/script"
@@ -245,6 +247,12 @@ func (i openWrittenHistory) apply(m *model) {
 	m.addHistoryEntry()
 }
 
+// closeWrittenHistory returns to the run.
+func (m *model) closeWrittenHistory() {
+	m.charts.CloseWritten()
+	m.screen.ShowTab(m.firstTab())
+}
+
 // showWritten pauses the run and shows the result of checking a written history.
 func (m *model) showWritten(a *history.Answer) {
 	m.player.Halt()
@@ -279,6 +287,15 @@ func (m *model) openBug(name string) {
 		return
 	}
 	m.openInNewEntry(Open{Name: "bug:" + b.Name, Text: b.Scenario}, onscreen.FromBugList)
+}
+
+// goToBugViolation closes the bug report, and plays the run from its start until a violation stops it.
+func (m *model) goToBugViolation() {
+	m.showsBugReport = false
+	m.screen.DismissToast()
+	const margin = time.Second // the checkers notice a stall only at the first event after its deadline
+	end := GoTo{At: netsim.Time(m.player.Base.Config.For + margin), Hold: true}
+	m.player.JumpToEvent(1, playback.Arrival{Arrived: func() { end.apply(m) }})
 }
 
 func (closeBugReport) apply(m *model) { m.showsBugReport = false }

@@ -136,6 +136,9 @@ var commandsWhileLocked = []string{
 // keyIntent returns the intent for pressing c's key. While the playback controls are hidden, their keys move between
 // stops.
 func (m *model) keyIntent(c *Command) intent {
+	if m.showsWrittenHistory() && c.Group != groupRun && c.Group != groupView {
+		return widget.Say{Text: "Go back to the run first."}
+	}
 	if m.hidesTools() || m.actionsLocked() {
 		// "actions" is the Enter key. With no selection or tool to act on, it advances like Space ("play") and the
 		// right arrow ("step").

@@ -8,11 +8,13 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/names"
@@ -65,10 +67,13 @@ func (m *model) open(o openRequest) error {
 		o.from = onscreen.FromRecording
 		m.screen.PreferTab(m.firstTab())
 	}
-	if m.hasOnlyLogs() { // even a restart, which otherwise keeps playing, must wait
+	if m.hasOnlyLogs() || m.showsBugReport { // even a restart, which otherwise keeps playing, must wait
 		m.player.Playing = false
 	}
 	m.screen.OpenRun(o.from, m.guide.Active())
+	if facts.RecordedVerdict(m.view) == check.Yes {
+		m.screen.CloseDrawer() // Details has no failure or gap to show
+	}
 	if !announces {
 		return nil
 	}
@@ -194,7 +199,11 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 	}
 	if recording.Is(file.Text) {
 		m.player.Halt()
-		return refuse(m.openRecording(file.Text, file.Name))
+		err := m.openRecording(file.Text, file.Name)
+		if err == nil {
+			m.skipToFirstLeader()
+		}
+		return refuse(err)
 	}
 
 	sc, err := script.ParseFor(strings.NewReader(file.Text), file.Name, m.code.Known(), nil)

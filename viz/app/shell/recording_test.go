@@ -125,3 +125,53 @@ func TestRecordingsWithClientsHaveAllViews(t *testing.T) {
 		})
 	}
 }
+
+func TestARealRunOpensAtItsFirstLeader(t *testing.T) {
+	text, err := os.ReadFile("../../../netsim/cluster/recording/testdata/version2-real.rec.txt")
+	if err != nil {
+		t.Fatalf("reading the recording: %v", err)
+	}
+	for from, openRun := range map[string]func(*rig){
+		"a file":     func(r *rig) { r.Apply(Open{"a.rec.txt", string(text)}) },
+		"an address": func(r *rig) { r.OpenAddress(link.Start{Scenario: string(text)}.Encode(), true) },
+	} {
+		r := open(t, laptop)
+		openRun(r)
+		r.settle()
+		r.tick(2)
+		expect.Equal(t, "from "+from+": a server leads", r.leader() != 0, true)
+		expect.Equal(t, "from "+from+": the caveats are shown", r.tree.Find("recording") != nil, false)
+		r.goTo(r.view.Now - 1)
+		expect.Equal(t, "from "+from+": the leader just before", r.leader(), 0)
+	}
+}
+
+func TestARealRunHasAVerdictOnlyIfItsRecordingSupportsOne(t *testing.T) {
+	note := func(kind tape.Kind, text string) tape.Event {
+		return tape.Event{Kind: kind, Server: tape.None, Text: text}
+	}
+	judged := note(tape.Judged, "linearizability")
+	cut := note(tape.Remark, "The recording ends at 9.000 s: it reaches the size limit of the visualizer.")
+	found := note(tape.Found, "log matching")
+	found.Finding = &tape.Finding{Rule: "log matching"}
+	for _, c := range []struct {
+		name           string
+		events         []tape.Event
+		topBar, dialog string
+	}{
+		{"complete", []tape.Event{judged}, "safe · linearizable", "Safe, exactly once and linearizable"},
+		{"with a gap", nil, "not judged", "raftarium replay"},
+		{"search at its limit", []tape.Event{note(tape.Judged, "log matching")}, "no violation so far", "raftarium replay"},
+		{"cut short", []tape.Event{judged, cut}, "no violation so far", "raftarium replay"},
+		{"failed", []tape.Event{judged, found}, "this run fails", "Failed at"},
+	} {
+		events := append([]tape.Event{note(tape.Remark, "Real run"), {Kind: tape.Founders, N: 1}}, c.events...)
+		r := open(t, laptop)
+		r.must(r.openRecording(string(recording.Encode(events)), "a.rec.txt"))
+		r.dirty = true
+		r.tick(1)
+		expect.Equal(t, c.name+": the top bar", r.node("verdict").Value, c.topBar)
+		r.click("verdict")
+		expect.Contains(t, c.name+": the dialog", fmt.Sprint(r.message.Findings, r.message.Text), c.dialog)
+	}
+}

@@ -84,3 +84,25 @@ func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
 	expect.Equal(t, "after Next: a history is asked", r.practiceQuiz.History != nil, false)
 	expect.Equal(t, "after Next: the question's number", r.practiceQuiz.Logs.Number, 4)
 }
+
+func TestAPastedHistoryShowsNothingOfTheRun(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size).lead()
+		r.click("button/details")
+		r.Apply(Paste{staleRead})
+		r.tick(1)
+		expect.Equal(t, "the title above a pasted history", r.node("button/library").Label, "Your history")
+		for _, id := range []string{"button/fire", "button/play", "tab/histories", "note/0", rulesID} {
+			if r.tree.Find(id) != nil {
+				t.Errorf("size %v: the run's %s is shown with a pasted history, want it hidden", size, id)
+			}
+		}
+		checkLayout(t, r)
+
+		r.focus = ""
+		r.key("C")
+		expect.Equal(t, "changes to the hidden run after pressing C", r.userChanges, 0)
+		r.click("written/close")
+		r.node("button/fire")
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
 
@@ -71,4 +72,12 @@ func Absence(v *cluster.View, id raft.ID, at netsim.Time) string {
 // StartVerb returns the verb for a server that comes up at the given time: "starts" or "restarts".
 func StartVerb(v *cluster.View, id raft.ID, at netsim.Time) string {
 	return v.Playback.Transition(id, at, true)
+}
+
+// RecordedVerdict says whether a whole run of real servers passed its checks. It returns "" for any other run.
+func RecordedVerdict(v *cluster.View) check.Answer {
+	if v.Playback == nil {
+		return ""
+	}
+	return v.Playback.Passed
 }

@@ -230,3 +230,7 @@ type Finding struct {
 	Lines   []string `json:"lines,omitempty"` // the evidence, with source locations
 	Warning bool     `json:"-"`
 }
+
+// CutShort begins a [Remark] that says that the run went on after the tape's end. Stored tapes have no other sign of
+// that, so this text is part of the format.
+const CutShort = "The recording ends at "

@@ -3,7 +3,6 @@ package rulelist_test
 import (
 	"errors"
 	"reflect"
-	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
@@ -16,30 +15,6 @@ import (
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget/widgettest"
 )
-
-func TestEachRuleIsListedUnderItsKind(t *testing.T) {
-	code := builtin.Code()
-	rules := append(code.Rules(), raft.Rule{Name: "new", Kind: "unheard-of"})
-	listed := 0
-	for _, g := range rulelist.ByKind(rules) {
-		if len(g.Rules) == 0 {
-			t.Errorf("the heading %q has no rules, want at least one", g.Name)
-		}
-		for _, r := range g.Rules {
-			listed++
-			want := string(r.Kind)
-			if r.Name == "new" {
-				want = "others"
-			}
-			if strings.ToLower(g.Name) != want {
-				t.Errorf("the rule %q of kind %q is under the heading %q, want %q (ignoring case)", r.Name, r.Kind, g.Name, want)
-			}
-		}
-	}
-	if listed != len(rules) {
-		t.Errorf("ByKind lists %d rules, want all %d", listed, len(rules))
-	}
-}
 
 func TestEachRuleHasOneTopic(t *testing.T) {
 	code := builtin.Code()

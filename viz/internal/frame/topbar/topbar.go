@@ -39,7 +39,7 @@ type In struct {
 	Narrow      bool   // use the phone layout
 	HasTurns    bool   // the run has a turn-based task, such as a puzzle
 	LargeType   bool   // large type is on, so show a button to turn it off
-	HideVerdict bool   // the screen isn't showing the run
+	HidesRun    bool   // the screen isn't showing the run, so leave out its views and verdict
 	TestFailed  bool   // show a test failure instead of the verdict
 
 	Views   []View
@@ -89,9 +89,13 @@ func Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in *In) {
 	}
 
 	p.drawMenuButton()
-	if in.HidesTools {
+	switch {
+	case in.HidesRun:
+		p.drawButtons()
+		p.drawTitle(p.rest)
+	case in.HidesTools:
 		p.drawMinimal()
-	} else {
+	default:
 		p.drawButtons()
 		p.drawViews(r.W)
 	}
@@ -199,9 +203,6 @@ func (p *painter) drawViewsAsMenu() {
 }
 
 func (p *painter) drawVerdict(r draw.Rect) {
-	if p.HideVerdict {
-		return
-	}
 	// Package scene draws the verdict as a pill with node ID "verdict". The frame has its own text scale, shared with
 	// other panels, so reset it afterwards.
 	p.c.On("verdict", ShowVerdict{})

@@ -86,6 +86,10 @@ func summary(view *cluster.View) (string, Status) {
 		return describeVerdict(v)
 	case len(v.Violations) > 0:
 		return "failed: " + string(v.Violations[0].Property), Failed
+	case facts.RecordedVerdict(view) == check.Yes:
+		return "safe · linearizable", Passed
+	case facts.RecordedVerdict(view) == check.No: // the playhead hasn't reached the failure
+		return "this run fails", Failed
 	case len(v.Judged) == 0:
 		return "not judged", Undecided
 	}

@@ -1,0 +1,46 @@
+package shell
+
+import (
+	"fmt"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+	"raftarium/viz/internal/frame/onscreen"
+)
+
+func TestAPastedScenarioOpensLikeItsFile(t *testing.T) {
+	texts := []string{
+		"servers 4\n",
+		"at 1s crash s1\n",
+		"Try this:\n```\nservers 3\nat 1s crash s1\n```\n",
+		"log s1 1 1\nlog s2 1\nlog s3 1\nat 5ms crash s1\n",
+		recordedText(),
+	}
+	for _, file := range slow.OneIn(8, open(t, laptop).library.All) {
+		texts = append(texts, file.Text)
+	}
+	for _, text := range texts {
+		pasted, dropped := open(t, laptop), open(t, laptop)
+		pasted.Apply(Paste{text})
+		dropped.openUserFile(File{Name: "a.txt", Text: text})
+		when := fmt.Sprintf("after pasting %.60q", text)
+		expect.Equal(t, when+": the dialog", nameOf(pasted.screen.Dialog()), nameOf(onscreen.NoDialog))
+		expect.Equal(t, when+": the run's source", pasted.player.Base.Source.Text, dropped.player.Base.Source.Text)
+	}
+}
+
+func TestAPastedScenarioWithAMistakeGetsTheParsersError(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Paste{"# mine\nservers 3\nat 1s crsh s1\n"})
+	expect.Contains(t, "the error for `crsh` in line 3", r.message.Text, ":3:", "crash")
+}
+
+func TestAPastedScenarioDoesNotDiscardTheEditorsDraft(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Paste{"1 1\n1\n1"})
+	r.Apply(Paste{"servers 4\n"})
+	r.tick(1)
+	expect.Contains(t, "the editor's status", r.node("editor/status").Label, "close the editor")
+	expect.Equal(t, "the draft", r.editor.String(), "log s1 1 1\nlog s2 1\nlog s3 1\n")
+}

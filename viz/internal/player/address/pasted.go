@@ -1,0 +1,43 @@
+package address
+
+import (
+	"strings"
+
+	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/script"
+)
+
+// IsRun reports whether pasted text is meant as a scenario or a recording. A scenario that only sets up logs doesn't
+// count, because it belongs in the log editor. One with a mistake counts if it begins like a scenario, so that the user
+// gets the parser's error.
+func IsRun(text string) bool {
+	if recording.Is(text) {
+		return true
+	}
+	if sc, err := script.Parse(strings.NewReader(text), ""); err == nil {
+		return describesRun(sc)
+	}
+	if _, err := script.ReadLogs(text); err == nil {
+		return false
+	}
+	sc, err := script.Parse(strings.NewReader(firstStatement(text)), "")
+	return err == nil && describesRun(sc)
+}
+
+// describesRun reports whether sc has more than the log editor can hold.
+func describesRun(sc *script.Scenario) bool {
+	hasActions := len(sc.Steps) > 0 || len(sc.Futures) > 0
+	hasOnlySettings := len(sc.Set) > 0 && sc.Config.Given.IsZero()
+	return hasActions || hasOnlySettings || len(sc.Config.Without) > 0
+}
+
+// firstStatement returns the first line that is neither blank nor a comment, or "".
+func firstStatement(text string) string {
+	for line := range strings.Lines(text) {
+		line = strings.TrimSpace(line)
+		if line != "" && !strings.HasPrefix(line, "#") {
+			return line
+		}
+	}
+	return ""
+}
