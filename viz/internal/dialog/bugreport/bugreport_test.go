@@ -35,10 +35,10 @@ func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
 	var a bugreport.Answer
 	a.Begin(codeWithBugs(), "perch")
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) { a.Draw(s.Surface, s.Dialog, bugreport.AnswerIn{}) })
-	for _, id := range []string{"part/2", "event/4", "check"} {
+	for _, id := range []string{"part/2", "event/2", "check"} {
 		s.Press("answer/" + id)
 	}
-	expect.Equal(t, "the entered event number after picking event 4", a.Entered().Event, 4)
+	expect.Equal(t, "the entered event number after picking event 2", a.Entered().Event, 2)
 	if strings.Contains(s.Text(), missingRule) {
 		t.Errorf("after checking an answer, the dialog reveals the missing rule %q, want it hidden until the user gives up:\n%s", missingRule, s.Text())
 	}
