@@ -268,6 +268,9 @@ func (m *model) showWritten(a *history.Answer) {
 // way back.
 const bugTraceEvents = 1 << 16
 
+// opensPaused reports whether the user has something to read before the run plays: their own logs, or a bug report.
+func (m *model) opensPaused() bool { return m.hasOnlyLogs() || m.showsBugReport }
+
 // closeBugReport closes the bug report card.
 type closeBugReport struct{}
 

@@ -117,6 +117,10 @@ func (m *model) startAtStep(step int) {
 		m.visitFailure(nil)
 		return
 	}
+	if rec := m.player.Recording; rec != nil && rec.FirstLeader > 0 { // it begins with no server running
+		m.player.JumpToTime(rec.FirstLeader, playback.Arrival{})
+		return
+	}
 	followsStops := step != 0 || m.guide.PausesAtStops()
 	if followsStops {
 		m.guide.FindStops(playback.MaxEvents)
@@ -125,7 +129,7 @@ func (m *model) startAtStep(step int) {
 	stops := m.guide.Stops()
 	switch {
 	case !followsStops || !m.guide.Active():
-		m.player.Playing = !m.hasOnlyLogs()
+		m.player.Playing = !m.opensPaused()
 	case step == savedStep:
 		m.guide.JumpTo(m.progress.Lessons[m.origin.file.Name].Resume(stops))
 	case step > 0 || m.guide.InLesson():

@@ -67,7 +67,7 @@ func (m *model) open(o openRequest) error {
 		o.from = onscreen.FromRecording
 		m.screen.PreferTab(m.firstTab())
 	}
-	if m.hasOnlyLogs() || m.showsBugReport { // even a restart, which otherwise keeps playing, must wait
+	if m.opensPaused() { // even a restart, which otherwise keeps playing, must wait
 		m.player.Playing = false
 	}
 	m.screen.OpenRun(o.from, m.guide.Active())
@@ -199,11 +199,7 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 	}
 	if recording.Is(file.Text) {
 		m.player.Halt()
-		err := m.openRecording(file.Text, file.Name)
-		if err == nil {
-			m.skipToFirstLeader()
-		}
-		return refuse(err)
+		return refuse(m.openRecording(file.Text, file.Name))
 	}
 
 	sc, err := script.ParseFor(strings.NewReader(file.Text), file.Name, m.code.Known(), nil)

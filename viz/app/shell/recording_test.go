@@ -132,7 +132,7 @@ func TestARealRunOpensAtItsFirstLeader(t *testing.T) {
 		t.Fatalf("reading the recording: %v", err)
 	}
 	for from, openRun := range map[string]func(*rig){
-		"a file":     func(r *rig) { r.Apply(Open{"a.rec.txt", string(text)}) },
+		"a file":     func(r *rig) { r.openUserFile(File{Name: "a.rec.txt", Text: string(text)}) },
 		"an address": func(r *rig) { r.OpenAddress(link.Start{Scenario: string(text)}.Encode(), true) },
 	} {
 		r := open(t, laptop)
