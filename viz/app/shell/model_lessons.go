@@ -136,14 +136,15 @@ var commandsWhileLocked = []string{
 // keyIntent returns the intent for pressing c's key. While the playback controls are hidden, their keys move between
 // stops.
 func (m *model) keyIntent(c *Command) intent {
+	if m.showsWrittenHistory() && c.Group != groupRun && c.Group != groupView {
+		return widget.Say{Text: "Go back to the run first."}
+	}
 	if m.hidesTools() || m.actionsLocked() {
 		// "actions" is the Enter key. With no selection or tool to act on, it advances like Space ("play") and the
 		// right arrow ("step").
 		isIdleEnter := c.ID == "actions" && m.selected.Kind == scene.Nothing && !m.toolArmed()
 		forward := c.ID == "play" || c.ID == "step" || isIdleEnter
 		switch {
-		case m.inTurnBasedTask() && c.ID == "undo":
-			return (*model).undo
 		case m.inTurnBasedTask() && forward:
 			return pageKey("PageDown")(m)
 		case forward:
@@ -152,13 +153,18 @@ func (m *model) keyIntent(c *Command) intent {
 			return navigation.Previous{}
 		}
 	}
+	return m.commandIntent(c)
+}
 
+// commandIntent returns c's intent, or a hint if c is locked. Keys, buttons, menus and scripts must all ask here.
+func (m *model) commandIntent(c *Command) intent {
 	i := c.intent(m)
 	switch i.(type) {
 	case script.Action, choices.StartOperations: // if locked, model.act refuses all but the cued action
 		return i
 	}
-	if m.actionsLocked() && !slices.Contains(commandsWhileLocked, c.ID) {
+	undoesMove := c.ID == "undo" && m.inTurnBasedTask()
+	if m.actionsLocked() && !undoesMove && !slices.Contains(commandsWhileLocked, c.ID) {
 		return m.lockedHint()
 	}
 	return i
@@ -190,8 +196,8 @@ func (m *model) demonstratedRule() *raft.Rule {
 	return nil
 }
 
-// expectDamage requests a final verdict for a demonstration's first future. Otherwise the top bar would miss a stale read
-// that only the full search of the history finds.
+// expectDamage requests a final verdict for a demonstration's first future. Otherwise the top bar would miss a
+// violation that only the end of the run reveals, such as a lost write.
 func (m *model) expectDamage() {
 	if m.demonstratedRule() != nil && m.travel.Current().Parent() == nil {
 		m.player.ExpectViolation()

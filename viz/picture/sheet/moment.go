@@ -65,6 +65,7 @@ func visitStops(ctx context.Context, code cluster.Code, sc *script.Scenario, sto
 			Asking:   stop.Ask != nil || stop.Task || i < firstQuestion,
 			Progress: scene.AboutProgress(sc),
 			Sessions: scene.AboutSessions(sc),
+			Leases:   scene.AboutLeases(sc),
 			Hidden:   view.Hidden,
 			Lesson:   view.Hidden != 0,
 		}

@@ -68,10 +68,10 @@ func describeVerdict(v *check.Verdict) (text string, status Status) {
 		return "not linearizable", Failed
 	case v.Progress == check.No:
 		return "safe · no progress", Failed
+	case v.Undecided():
+		return "undecided", Undecided
 	case v.Judged != nil: // only some properties are checked; check.Contract always is, but is not listed, hence the +1
 		return fmt.Sprintf("no violation · %d of %d", len(v.Judged)+1, len(check.Properties())), Undecided
-	case v.Linearizable == check.Unknown:
-		return "undecided", Undecided
 	}
 	return "safe · linearizable", Passed
 }
@@ -86,6 +86,10 @@ func summary(view *cluster.View) (string, Status) {
 		return describeVerdict(v)
 	case len(v.Violations) > 0:
 		return "failed: " + string(v.Violations[0].Property), Failed
+	case facts.RecordedVerdict(view) == check.Yes:
+		return "safe · linearizable", Passed
+	case facts.RecordedVerdict(view) == check.No: // the playhead hasn't reached the failure
+		return "this run fails", Failed
 	case len(v.Judged) == 0:
 		return "not judged", Undecided
 	}
