@@ -15,7 +15,8 @@ type Model struct {
 	Limits  raft.Limits
 
 	// Service, if it has a New function, runs on every server. Client 1 appends "a" to a key. Once that is
-	// confirmed, it may append "b", and client 2 may get the key. The requests can arrive at any server.
+	// confirmed, it may append "b", and client 2 may get the key. At any time, client 3 may get it too, and client 4
+	// may swap "a" for "a". The requests can arrive at any server.
 	Service  kv.ServerImplementation
 	Reads    kv.Reads
 	LogLimit int // see [kv.ServerStart]
@@ -43,7 +44,10 @@ const Anyone = raft.None
 // stepsOf lists all of a server's steps other than Deliver. Which of them are possible depends on the state.
 func (m *Model) stepsOf(id raft.ID) []Step {
 	var steps []Step
-	kinds := []Kind{ElectionTimeout, StickinessTimeout, FinishWrite, Heartbeat, QuorumCheck, Restart, Propose, Append, NextAppend, Get}
+	kinds := []Kind{
+		ElectionTimeout, StickinessTimeout, TransferTimeout, FinishWrite, Heartbeat, QuorumCheck, Restart,
+		Propose, Append, NextAppend, Get, EarlyGet, Swap, Transfer,
+	}
 	for _, kind := range kinds {
 		steps = append(steps, Step{Server: id, Kind: kind})
 	}

@@ -170,7 +170,43 @@ var models = []struct {
 		Prefix:  slices.Concat(elect(1, 2), at(1, QuorumCheck), roundTrip(1, 2)),
 		Configs: []raft.Config{{Voters: []raft.ID{1, 2}, Learners: []raft.ID{3}}}, Budget: Budget{Reconfigure: 1, Heartbeat: 1, Restart: 1}},
 	slow: true,
+}, {
+	// s1 is the only voter, so only its own disk counts. If it loses an entry in the crash, it leads again without it.
+	Model: Model{Name: "learners", Without: basic, Candidates: []raft.ID{1, 1}, AsyncWrites: true, Configs: []raft.Config{soleVoter},
+		Prefix: slices.Concat(elect(1, 2), toBoth, []Step{{Server: 1, Kind: Reconfigure, Config: soleVoter}}, toBoth, toBoth),
+		Budget: Budget{Propose: 1, Restart: 1}},
+	slow: true,
+}, {
+	// s1 can give up the transfer and commit a command before its TimeoutNow arrives.
+	Model: Model{Name: "transfer", Without: basic, Candidates: []raft.ID{1, 2},
+		Prefix: slices.Concat(elect(1, 2), toBoth), Budget: Budget{Transfer: 1, Propose: 1}},
+	slow: true,
+}, {
+	// s2 has replaced s1, whose earlier read still waits for a reply that is in flight.
+	Model: Model{Name: "overlapping reads", Without: basic, Candidates: []raft.ID{1, 2}, Service: store, Reads: kv.ReadsByIndex,
+		Prefix: slices.Concat(elect(1, 2), toBoth, at(1, EarlyGet), []Step{{Server: 3, Kind: Deliver, From: 1}}, elect(2, 3)),
+		Budget: Budget{Append: 1, Get: 1}},
+	slow: true,
+}, {
+	// The swap has failed, and would succeed after the Append. After the crash, only the snapshot has its result.
+	Model: Model{Name: "failed swap", Without: noNoop, Candidates: []raft.ID{1}, Service: store, LogLimit: 1,
+		Prefix: slices.Concat(elect(1, 2), roundTrip(1, 2), at(1, Swap), roundTrip(1, 2), at(1, Append), roundTrip(1, 2)),
+		Budget: Budget{Swap: 1, Restart: 1}},
+	catches: "keep-swap-result",
+}, {
+	// The swap has succeeded, and the second Append would make it fail.
+	Model: Model{Name: "successful swap", Without: noNoop, Candidates: []raft.ID{1}, Service: store, LogLimit: 1,
+		Prefix: slices.Concat(appendCommitted, at(1, Swap), roundTrip(1, 2)), Budget: Budget{NextAppend: 1, Swap: 1, Restart: 1}},
+	slow: true,
 }}
+
+var soleVoter = raft.Config{Voters: []raft.ID{1}, Learners: []raft.ID{2, 3}}
+
+// toBoth delivers s1's last message to each follower, and then their replies.
+var toBoth = []Step{
+	{Server: 2, Kind: Deliver, From: 1}, {Server: 3, Kind: Deliver, From: 1},
+	{Server: 1, Kind: Deliver, From: 2}, {Server: 1, Kind: Deliver, From: 3},
+}
 
 // appendCommitted elects s1, which commits the first Append with s2.
 var appendCommitted = slices.Concat(elect(1, 2), roundTrip(1, 2), at(1, Append), roundTrip(1, 2))

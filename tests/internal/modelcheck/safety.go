@@ -56,6 +56,8 @@ type (
 	}
 	// getReturned is a value that a server has sent to client 2.
 	getReturned struct{ value string }
+	// swapReturned is a result that a server has sent to client 4.
+	swapReturned struct{ swapped bool }
 )
 
 // entry is a comparable form of [raft.Entry].
@@ -105,7 +107,7 @@ func checkFacts(facts []fact) *Violation {
 			return v
 		}
 		for _, b := range facts {
-			if v := cmp.Or(checkLeaders(a, b), checkEntries(a, b), checkStores(a, b)); v != nil {
+			if v := cmp.Or(checkLeaders(a, b), checkEntries(a, b), checkStores(a, b), checkSwaps(a, b)); v != nil {
 				return v
 			}
 		}
@@ -186,6 +188,13 @@ func checkStores(a, b fact) *Violation {
 		if b.index <= store.index && b.seq > len(store.value) {
 			return violated(ExactlyOnce, "an Append was confirmed at index %d, but a store lacks it at index %d", b.index, store.index)
 		}
+	}
+	return nil
+}
+
+func checkSwaps(a, b fact) *Violation {
+	if a == (swapReturned{true}) && b == (swapReturned{false}) {
+		return violated(ExactlyOnce, "one compare-and-swap both succeeded and failed")
 	}
 	return nil
 }

@@ -16,11 +16,16 @@ const (
 
 var firstConfig = raft.Config{Voters: []raft.ID{1, 2, 3}}
 
-var (
-	appendCommand     = kv.Command{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Append, Key: "x", Value: firstValue}}
-	nextAppendCommand = kv.Command{Client: 1, Seq: 2, Op: kv.Op{Kind: kv.Append, Key: "x", Value: nextValue}}
-	getCommand        = kv.Command{Client: 2, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}}
-)
+// requests maps the kinds of steps that deliver a client's request to its command.
+var requests = map[Kind]kv.Command{
+	Append:     {Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Append, Key: "x", Value: firstValue}},
+	NextAppend: {Client: 1, Seq: 2, Op: kv.Op{Kind: kv.Append, Key: "x", Value: nextValue}},
+	Get:        {Client: 2, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}},
+	// This Get may return any value. It's there for the other Get to overlap.
+	EarlyGet: {Client: 3, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}},
+	// The swap never changes the value, but its result depends on when it's executed.
+	Swap: {Client: 4, Seq: 1, Op: kv.Op{Kind: kv.CompareAndSwap, Key: "x", Old: firstValue, Value: firstValue}},
+}
 
 // server drives one Raft node and its service, and reports what they do as facts.
 type server struct {
@@ -103,7 +108,7 @@ func (s *server) canTake(step Step) bool {
 	switch step.Kind {
 	case FinishWrite:
 		return len(s.writes) > 0
-	case Propose, Reconfigure:
+	case Propose, Reconfigure, Transfer:
 		return s.status().Role == raft.Leader
 	}
 	return true
@@ -116,12 +121,10 @@ func (s *server) take(step Step) []fact {
 		index := s.status().Last() + 1
 		proposal := raft.Proposal{Handle: raft.Handle(index), Data: fmt.Append(nil, s.id, index)}
 		s.stepNode(&raft.Propose{Proposals: []raft.Proposal{proposal}})
-	case Append:
-		s.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: appendCommand, Try: 1}})
-	case NextAppend:
-		s.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: nextAppendCommand, Try: 1}})
-	case Get:
-		s.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: getCommand, Try: 1}})
+	case Append, NextAppend, Get, EarlyGet, Swap:
+		s.stepService(&kv.ServerDeliver{Req: &kv.Request{Command: requests[step.Kind], Try: 1}})
+	case Transfer:
+		s.stepNode(&raft.TransferLeadership{To: 2})
 	case Reconfigure:
 		s.stepNode(&raft.ChangeMembership{Voters: step.Config.Voters, Learners: step.Config.Learners, Force: true})
 	case Restart:
@@ -313,12 +316,15 @@ func (s *server) recordReply(reply *kv.Reply) {
 	if reply.Status != kv.OK {
 		return // the client may retry at any time anyway
 	}
-	if reply.Client == getCommand.Client {
+	switch reply.Client {
+	case requests[Get].Client:
 		s.record(getReturned{string(reply.Value)})
-		return
-	}
-	s.record(appendConfirmed{})
-	if reply.Index > 0 {
-		s.record(appendConfirmedAt{reply.Index, int(reply.Seq)})
+	case requests[Swap].Client:
+		s.record(swapReturned{reply.Swapped})
+	case requests[Append].Client:
+		s.record(appendConfirmed{})
+		if reply.Index > 0 {
+			s.record(appendConfirmedAt{reply.Index, int(reply.Seq)})
+		}
 	}
 }

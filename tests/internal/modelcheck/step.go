@@ -15,6 +15,9 @@ const (
 	Append                  // the service gets client 1's first request
 	NextAppend              // the service gets client 1's second request
 	Get                     // the service gets client 2's request
+	EarlyGet                // the service gets client 3's request
+	Swap                    // the service gets client 4's request
+	Transfer                // a leader is asked to hand over to s2
 	Reconfigure             // a leader is asked to change the membership
 	Heartbeat
 	QuorumCheck
@@ -23,6 +26,7 @@ const (
 	Deliver
 	ElectionTimeout
 	StickinessTimeout
+	TransferTimeout
 	FinishWrite
 
 	limitedKinds = Deliver
@@ -34,6 +38,7 @@ var timers = map[Kind]raft.TimerKey{
 	QuorumCheck:       raft.TimerQuorum,
 	ElectionTimeout:   raft.TimerElection,
 	StickinessTimeout: raft.TimerStickiness,
+	TransferTimeout:   raft.TimerTransfer,
 }
 
 // Step is one event at one server.
@@ -57,6 +62,12 @@ func (s Step) String() string {
 		return fmt.Sprintf("%v receives client 1's Append of %q", s.Server, nextValue)
 	case Get:
 		return fmt.Sprintf("%v receives client 2's Get", s.Server)
+	case EarlyGet:
+		return fmt.Sprintf("%v receives client 3's Get", s.Server)
+	case Swap:
+		return fmt.Sprintf("%v receives client 4's compare-and-swap", s.Server)
+	case Transfer:
+		return fmt.Sprintf("%v is asked to hand over to s2", s.Server)
 	case Reconfigure:
 		return fmt.Sprintf("%v is asked to change the membership to %v", s.Server, &s.Config)
 	case Restart:
