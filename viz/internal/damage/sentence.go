@@ -77,7 +77,7 @@ func describeResult(w evidence.WrongResult) string {
 	const unexplained = ", which no order of the operations explains."
 	switch {
 	case w.Op.Kind == kv.CompareAndSwap:
-		return fmt.Sprintf("%s's compare-and-swap %s%s", words.Client(w.Client), words.SwapResult(w.Swapped), unexplained)
+		return fmt.Sprintf("%s was told that its swap %s%s", words.Client(w.Client), words.SwapResult(w.Swapped), unexplained)
 	case w.Op.Kind != kv.Get:
 		return ""
 	}
