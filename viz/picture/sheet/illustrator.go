@@ -59,10 +59,15 @@ func (il *illustrator) recapPanel(m *Moment, stop int) Panel {
 // panel draws the stop with the given index, with alt text for screen readers. Call it for the stops in order.
 func (il *illustrator) panel(original *Moment, stop int) Panel {
 	il.states[stop] = strings.Join(original.describeState(), "\n")
+	hasLeaseBars := original.Options.Leases && len(original.View.Leases) > 0
+	if hasLeaseBars { // they change as time passes
+		il.states[stop] += original.At.Duration().String()
+	}
 	still := guide.Still{Lesson: il.builtIn, Servers: il.servers, Stop: stop, Text: original.Text, View: original.View}
 	focus := still.Focus()
 
 	m := *original
+	m.Options.Leases = hasLeaseBars
 	m.Options.Omit = still.Omitted()
 	m.Options.Omit.Remarks = m.Options.Omit.Remarks || original.Options.Omit.Remarks
 	if il.builtIn != "" {
