@@ -29,7 +29,7 @@ var ruleOfChoice = map[string]string{
 	"Confirm leadership before a read":         "confirm-before-read",
 	"Count copies only of this term's entries": "current-term-commit",
 	"Check for a retry when applying":          "dedup-at-apply",
-	"On equal terms, refuse a shorter log":     "election-restriction",
+	"If last terms tie, refuse a shorter log":  "election-restriction",
 	"Commit only with a majority":              "majority-to-commit",
 	"Count only what was acknowledged":         "match-only-what-was-sent",
 	"Give a retry the same number":             "one-sequence-number",
@@ -40,9 +40,9 @@ var ruleOfChoice = map[string]string{
 	"Commit in this term before a read":        "read-from-own-term",
 	"Refuse an old term's request":             "refuse-stale-appends",
 	"Finish saving before replying":            "save-before-send",
-	"Record executed requests":                 "session-table",
+	"Count the leader's copy only once saved":  "leader-counts-own-disk",
 	"Step down for a later term":               "step-down-on-higher-term",
-	"Replace a conflicting entry":              "truncate-on-conflict",
+	"Always delete on a conflict":              "truncate-on-conflict",
 	"Delete only on a conflict":                "truncate-only-on-conflict",
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -35,7 +34,7 @@ func (p *Picture) Focus() scene.Focus {
 	if p.pos.InCase() { // the steps are easier to compare if the servers stay in place
 		f.Places = ringPlaces(&p.player.View, p.player.Base.Config.Servers)
 		f.Evidence = !p.player.View.Hidden.Has(script.PartTools)
-		f.Since = p.previousStopEvent()
+		f.Since = p.player.View.Events // show only the latest overwrite
 	}
 	style, isBuiltIn := p.pos.lessonStyle()
 	if !isBuiltIn {
@@ -55,7 +54,9 @@ func (p *Picture) Focus() scene.Focus {
 		f.Unmentioned = unmentioned & scene.DetailLogs
 	} else {
 		f.Unmentioned |= unmentioned
-		f.Since = p.previousStopEvent()
+		if previous := p.pos.preceding(); previous != NoStop && p.pos.leadsTo(previous) {
+			f.Since = p.stops.all[previous].Event // hide older overwrites
+		}
 		if stop := p.pos.Current(); p.pos.At(stop) {
 			f.Cells = style.cellsAt(stop)
 		}
@@ -65,16 +66,6 @@ func (p *Picture) Focus() scene.Focus {
 		f.Places = ringPlaces(&p.player.View, p.player.Base.Config.Servers)
 	}
 	return f
-}
-
-// previousStopEvent returns the event of the stop before the playhead, or 0 if the current future doesn't pass that
-// stop. The logs hide older overwrites.
-func (p *Picture) previousStopEvent() netsim.EventID {
-	previous := p.pos.preceding()
-	if previous == NoStop || !p.pos.leadsTo(previous) {
-		return 0
-	}
-	return p.stops.all[previous].Event
 }
 
 // Palette returns theme, or its one-colour variant while the user follows a lesson that never explains terms. An
@@ -115,6 +106,9 @@ func (p *Picture) styledStop() int {
 
 // Omitted returns the log annotations to hide because they're irrelevant to the current caption.
 func (p *Picture) Omitted() scene.LogParts {
+	if p.pos.InCase() { // a harmless conflict would make the repaired run look broken
+		return scene.LogParts{Remarks: true}
+	}
 	style, _ := p.pos.lessonStyle()
 	return style.omitsAt(p.styledStop())
 }

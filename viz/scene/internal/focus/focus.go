@@ -19,8 +19,8 @@ type Focus struct {
 	Since netsim.EventID
 	// Heartbeats makes heartbeats as visible as other messages.
 	Heartbeats bool
-	// Evidence draws the commit indexes and all ticks, even without the tools and during a question, because the user
-	// has to judge the run by them.
+	// Evidence is for a user who has to judge the run. It draws the commit indexes even without the tools, and omits the
+	// remarks beside the logs.
 	Evidence bool
 }
 
