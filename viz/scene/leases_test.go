@@ -29,6 +29,13 @@ func drawnLogs(v *cluster.View, o scene.Options) *scene.Frame {
 	return f
 }
 
+// drawnStage returns a frame with v's cluster.
+func drawnStage(v *cluster.View, o scene.Options) *scene.Frame {
+	f := &scene.Frame{View: v, List: new(draw.List), Tree: new(ui.Tree), Options: o}
+	f.Stage(scenetest.StageArea)
+	return f
+}
+
 // viewAt returns the state of a run of play after some milliseconds.
 func viewAt(t *testing.T, header, actions string, milliseconds time.Duration) *cluster.View {
 	t.Helper()
@@ -158,4 +165,33 @@ func TestALeaseBesideALaterLeaderHasABracket(t *testing.T) {
 		})
 	}
 	expect.Equal(t, "some sample has a lease beside a later leader", rivals > 0, true)
+}
+
+func TestALeaderWithoutALeaseSaysIfItHasHadNoGet(t *testing.T) {
+	for actions, want := range map[string]bool{
+		"at 100ms put c1 x A via s1":                    true,
+		"at 90ms crash s2 s3; at 380ms get c1 x via s1": false,
+		firstRead + "at 185ms crash s2 s3":              false,
+		firstRead + "at 185ms transfer s2":              true,
+	} {
+		text := scenetest.JoinedText(drawnLogs(viewAt(t, leaseHeader, actions, 400), scene.Options{Leases: true}).List)
+		expect.Contains(t, "the bars after "+actions, text, "no lease")
+		expect.Equal(t, "the bars mention a Get after "+actions, strings.Contains(text, " Get"), want)
+	}
+}
+
+func TestADriftingClockIsTaggedInScenariosAboutLeases(t *testing.T) {
+	v := viewAt(t, leaseHeader, firstRead+"at 190ms clock s1 -50%; at 190ms clock s2 +20%", 200)
+	for _, c := range []struct {
+		name    string
+		options scene.Options
+		want    []string
+	}{
+		{"on a laptop", scene.Options{Leases: true}, []string{"slow clock", "fast clock"}},
+		{"on a phone", scene.Options{Leases: true, Narrow: true}, []string{"lease, slow clock", "fast clock"}},
+		{"in other scenarios", scene.Options{}, []string{}},
+	} {
+		tags := slices.DeleteFunc(scenetest.Written(drawnStage(v, c.options)), func(s string) bool { return !strings.Contains(s, "clock") })
+		expect.DeepEqual(t, "the tags "+c.name, tags, c.want)
+	}
 }

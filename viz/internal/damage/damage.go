@@ -6,8 +6,10 @@ package damage
 
 import (
 	"bytes"
+	"cmp"
 
 	"raftarium/internal/evidence"
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
@@ -42,12 +44,22 @@ func (r Report) violations() []check.Violation {
 	return r.view.Verdict.Violations
 }
 
-// Violator returns the server that the first violation names, or raft.None.
+// Violator returns the server that the sentence blames, or raft.None.
 func (r Report) Violator() raft.ID {
 	if !r.Exists() {
 		return raft.None
 	}
-	return r.violations()[0].Server
+	worst := r.Worst()
+	if _, isRepeat := worst.Evidence().(evidence.Repeat); isRepeat { // its server was merely the first to apply it
+		return raft.None
+	}
+	return worst.Server
+}
+
+// PropertyToName returns the property that stands for v, which must have a violation. It's the sentence's property, or
+// the first violated one if the report is hidden.
+func (r Report) PropertyToName(v *check.Verdict) check.Property {
+	return cmp.Or(r.Worst(), &v.Violations[0]).Property
 }
 
 // TrustsReads reports whether a read's result may be shown as a success. After one wrong result, the checker no longer
@@ -89,6 +101,52 @@ func (r Report) OfClient(c *cluster.ClientView) string {
 		return "inconsistent"
 	}
 	return ""
+}
+
+// LostWrite reports whether c shows a confirmed write that is gone: a leader of the latest term has committed something
+// else at its index, and no leader has a copy.
+func (r Report) LostWrite(c *cluster.ClientView) bool {
+	wrote := c.LastOp.Kind == kv.Put || c.LastOp.Kind == kv.Append || c.Last.Swapped
+	showsWrite := wrote && !c.Busy && !c.GaveUp && !c.Last.Expired
+	if !r.Exists() || !showsWrite {
+		return false
+	}
+	// Recordings and other services may encode commands in their own way.
+	if r.view.Playback != nil || len(r.view.Service.Executions) == 0 {
+		return false
+	}
+
+	var latest, replacedIn raft.Term
+	for i := range r.view.Servers {
+		s := &r.view.Servers[i]
+		latest = max(latest, s.Raft.Term)
+		if !facts.Leads(s) {
+			continue
+		}
+		if mayHoldLastWrite(s, c) {
+			return false
+		}
+		if s.Raft.Commit >= c.Last.Index {
+			replacedIn = max(replacedIn, s.Raft.Term)
+		}
+	}
+	return replacedIn != 0 && replacedIn == latest
+}
+
+// mayHoldLastWrite reports whether c's last write is in s's log, or could be in its snapshot.
+func mayHoldLastWrite(s *cluster.ServerView, c *cluster.ClientView) bool {
+	const maxSearched = 1000 // this runs in every frame
+	session := facts.SessionAt(s, c.ID)
+	wasApplied := session != nil && session.Seq >= c.Last.Seq
+	if wasApplied || c.Last.Index < s.Raft.FirstIndex() || len(s.Raft.Log) > maxSearched {
+		return true
+	}
+	for i := s.Raft.Last(); i >= s.Raft.FirstIndex(); i-- {
+		if command := facts.CommandOf(s.Raft.Entry(i)); command.Client == c.ID && command.Seq == c.Last.Seq {
+			return true
+		}
+	}
+	return false
 }
 
 // Cell returns the index at which s first applied something other than what was applied there earlier, or 0. Repairing
@@ -137,7 +195,7 @@ func (r Report) Worst() *check.Violation {
 	var worst *check.Violation
 	all := r.violations()
 	for i := range all {
-		if worst == nil || rankOf(&all[i]) < rankOf(worst) {
+		if worst == nil || isPlainer(r.view, &all[i], worst) {
 			worst = &all[i]
 		}
 	}

@@ -57,7 +57,7 @@ func TestMarksAgreeWithTheCheckersInGeneratedRuns(t *testing.T) {
 	}
 
 	t.Log(marks)
-	for _, kind := range []string{"cell", "value", "stale", "sentence", "conflict before a committed entry"} {
+	for _, kind := range []string{"cell", "value", "stale", "lost write", "sentence", "conflict before a committed entry"} {
 		if marks[kind] == 0 {
 			t.Errorf("the runs have the marks %v, want some of the kind %q", marks, kind)
 		}
@@ -200,6 +200,7 @@ func (w *witness) checkClient(c *cluster.ClientView) {
 	idle := *c
 	idle.Busy = false
 	idle.GaveUp = false
+	w.checkLostWrite(&idle)
 
 	want := ""
 	for _, v := range w.view.Verdict.Violations {
@@ -219,6 +220,19 @@ func (w *witness) checkClient(c *cluster.ClientView) {
 	}
 	if w.view.Verdict.Linearizable == check.No && w.report.TrustsReads() {
 		w.errorf("reads are green after a wrong result, want them neutral")
+	}
+}
+
+// checkLostWrite checks that a write marked as lost isn't in the leader's log.
+func (w *witness) checkLostWrite(c *cluster.ClientView) {
+	if !w.report.LostWrite(c) {
+		return
+	}
+	w.marks["lost write"]++
+	for _, e := range w.view.Leader().Raft.Log {
+		if facts.CommandOf(&e).Op == c.LastOp {
+			w.errorf("%v's %v is marked as lost, want no mark, because it's the leader's entry %d", c.ID, c.LastOp, e.Index)
+		}
 	}
 }
 

@@ -11,13 +11,14 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 )
 
 // Sentence states the damage of one violation.
 type Sentence struct {
 	Text string // "At index 1, S1 applied A, but S3 applied B."
-	// Requirement says what the property requires, for places where Text doesn't fit. Without the facts, Text is the same.
+	// Requirement says what the property requires. Without the facts, Text is the same.
 	Requirement string
 	Property    string // "violates state machine safety"
 }
@@ -39,13 +40,59 @@ func rankOf(v *check.Violation) int {
 	return rest + max(slices.Index(properties, v.Property), 0) // recordings have properties of their own
 }
 
+// isPlainer reports whether a shows the damage more plainly than b.
+func isPlainer(view *cluster.View, a, b *check.Violation) bool {
+	if rankOf(a) != rankOf(b) || a.Evidence() != nil {
+		return rankOf(a) < rankOf(b)
+	}
+	return visibility(view, a) > visibility(view, b)
+}
+
+// visibility orders one property's violations by how much of them the picture shows. For example, an overwritten entry
+// beats an unsaved entry, which beats an unsaved vote.
+func visibility(view *cluster.View, v *check.Violation) int {
+	const nothing, entry, contradiction, twoLeaders = 0, 1, 2, 3
+	switch {
+	case rivalLeader(view, v) != nil:
+		return twoLeaders
+	case v.Against.Event != 0:
+		return contradiction
+	case v.Index != 0:
+		return entry
+	}
+	return nothing
+}
+
+// rivalLeader returns another leader of the term that v's server now leads, if v violates election safety, or nil.
+func rivalLeader(view *cluster.View, v *check.Violation) *cluster.ServerView {
+	s := view.Server(v.Server)
+	if v.Property != check.ElectionSafety || s == nil || !facts.Leads(s) {
+		return nil
+	}
+	for i := range view.Servers {
+		if other := &view.Servers[i]; other != s && facts.Leads(other) && other.Raft.Term == s.Raft.Term {
+			return other
+		}
+	}
+	return nil
+}
+
 func newSentence(view *cluster.View, v *check.Violation, key string) Sentence {
 	requirement := names.Sentence(cmp.Or(Requirement(v.Property), "the run fails a check"))
 	return Sentence{
 		Text:        cmp.Or(describe(view, v, key), requirement),
 		Requirement: requirement,
-		Property:    "violates " + v.Property.InSentence(),
+		Property:    "violates " + nameProperty(v.Property),
 	}
+}
+
+// nameProperty quotes a name that is itself a clause.
+func nameProperty(p check.Property) string {
+	switch p {
+	case check.CommitMonotonic, check.AckDurable, check.LeaderTruth, check.ChangeEnds:
+		return "“" + string(p) + "”"
+	}
+	return string(p)
 }
 
 // maxCheckerText is the length of the longest checker's message that can serve as the sentence, in bytes.
@@ -67,8 +114,21 @@ func describe(view *cluster.View, v *check.Violation, key string) string {
 		return describeResult(e)
 	}
 
+	if rival := rivalLeader(view, v); rival != nil {
+		first, second := min(v.Server, rival.ID), max(v.Server, rival.ID)
+		return fmt.Sprintf("%s and %s both lead term %d.", words.Name(first), words.Name(second), rival.Raft.Term)
+	}
+	if confirmedEarly := v.Property == check.AckDurable && v.Key != ""; confirmedEarly {
+		return nameConfirmedWrite(view, v) + " was confirmed, but hadn't taken effect in the committed log."
+	}
 	if v.Text == "" || names.Printable(v.Text, maxCheckerText) != v.Text {
 		return ""
+	}
+
+	// A stall's text mentions a connected majority, which may have gone since.
+	isStall := v.Property == check.Progress || v.Property == check.ChangeEnds
+	if isStall && !slices.ContainsFunc(view.Servers, func(s cluster.ServerView) bool { return s.Quorum }) {
+		return names.Sentence("earlier, " + v.Text)
 	}
 	return names.Sentence(v.Text)
 }
@@ -90,6 +150,16 @@ func describeResult(w evidence.WrongResult) string {
 		return fmt.Sprintf("%s after %s had read %s.", read, words.Client(w.Missed.Client), nameResult(w.Missed))
 	}
 	return fmt.Sprintf("%s after %s's %s was confirmed.", read, words.Client(w.Missed.Client), nameWrite(w.Missed.Op))
+}
+
+// nameConfirmedWrite names the write whose result revealed v. Once its client has another result, only the key is known.
+func nameConfirmedWrite(view *cluster.View, v *check.Violation) string {
+	for i := range view.Clients {
+		if c := &view.Clients[i]; c.LastEvent == v.Event && c.LastOp.Key == v.Key {
+			return words.Client(c.ID) + "'s " + nameWrite(c.LastOp)
+		}
+	}
+	return "A write to " + shorten(v.Key)
 }
 
 // nameWrite returns, for example, "Append of “A”".

@@ -72,3 +72,9 @@ func Request(v *cluster.View, id OpID) *kv.Op {
 	}
 	return nil
 }
+
+// HandledRetry reports whether a session table did its whole job for d: the server neither applied the retry again, nor
+// worked out a new result for it.
+func HandledRetry(v *cluster.View, d *cluster.DuplicateView) bool {
+	return !d.Of.Doubled() && !v.ComparesAgain(&d.Of.Op)
+}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/damage"
 	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
@@ -129,12 +130,12 @@ func (b *presentationBar) drawClock() {
 	c.Label(draw.Point{X: r.X, Y: r.Center().Y}, "clock", text, draw.Sans, b.fontSize, draw.Left, c.Theme.Dim, false)
 }
 
-// drawNote names the first violation, or else says how to work on a task.
+// drawNote names the violated property, or else says how to work on a task.
 func (b *presentationBar) drawNote() {
 	c := b.c
 	text, color := b.Stops.TaskNote(), c.Theme.Dim
-	if violations := b.Targets.View.Verdict.Violations; len(violations) > 0 && !b.Stops.HidesTools {
-		text = "Violated: " + string(violations[0].Property)
+	if v := b.Targets.View; len(v.Verdict.Violations) > 0 && !b.Stops.HidesTools {
+		text = "Violated: " + string(damage.In(v).PropertyToName(&v.Verdict))
 		color = c.Theme.Danger
 	}
 	if text != "" && c.Width(draw.Sans, b.fontSize, text) < b.rest.W {

@@ -3,6 +3,7 @@ package leases
 import (
 	"slices"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -19,9 +20,10 @@ type layout struct {
 
 // lane holds the bars of one server, or of several followers whose bars are equal.
 type lane struct {
-	servers []raft.ID
-	leads   bool
-	bars    []cluster.LeasePeriod // oldest first
+	servers   []raft.ID
+	leads     bool
+	bars      []cluster.LeasePeriod // oldest first
+	awaitsGet bool                  // see awaitsFirstGet
 }
 
 // arrange lays out v's leases and promises in at most room lanes.
@@ -32,7 +34,7 @@ func arrange(v *cluster.View, room int) layout {
 	crowded := len(v.Servers) > room
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		own := lane{servers: []raft.ID{s.ID}, leads: facts.Leads(s), bars: l.barsOf(v, s.ID)}
+		own := lane{servers: []raft.ID{s.ID}, leads: facts.Leads(s), bars: l.barsOf(v, s.ID), awaitsGet: awaitsFirstGet(v, s)}
 		equal := slices.IndexFunc(l.lanes, func(other lane) bool { return l.canShare(own, other) })
 		if crowded && equal >= 0 {
 			l.lanes[equal].servers = append(l.lanes[equal].servers, s.ID)
@@ -47,6 +49,24 @@ func arrange(v *cluster.View, room int) layout {
 		l.lanes = slices.Delete(l.lanes, i, i+1)
 	}
 	return l
+}
+
+// awaitsFirstGet reports whether s is a leader with no sign of a Get in its term. Our Raft only starts taking leases
+// when a read asks for one.
+func awaitsFirstGet(v *cluster.View, s *cluster.ServerView) bool {
+	if !facts.Leads(s) || s.Raft.Reads > 0 {
+		return false
+	}
+	hadLease := slices.ContainsFunc(v.Leases, func(p cluster.LeasePeriod) bool {
+		return p.Kind == cluster.PeriodLease && p.Server == s.ID && p.Term == s.Raft.Term
+	})
+	// If replies take longer than a lease lasts, a leader serves Gets without ever holding one.
+	servesGet := slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool {
+		asks := c.Busy && c.Op.Kind == kv.Get && c.Server == s.ID
+		wasAnswered := c.LastOp.Kind == kv.Get && facts.CommittedTerm(v, c.Last.Index) == s.Raft.Term
+		return asks || wasAnswered
+	})
+	return !hadLease && !servesGet
 }
 
 // chooseLease returns the running lease with the lowest term, because that's the one that can serve a stale read.
@@ -91,7 +111,7 @@ func (l *layout) chooseAxis(v *cluster.View) {
 
 	// Promises are renewed before the lease is. Leaving room for that keeps the scale constant in a healthy cluster.
 	steadyEnd := l.from.Add(v.Timing.ElectionMin + 2*v.Timing.Heartbeat)
-	afterNow := v.Now + (v.Now-l.from)/6 + 1
+	afterNow := v.Now + (v.Now-l.from)/3 + 1 // room to say why a leader has no lease
 	l.to = max(l.to, steadyEnd, afterNow)
 }
 

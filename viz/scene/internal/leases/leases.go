@@ -135,7 +135,11 @@ func (p *painter) drawLane(l *lane, y float32) {
 		drawnUntil = bar.Until
 	}
 	if l.leads && drawnUntil <= p.now {
-		p.write(new(p.span(p.now, p.to, y)), draw.Left, p.Theme.Dim, "no lease")
+		wordings := []string{"no lease"}
+		if l.awaitsGet {
+			wordings = []string{"no lease before its first Get", "no lease: no Get yet", "no lease"}
+		}
+		p.write(new(p.span(p.now, p.to, y)), draw.Left, p.Theme.Dim, wordings...)
 	}
 
 	id := t.Begin().Str("leases/").Num(uint64(l.servers[0])).End()

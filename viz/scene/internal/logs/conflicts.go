@@ -1,6 +1,8 @@
 package logs
 
 import (
+	"bytes"
+
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/fate"
@@ -22,7 +24,23 @@ func committedConflict(v *cluster.View, in *In, s *cluster.ServerView) raft.Inde
 // isConflicting reports whether s's entry i gets the warning outline, given the result of committedConflict. If Log
 // Matching is violated, committed entries can follow the conflict, and those don't get it.
 func isConflicting(v *cluster.View, s *cluster.ServerView, i, conflict raft.Index) bool {
-	return conflict > 0 && i >= conflict && !fate.IsCommitted(v, fate.IDOf(s.Raft.Entry(i)))
+	if conflict == 0 || i < conflict {
+		return false
+	}
+	e := s.Raft.Entry(i)
+	return !fate.IsCommitted(v, fate.IDOf(e)) || hasCommittedTwin(v, e)
+}
+
+// hasCommittedTwin reports whether a server that hasn't diverged has committed other data at e's index. The terms can
+// still match, if one term had two leaders.
+func hasCommittedTwin(v *cluster.View, e *raft.Entry) bool {
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if twin := s.Raft.Entry(e.Index); twin != nil && s.DivergedAt == 0 && s.Raft.Commit >= e.Index {
+			return !bytes.Equal(twin.Data, e.Data)
+		}
+	}
+	return false
 }
 
 // conflictsWithCommit describes an entry that differs from the committed entries, and whose fate is not certain.

@@ -1,7 +1,7 @@
 package logs
 
 import (
-	"cmp"
+	"strings"
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/damage"
@@ -18,7 +18,7 @@ const maxDamageLines = 2
 type damageLine struct {
 	damage.Sentence
 	rect     draw.Rect
-	lines    []string // Text, or Requirement if that's all that fits
+	lines    []string // Text, truncated if it doesn't fit
 	font     draw.Font
 	fontSize float32
 }
@@ -65,9 +65,12 @@ func placeDamageLine(cv *canvas.Canvas, s damage.Sentence, g *geometry, legend *
 	}
 	if len(d.lines) > room {
 		d.font = draw.Sans // narrower than the bold font
-		width := d.rect.W - cv.Pt(legendIndent)
-		line := cmp.Or(cv.FirstFitting(width, d.font, d.fontSize, s.Text), cv.Fit(s.Requirement, d.font, d.fontSize, width))
-		d.lines = []string{line}
+		width := max(d.rect.W-cv.Pt(legendIndent), 1)
+		d.lines = text.Wrap(d.font, cv.Pt(d.fontSize), s.Text, width)
+		if len(d.lines) > room {
+			rest := strings.Join(d.lines[room-1:], " ")
+			d.lines = append(d.lines[:room-1], cv.Fit(rest, d.font, d.fontSize, width))
+		}
 	}
 
 	d.rect.H = cv.Pt(legendLine) * float32(len(d.lines))

@@ -21,7 +21,11 @@ func reservesVotersLine(v *cluster.View, in *In) bool {
 		return false
 	}
 	for i := range v.Servers {
-		if v.Servers[i].Raft.ConfigIndex > 0 {
+		// Loading a snapshot also sets ConfigIndex, so that alone doesn't prove a change.
+		st := &v.Servers[i].Raft
+		changeInLog := st.ConfigIndex >= st.FirstIndex()
+		hasNonVoters := st.ConfigIndex > 0 && len(st.Config.Voters) != len(v.Servers)
+		if changeInLog || hasNonVoters {
 			return true
 		}
 	}

@@ -39,9 +39,12 @@ type In struct {
 	Places map[raft.ID]int
 	// TagsLeases tags a leader while it holds a lease.
 	TagsLeases bool
+	// TagsClocks tags servers whose clocks drift, because leases depend on clocks.
+	TagsClocks bool
 
 	Labels  bool // show each message's contents beside it
 	Live    bool // the user can act on the run, so show Restart buttons and the drag hint
+	Lesson  bool // a scenario's notes guide the user, so omit the drag hint
 	Asking  bool // a question is open, so omit remarks that would give away the answer
 	InTurns bool // a turn-based task, which omits violations and pins the servers
 }

@@ -87,7 +87,10 @@ func showsVote(v *cluster.View, in *In, s *cluster.ServerView) bool {
 	isRival := func(other cluster.ServerView) bool {
 		return other.Up && other.Raft.Role == raft.Candidate && other.Raft.Term == s.Raft.Term
 	}
-	return justElected || s.Raft.Leader == raft.None || slices.ContainsFunc(v.Servers, isRival)
+	// Beside a later election, a restarted server's old vote would look like its reason for refusing.
+	isInLaterTerm := func(other cluster.ServerView) bool { return other.Up && other.Raft.Term > s.Raft.Term }
+	awaitsResult := s.Raft.Leader == raft.None && !slices.ContainsFunc(v.Servers, isInLaterTerm)
+	return justElected || awaitsResult || slices.ContainsFunc(v.Servers, isRival)
 }
 
 // committedInTerm reports whether a leader has committed an entry from its own term, or has nothing to commit.

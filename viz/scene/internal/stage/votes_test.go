@@ -36,3 +36,15 @@ func TestVotersAreMarkedUntilTheLeaderCommits(t *testing.T) {
 		expect.Equal(t, fmt.Sprint("tags 'voted for S1' at commit index ", commit, " (the leader's term starts at index 2)"), scenetest.Count(v.Staged(scene.Options{}), "voted for S1"), want)
 	}
 }
+
+func TestARestartedServersOldVoteIsNotMarkedInALaterElection(t *testing.T) {
+	v := scenetest.EmptyView(3, 0)
+	v.Lead(1, 1, 2, 3)
+	v.Server(2).Raft.Vote = 1
+	v.Server(2).Raft.Leader = raft.None
+	expect.Equal(t, "S2's tag in term 1", scenetest.Wrote(v.Staged(scene.Options{}), "voted for S1"), true)
+
+	v.Server(3).Raft.Role = raft.Candidate
+	v.Server(3).Raft.Term = 2
+	expect.Equal(t, "S2's tag beside a candidate of term 2", scenetest.Wrote(v.Staged(scene.Options{}), "voted for S1"), false)
+}

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/damage"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/ui"
@@ -28,7 +29,7 @@ const (
 
 // StatusOf classifies v's verdict.
 func StatusOf(v *cluster.View) Status {
-	_, status := summary(v)
+	_, status := summary(v, damage.Report{})
 	return status
 }
 
@@ -56,10 +57,10 @@ func (s Status) DrawIcon(cv *canvas.Canvas, at draw.Point) {
 }
 
 // describeVerdict summarizes v in a few words, naming any violated property.
-func describeVerdict(v *check.Verdict) (text string, status Status) {
+func describeVerdict(v *check.Verdict, shown damage.Report) (text string, status Status) {
 	switch {
 	case len(v.Violations) > 0:
-		return string(v.Violations[0].Property) + " violated", Failed
+		return string(shown.PropertyToName(v)) + " violated", Failed
 	case !v.Safety:
 		return "not safe", Failed
 	case !v.ExactlyOnce:
@@ -78,14 +79,14 @@ func describeVerdict(v *check.Verdict) (text string, status Status) {
 
 // summary describes view's verdict in a few words. Recordings of other programs have their own properties, so they're
 // worded differently.
-func summary(view *cluster.View) (string, Status) {
+func summary(view *cluster.View, shown damage.Report) (string, Status) {
 	v := &view.Verdict
 	switch {
 	// The first case is for simulations, and the rest are for recordings.
 	case facts.CoversAllProperties(view):
-		return describeVerdict(v)
+		return describeVerdict(v, shown)
 	case len(v.Violations) > 0:
-		return "failed: " + string(v.Violations[0].Property), Failed
+		return "failed: " + string(shown.PropertyToName(v)), Failed
 	case facts.RecordedVerdict(view) == check.Yes:
 		return "safe · linearizable", Passed
 	case facts.RecordedVerdict(view) == check.No: // the playhead hasn't reached the failure
@@ -99,7 +100,7 @@ func summary(view *cluster.View) (string, Status) {
 // Draw draws the verdict, right-aligned in area. It adds a status node, so screen readers announce changes.
 // While two futures are compared, future is the letter of v's, so that the verdict doesn't seem to cover both.
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, future string) {
-	full, status := summary(v)
+	full, status := summary(v, cv.Damage)
 	short := status.String()
 	if future != "" {
 		full = cv.Texts.Begin().Str(full).Str(" in ").Str(future).End()

@@ -5,6 +5,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
+	"raftarium/viz/internal/damage"
 )
 
 func TestEachVerdictHasASummaryAndAStatus(t *testing.T) {
@@ -21,7 +22,7 @@ func TestEachVerdictHasASummaryAndAStatus(t *testing.T) {
 		{check.Verdict{Violations: []check.Violation{{Property: check.LogMatching}}}, "log matching violated", Failed},
 	} {
 		t.Run(c.words, func(t *testing.T) {
-			words, status := describeVerdict(&c.v)
+			words, status := describeVerdict(&c.v, damage.Report{})
 			expect.Equal(t, "the verdict's summary", words, c.words)
 			expect.Equal(t, "the verdict's status", status, c.status)
 		})
