@@ -26,7 +26,7 @@ type cache struct {
 // sharedServer is one state of a server. Many states of the cluster point to it, so its server never takes a step.
 type sharedServer struct {
 	server  *server
-	onDisk  logTerms
+	onDisk  diskSummary
 	results []*transition // by step number; nil until it's needed
 }
 
@@ -49,7 +49,7 @@ func newCache(m *Model) *cache {
 func (c *cache) share(s *server) *sharedServer {
 	key := s.encode()
 	if c.servers[key] == nil {
-		c.servers[key] = &sharedServer{server: s, onDisk: s.disk.terms()}
+		c.servers[key] = &sharedServer{server: s, onDisk: s.disk.summary()}
 	}
 	return c.servers[key]
 }

@@ -38,6 +38,20 @@ func (d *disk) terms() logTerms {
 	return newLogTerms(d.snapshot.Index, d.snapshot.Term, d.log)
 }
 
+// diskSummary holds the parts of a disk that decide an election after a crash.
+type diskSummary struct {
+	log    logTerms
+	config raft.Config // the latest
+}
+
+func (d *disk) summary() diskSummary {
+	config := firstConfig
+	if d.snapshot != nil {
+		config = d.snapshot.Config
+	}
+	return diskSummary{d.terms(), latestConfig(config, d.log)}
+}
+
 func (d *disk) appendTo(b []byte) []byte {
 	b = fmt.Appendf(d.state.AppendTo(b), "%x;", d.extra)
 	return appendLog(b, d.snapshot, d.log)

@@ -74,11 +74,11 @@ func (e *Execution) findDelivery(step Step) (Step, bool) {
 
 // Violation checks the execution's last state, and returns nil if it's safe.
 func (e *Execution) Violation() *Violation {
-	var disks [clusterSize]logTerms
+	var disks [clusterSize]diskSummary
 	for i, s := range e.servers {
-		disks[i] = s.disk.terms()
+		disks[i] = s.disk.summary()
 	}
-	return cmp.Or(checkFacts(e.facts), checkDisks(e.model, disks, e.facts))
+	return cmp.Or(checkFacts(e.facts), checkDisks(disks, e.facts))
 }
 
 // String lists the steps, each with its server's state afterwards. A log is shown as the terms of its entries.

@@ -200,27 +200,35 @@ func checkSwaps(a, b fact) *Violation {
 }
 
 // checkDisks supposes that all servers crash now, and returns a violation if one that lacks an applied entry could win
-// the next election. This finds a loss a whole term before leader completeness does. It counts every server as a voter,
-// so it doesn't apply if the membership can change.
-func checkDisks(m *Model, disks [clusterSize]logTerms, facts []fact) *Violation {
-	if len(m.Configs) > 0 {
-		return nil
-	}
+// the next election. This finds a loss a whole term before leader completeness does.
+func checkDisks(disks [clusterSize]diskSummary, facts []fact) *Violation {
 	for i, candidate := range disks {
-		votes := 0
-		for _, voter := range disks {
-			if candidate.isAsUpToDateAs(voter) {
-				votes++
-			}
-		}
-		if votes < raft.Quorum(clusterSize) {
+		if !couldWin(raft.ID(i+1), disks) {
 			continue
 		}
 		for _, f := range facts {
-			if a, ok := f.(applied); ok && !candidate.holds(a.entry) {
+			if a, ok := f.(applied); ok && !candidate.log.holds(a.entry) {
 				return violated(Durability, "%v was applied, but if all servers crashed now, %v could win without it", a.entry, raft.ID(i+1))
 			}
 		}
 	}
 	return nil
+}
+
+// couldWin reports whether a server is a voter in its own latest configuration, and its log is up to date enough for a
+// quorum of that configuration (§5.4.1, §6).
+func couldWin(id raft.ID, disks [clusterSize]diskSummary) bool {
+	candidate := &disks[id-1]
+	winsAmong := func(voters []raft.ID) bool {
+		votes := 0
+		for _, voter := range voters {
+			if candidate.log.isAsUpToDateAs(disks[voter-1].log) {
+				votes++
+			}
+		}
+		return votes >= raft.Quorum(len(voters))
+	}
+
+	c := &candidate.config
+	return c.IsVoter(id) && winsAmong(c.Voters) && (len(c.Outgoing) == 0 || winsAmong(c.Outgoing))
 }

@@ -159,11 +159,11 @@ func (s *search) check(st *state) *Violation {
 		s.passed[observed] = facts
 	}
 
-	var disks [clusterSize]logTerms
+	var disks [clusterSize]diskSummary
 	for i, server := range st.servers {
 		disks[i] = server.onDisk
 	}
-	return checkDisks(s.model, disks, facts)
+	return checkDisks(disks, facts)
 }
 
 func (s *search) stepsTo(st *state) (steps []Step) {

@@ -116,6 +116,31 @@ func TestContradictoryFactsAreViolations(t *testing.T) {
 	}
 }
 
+func TestACandidateNeedsAQuorumOfItsOwnConfiguration(t *testing.T) {
+	committed := raft.Entry{Index: 1, Term: 1}
+	for _, test := range []struct {
+		config raft.Config
+		unsafe bool
+	}{
+		{firstConfig, true},
+		{soleVoter, true},
+		{twoVoters, false},
+		{raft.Config{Voters: []raft.ID{3}, Learners: []raft.ID{1}}, false},
+		{raft.Config{Voters: []raft.ID{1}, Outgoing: []raft.ID{1, 2}}, false},
+		{raft.Config{Voters: []raft.ID{1, 2}, Outgoing: []raft.ID{1}}, false},
+		{raft.Config{Voters: []raft.ID{3}, Outgoing: []raft.ID{1}}, true},
+	} {
+		// Only s2 holds the entry, and s3 doesn't campaign.
+		disks := [clusterSize]diskSummary{
+			{newLogTerms(0, 0, nil), test.config},
+			{newLogTerms(0, 0, []raft.Entry{committed}), twoVoters},
+			{newLogTerms(0, 0, nil), twoVoters},
+		}
+		v := checkDisks(disks, []fact{applied{entryOf(committed), 1}})
+		expect.Equal(t, fmt.Sprint("s1 could win without the entry in ", &test.config), v != nil, test.unsafe)
+	}
+}
+
 func TestReductionsReachTheSameServersAsAPlainSearch(t *testing.T) {
 	m := ours(Model{Without: basic, Candidates: []raft.ID{1}})
 	if slow.On() {
