@@ -72,6 +72,8 @@ func (il *illustrator) panel(original *Moment, stop int) Panel {
 	m.Options.Omit.Remarks = m.Options.Omit.Remarks || original.Options.Omit.Remarks
 	if il.builtIn != "" {
 		m.View = il.simplify(*m.View, stop, focus.Heartbeats)
+		// Unless the text explains it, an index's tick seems to belong to the top cell, which may not be committed.
+		m.Options.Omit.Ticks = m.Options.Omit.Ticks || !slices.ContainsFunc(il.stops, explainsTicks)
 	}
 
 	drawing := drawForPaper(&m, focus)
@@ -114,6 +116,8 @@ func (il *illustrator) simplify(v cluster.View, stop int, keepHeartbeats bool) *
 	}
 	return &v
 }
+
+func explainsTicks(stop lecture.Stop) bool { return strings.Contains(stop.Text, " tick") }
 
 var clientName = regexp.MustCompile(`\bC\d`)
 

@@ -119,6 +119,10 @@ func TestATeachersLessonLosesNoStopAndNoFigure(t *testing.T) {
 				altText := fmt.Sprintf("C1 got OK for put x v%d.", i)
 				expect.Equal(t, "the sheet has the text "+stop.Text, strings.Contains(p.whole, stop.Text), true)
 				expect.Equal(t, "the sheet has the figure of "+stop.Text, strings.Contains(p.whole, altText), true)
+				if _, below, found := strings.Cut(p.whole, stop.Text+` <i class="pointer">(picture below)`); found {
+					next, _, _ := strings.Cut(below, "</svg>")
+					expect.Equal(t, "the next figure belongs to "+stop.Text, strings.Contains(next, altText), true)
+				}
 			}
 		})
 	}
@@ -151,10 +155,30 @@ func TestNoTextOfALessonOrPuzzlePrintsBelowSevenPoints(t *testing.T) {
 }
 
 func TestOnlyBuiltInLessonsOmitWhatTheyDoNotDiscuss(t *testing.T) {
-	for name, detail := range map[string]string{"lesson-2": ">Logs<", "lesson-6": ">C1<"} {
+	for name, detail := range map[string]string{"lesson-2": ">Logs<", "lesson-3": "a leader has committed it", "lesson-6": ">C1<"} {
 		file := mustFind(t, name)
 		expect.Equal(t, name+" draws "+detail, strings.Contains(printFile(t, file).whole, detail), false)
 		file.Text += "# edited\n"
 		expect.Equal(t, "an edited "+name+" draws "+detail, strings.Contains(printFile(t, file).whole, detail), true)
+	}
+}
+
+func TestALessonsTaskCanBeSolvedAndMarkedOnPaper(t *testing.T) {
+	for _, lesson := range scenarios.Library()[1:15] {
+		t.Run(lesson.Name, func(t *testing.T) {
+			p := printFile(t, lesson)
+			page := p.pages[len(p.pages)-1]
+			moves := len(p.stops[len(p.stops)-1].Turns.Solution)
+
+			if lines := strings.Count(page, `class="line"`); lines <= moves {
+				t.Errorf("the task has %d lines, want more than its solution's %d moves", lines, moves)
+			}
+			for setting, fact := range map[string]string{"without leader-noop": "doesn't add a no-op", "election 1h": "An election starts only"} {
+				expect.Equal(t, "the task's page says "+fact, strings.Contains(page, fact), strings.Contains(lesson.Text, setting))
+			}
+			expect.Equal(t, "the key has a criterion", strings.Contains(p.back, "Accept any answer"), true)
+			expect.Equal(t, "the criterion is the generic one", strings.Contains(p.back, "reach the task's goal"), false)
+			expect.Equal(t, "the task's page has the criterion", strings.Contains(page, "Accept any answer"), false)
+		})
 	}
 }

@@ -58,7 +58,7 @@ func TestPicturesShowTheViewOfTheHeader(t *testing.T) {
 
 func TestEachStopShowsItsOwnFuture(t *testing.T) {
 	front, _ := pages(t, "\"needs raftarium format 2\"\nworkload none\nfuture 1\nat 20ms note One\nfuture 2 from 1 at 10ms\nat 10ms crash s2\nat 20ms note Two\n")
-	one, two, found := strings.Cut(front, ">Two<")
+	one, two, found := strings.Cut(front, ">Two <")
 	if !found {
 		t.Fatal("the front lacks future 2's note \"Two\", want the stops of both futures")
 	}
