@@ -129,11 +129,11 @@ func (a *Answer) proofLines() (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	switch {
 	case len(a.Proof) == 1:
-		add("No order of the writes explains this result:")
+		add("No order that respects real time explains this result:")
 	case a.Minimal:
-		add("No order of the writes explains all of these results. Each of them is needed for the contradiction:")
+		add("No order that respects real time explains all of these results. Each of them is needed for the contradiction:")
 	case a.Proof != nil:
-		add("No order of the writes explains all of these results. A smaller set may be enough, but the search reached its limit:")
+		add("No order that respects real time explains all of these results. A smaller set may be enough, but the search reached its limit:")
 	}
 
 	shown := a.Proof

@@ -105,7 +105,7 @@ func (r refuter) refute(ops []Op, limit budget) *Answer {
 	if results, ok := r.validLastResults(ops, limit/4); ok {
 		a.Reason += correctionSentence(r.history, a.Proof, results)
 	}
-	a.Reason = strings.TrimSpace(cmp.Or(a.Reason, "No order of the writes explains all of these results."))
+	a.Reason = strings.TrimSpace(cmp.Or(a.Reason, "No order that respects real time explains all of these results."))
 	return a
 }
 
@@ -216,12 +216,12 @@ func correctionSentence(h *History, proof []int, results []string) string {
 	for _, i := range proof[:len(proof)-1] {
 		others = append(others, h.describe(i))
 	}
-	given := "In any order"
+	given := "In any order that respects real time"
 	switch {
 	case len(others) > 2:
-		given = fmt.Sprintf("To agree with the other %d results in this contradiction", len(others))
+		given += fmt.Sprintf(" and agrees with the other %d results in this contradiction", len(others))
 	case len(others) > 0:
-		given = "To agree with " + joinWords(others, "and", 2)
+		given += " and agrees with " + joinWords(others, "and", 2)
 	}
 	return fmt.Sprintf(" %s, %s can return only %s, not %s.",
 		given, h.describeAs(last, (*Op).invocation), joinWords(results, "or", 6), h.Ops[last].statedResult())

@@ -67,7 +67,7 @@ func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
 }
 
 func (q *Practice) historyDiagram() scene.WrittenHistory {
-	return scene.WrittenHistory{Answer: q.History, Asking: q.chosen == ""}
+	return scene.WrittenHistory{Answer: q.History, Asking: q.chosen == "", OmitTimes: true}
 }
 
 // card builds the question card, which shows the setup at first and the answer afterwards.

@@ -22,6 +22,8 @@ type WrittenHistory struct {
 	*history.Answer
 	// Asking hides the order and any contradiction while the reader is being asked whether the history is linearizable.
 	Asking bool
+	// OmitTimes leaves the axis without numbers.
+	OmitTimes bool
 }
 
 // VerdictColor returns the colour in which to show the verdict.
@@ -65,7 +67,8 @@ func (p *writtenPlot) drawAxis() {
 		belowLabel := p.Pt(axisHeight - 4)
 		p.List.Rect(draw.Rect{X: at.X - 0.5, Y: p.area.Y + belowLabel, W: 1, H: p.height() - belowLabel}, 0, p.Theme.Line)
 		half := p.Width(label, draw.Sans, canvas.Small)/2 + 2
-		if at.X-half >= lastLabelEnd && at.X+half <= p.area.X+p.area.W {
+		fits := at.X-half >= lastLabelEnd && at.X+half <= p.area.X+p.area.W
+		if fits && !p.OmitTimes {
 			p.Text(at, label, draw.Sans, canvas.Small, draw.Center, p.Theme.Dim)
 			lastLabelEnd = at.X + half
 		}
