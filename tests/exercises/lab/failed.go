@@ -320,7 +320,7 @@ func (f *failedTest) probeReport(res *Result) *details {
 		return nil
 	}
 	return &details{RuleExercise: m.Exercise, RuleStep: m.Step, Report: failure.Report{
-		Text: fmt.Sprintf("In the test %s, %s.", res.Name, m.Mistake),
+		Text: fmt.Sprintf("In the test “%s”, %s.", res.Name, m.Mistake),
 		Facts: []failure.Fact{
 			{Label: "it had", Text: m.Had},
 			{Label: "it got", Text: m.Got},

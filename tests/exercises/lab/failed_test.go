@@ -100,7 +100,7 @@ func TestAMismatchIsReportedAsItsEvents(t *testing.T) {
 	var report, inList strings.Builder
 	PrintReport(&report, &res)
 	const want = `
-In the test last-new-entry, a follower committed an entry that may be wrong.
+In the test “last-new-entry”, a follower committed an entry that may be wrong.
 
   it had    the entries 1 to 11, and the commit index 2
   it got    AppendEntries of a new leader: PrevIndex 1, entry 2, Commit 4

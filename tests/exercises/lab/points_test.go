@@ -49,9 +49,9 @@ func TestAwardCreditsTheStepsWhoseChecksPass(t *testing.T) {
 		"":                "[4 3 1 2] ",
 		"check-a check-c": "[4 3 1 2] ",
 		"b":               "[4 3 0 0] ",
-		"a c":             "[3 2 1 0] The tests give 1 point. The checks of 3 of 3 steps pass, so you get 5 more.",
-		"a b c":           "[2 2 0 0] The tests give 0 points. The checks of 2 of 3 steps pass, so you get 4 more.",
-		"a b c check-a":   "[0 2 0 0] The tests give 0 points. The checks of 1 of 3 steps pass, so you get 2 more.",
+		"a c":             "[3 2 1 0] The tests give 1 point. Passing 3 of 3 steps raises that to 6 (full marks × 2/3 × 3/3, rounded down).",
+		"a b c":           "[2 2 0 0] The tests give 0 points. Passing 2 of 3 steps raises that to 4 (full marks × 2/3 × 2/3, rounded down).",
+		"a b c check-a":   "[0 2 0 0] The tests give 0 points. Passing 1 of 3 steps raises that to 2 (full marks × 2/3 × 1/3, rounded down).",
 	} {
 		failing := outcomes{}
 		for name := range strings.FieldsSeq(names) {

@@ -42,6 +42,7 @@ func TestALargeClassReportOpensWithItsOverview(t *testing.T) {
 	expect.Contains(t, "the overview", overview, "200 graded · median 1 of 3 points · 0 with full marks", "Needs a second look (50)")
 	expect.Equal(t, "rows in the class's table", strings.Count(overview, `<tr><td class="text">`), 200)
 	_, common, _ := strings.Cut(overview, "<h2>Most common")
+	common, _, _ = strings.Cut(common, "All grades</h2>")
 	expect.DeepEqual(t, "the common failures", captures(regexp.MustCompile(`<b>(\w+)</b>`), common), []string{"150", "stays", "50", "timer"})
 	expect.Equal(t, "folded students", len(captures(regexp.MustCompile(`<details class="student" id="(\w+)">`), details)), 200)
 }
@@ -113,4 +114,14 @@ func TestTheClassReportHasTheTerminalsReview(t *testing.T) {
 		expect.Contains(t, "the class report", page, strings.Trim(line, " .:\n"))
 	}
 	expect.DeepEqual(t, "the tags", reviewTags(r), [][]reviewTag{{tagEqualCode}, {tagEqualCode}, {tagCheck}, nil, {tagUncertain}})
+}
+
+func TestAReportHasItsDateButALaterDateNeedsNoCopy(t *testing.T) {
+	all := classWith([]string{"ann"}, []string{election}, 1)
+
+	earlier := classReportOf(t, review{all: all, date: "1 March 2027"})
+	later := classReportOf(t, review{all: all, date: "2 March 2027"})
+
+	expect.Contains(t, "the report", earlier, "Graded on 1 March 2027")
+	expect.Equal(t, "the loss from grading again a day later", lostCoverage(reportCoverage)([]byte(earlier), []byte(later)), noLoss)
 }

@@ -42,7 +42,7 @@ func TestOneSlipKeepsTheCreditOfOtherStepsInAllOutputs(t *testing.T) {
 		t.Fatalf("the feedback page has %d sections, want at least 2:\n%s", len(sections)-1, page)
 	}
 	expect.Contains(t, "the page's opening", sections[0], "Fix <b>vote-waits</b> first")
-	expect.Contains(t, "the page's first section", sections[1], "In the test vote-waits, a server granted its vote before", "it did")
+	expect.Contains(t, "the page's first section", sections[1], "In the test “vote-waits”, a server granted its vote before", "it did")
 	firstTest, _, _ := strings.Cut(sections[2], "<details>")
 	expect.Contains(t, "the first failed test", firstTest, `class="report"`)
 	expect.Equal(t, `occurrences of "is violated" in `+firstTest, strings.Count(firstTest, "is violated"), 1)

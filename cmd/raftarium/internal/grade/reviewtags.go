@@ -10,7 +10,7 @@ const (
 	noTag         reviewTag = "" // for lists about the gradebook's rows
 	tagUncertain  reviewTag = "uncertain student"
 	tagNoGrade    reviewTag = "no grade"
-	tagCheck      reviewTag = "check points"
+	tagCheck      reviewTag = "confirm the grade"
 	tagFreePoints reviewTag = "free points"
 	tagEqualCode  reviewTag = "equal code"
 	tagDraft      reviewTag = "draft"
