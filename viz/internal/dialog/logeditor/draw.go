@@ -142,9 +142,9 @@ const (
 	minRowHeight, maxRowHeight = 28, 56
 
 	namesWidth = 36 // server name column
-	termsWidth = 40 // current term column
+	termsWidth = 58 // current term column
 
-	minCellWidth, maxCellWidth = 20, 64
+	minCellWidth, maxCellWidth = 20, 58
 	termsGap                   = 6 // after the term column; not scaled
 )
 
@@ -203,7 +203,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect, heigh
 // drawIndexes draws the row above the logs, and underlines the committed indexes. longest is the length of
 // the longest log.
 func (e *Editor) drawIndexes(c widget.Surface, g grid, head draw.Rect, longest int) {
-	c.List.Text(g.cell(head, termColumn).Center(), "term", draw.Sans, c.Size(ui.SizeSmall), draw.Center, c.Theme.Dim)
+	c.List.Text(g.cell(head, termColumn).Center(), "index", draw.Sans, c.Size(ui.SizeSmall), draw.Center, c.Theme.Dim)
 	// A deletion can leave the commit index past the end of every log. Keep it visible so that the user can clear it.
 	for column := g.first; column < min(g.end, max(longest+1, int(e.Committed))); column++ {
 		cell := g.cell(head, column)
@@ -255,8 +255,13 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 	if _, set := e.Terms[id]; set {
 		font, ink = draw.SansBold, th.Text
 	}
-	c.List.Text(g.cell(r, termColumn).Center(), current, font, c.Size(g.textSize), draw.Center, ink)
-	addCell(termColumn, g.cell(r, termColumn), "Current term", current)
+	termCell := g.cell(r, termColumn)
+	label := "term " + current
+	if len(current) > 2 { // there's only room for the number
+		label = current
+	}
+	c.List.Text(termCell.Center(), label, font, c.Size(ui.SizeSmall), draw.Center, ink)
+	addCell(termColumn, termCell, "Current term", current)
 
 	// As in a run's logs, committed entries are solid and the rest are dashed.
 	for column := g.first; column < min(g.end, len(log)); column++ {
