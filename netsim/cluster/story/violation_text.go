@@ -44,7 +44,11 @@ func (vt *violationTracer) lines(s *cluster.Session) (lines []Line) {
 
 	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.Event, b.Event) })
 	title := violationTitle(s, v.Property)
-	return append(lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1, Text: title, Detail: v.Text})
+	detail := v.Text
+	if s.Config().Bug != "" { // the checker's sentence would give the rule away
+		detail = fmt.Sprintf("It happens in event %d", v.Event)
+	}
+	return append(lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1, Text: title, Detail: detail})
 }
 
 // causes returns the violation's causes, followed by the contradicted event's. cut means that the violation's earliest

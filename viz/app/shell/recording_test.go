@@ -159,7 +159,7 @@ func TestARealRunHasAVerdictOnlyIfItsRecordingSupportsOne(t *testing.T) {
 		events         []tape.Event
 		topBar, dialog string
 	}{
-		{"complete", []tape.Event{judged}, "safe · linearizable", "Safe, exactly once and linearizable"},
+		{"complete", []tape.Event{judged}, "safe · linearizable", "held for the whole run: linearizability."},
 		{"with a gap", nil, "not judged", "raftarium replay"},
 		{"search at its limit", []tape.Event{note(tape.Judged, "log matching")}, "no violation so far", "raftarium replay"},
 		{"cut short", []tape.Event{judged, cut}, "no violation so far", "raftarium replay"},

@@ -122,8 +122,8 @@ func networkFullText(n *Note) string {
 }
 
 func violationText(n *Note) string {
-	if n.property == "" {
-		return "Violation: " + n.Line
+	if n.property == "" { // the checker's sentence would give a seeded bug's rule away
+		return "A violation happens here"
 	}
 	return fmt.Sprintf("Violation of %s: %s", n.property.InSentence(), n.Line)
 }

@@ -63,7 +63,7 @@ func newEventList(code *cluster.Code, name string) *eventList {
 			e.text += " (caused by " + names.Event(record.Cause) + ")"
 		}
 		if e.id == solved.Violation.Event {
-			e.text += ". Violation: " + solved.Violation.Text
+			e.text += ". The violation happens here."
 		}
 		l.all = append(l.all, e)
 		if solved.InChain(e.id) {

@@ -9,6 +9,7 @@
 package playback
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -128,7 +129,7 @@ func (r *Run) ExpectViolation() {
 }
 
 // hideProperties masks the names of violated properties in View if the run has a seeded bug, because identifying them
-// is part of the exercise.
+// is part of the exercise. It also masks the checkers' sentences, which would give the missing rule away.
 func (r *Run) hideProperties() {
 	r.NamedViolations = r.View.Verdict.Violations
 	if r.View.Bug == "" {
@@ -137,6 +138,7 @@ func (r *Run) hideProperties() {
 	hidden := slices.Clone(r.NamedViolations)
 	for i := range hidden {
 		hidden[i].Property = rule.HiddenProperty
+		hidden[i].Text = fmt.Sprintf("A violation happens in event %d", hidden[i].Event)
 	}
 	r.View.Verdict.Violations = hidden
 }
