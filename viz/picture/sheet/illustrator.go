@@ -59,14 +59,21 @@ func (il *illustrator) recapPanel(m *Moment, stop int) Panel {
 // panel draws the stop with the given index, with alt text for screen readers. Call it for the stops in order.
 func (il *illustrator) panel(original *Moment, stop int) Panel {
 	il.states[stop] = strings.Join(original.describeState(), "\n")
+	hasLeaseBars := original.Options.Leases && len(original.View.Leases) > 0
+	if hasLeaseBars { // they change as time passes
+		il.states[stop] += original.At.Duration().String()
+	}
 	still := guide.Still{Lesson: il.builtIn, Servers: il.servers, Stop: stop, Text: original.Text, View: original.View}
 	focus := still.Focus()
 
 	m := *original
+	m.Options.Leases = hasLeaseBars
 	m.Options.Omit = still.Omitted()
 	m.Options.Omit.Remarks = m.Options.Omit.Remarks || original.Options.Omit.Remarks
 	if il.builtIn != "" {
 		m.View = il.simplify(*m.View, stop, focus.Heartbeats)
+		// Unless the text explains it, an index's tick seems to belong to the top cell, which may not be committed.
+		m.Options.Omit.Ticks = m.Options.Omit.Ticks || !slices.ContainsFunc(il.stops, explainsTicks)
 	}
 
 	drawing := drawForPaper(&m, focus)
@@ -109,6 +116,8 @@ func (il *illustrator) simplify(v cluster.View, stop int, keepHeartbeats bool) *
 	}
 	return &v
 }
+
+func explainsTicks(stop lecture.Stop) bool { return strings.Contains(stop.Text, " tick") }
 
 var clientName = regexp.MustCompile(`\bC\d`)
 
