@@ -37,7 +37,7 @@ var lessonTasks = map[string]paperTask{
 	"lesson-7": {accept: "a majority restarts and elects a server with the payment, S5 gets that leader's entries, and S5 then times out."},
 	"lesson-8": {
 		given: "C1 can reach every server, and retries until it gets a reply. S1 remembers that it's working on this request, " +
-			"and doesn't add a retry to its log. A crash erases that memory.",
+			"and doesn't add a retry to its log. It forgets that if it crashes or steps down.",
 		accept: "S1 crashes or steps down before entry 3 commits, and a server with that entry wins a later term. " +
 			"The retry then becomes entry 4. Healing first fails, because entry 3 commits and C1 stops retrying.",
 	},
