@@ -7,6 +7,7 @@ package damage
 import (
 	"bytes"
 	"cmp"
+	"slices"
 
 	"raftarium/internal/evidence"
 	"raftarium/kv"
@@ -50,7 +51,8 @@ func (r Report) Violator() raft.ID {
 		return raft.None
 	}
 	worst := r.Worst()
-	if _, isRepeat := worst.Evidence().(evidence.Repeat); isRepeat { // its server was merely the first to apply it
+	switch worst.Evidence().(type) {
+	case evidence.Repeat, evidence.Divergence: // its server merely applied what its log held
 		return raft.None
 	}
 	return worst.Server
@@ -186,6 +188,23 @@ func (r Report) Contradicts(s *cluster.ServerView, key string) *cluster.ServerVi
 		}
 	}
 	return nil
+}
+
+// SessionsDiffer reports whether a server with the same applied index as s has sessions for other clients. That precedes
+// any violation, but never happens in a correct run.
+func (r Report) SessionsDiffer(s *cluster.ServerView) bool {
+	if r.IsHidden() || !hasValues(s) {
+		return false
+	}
+	sameClient := func(a, b kv.Session) bool { return a.Client == b.Client }
+	for i := range r.view.Servers {
+		other := &r.view.Servers[i]
+		sameIndex := hasValues(other) && other.KV.Applied == s.KV.Applied
+		if sameIndex && !slices.EqualFunc(s.KV.Sessions, other.KV.Sessions, sameClient) {
+			return true
+		}
+	}
+	return false
 }
 
 func hasValues(s *cluster.ServerView) bool { return s.Up && s.Failed == "" }

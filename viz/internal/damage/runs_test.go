@@ -57,7 +57,7 @@ func TestMarksAgreeWithTheCheckersInGeneratedRuns(t *testing.T) {
 	}
 
 	t.Log(marks)
-	for _, kind := range []string{"cell", "value", "stale", "lost write", "sentence", "conflict before a committed entry"} {
+	for _, kind := range []string{"cell", "value", "stale", "lost write", "sessions", "sentence", "conflict before a committed entry"} {
 		if marks[kind] == 0 {
 			t.Errorf("the runs have the marks %v, want some of the kind %q", marks, kind)
 		}
@@ -99,6 +99,9 @@ func watch(t *testing.T, seed uint64, marks map[string]int, without ...string) *
 			w.checkCell(&w.view.Servers[i])
 			w.checkValues(&w.view.Servers[i])
 			w.checkConflict(&w.view.Servers[i])
+			if w.report.SessionsDiffer(&w.view.Servers[i]) {
+				marks["sessions"]++
+			}
 		}
 		for i := range w.view.Clients {
 			w.checkClient(&w.view.Clients[i])

@@ -41,6 +41,8 @@ type In struct {
 	TagsLeases bool
 	// TagsClocks tags servers whose clocks drift, because leases depend on clocks.
 	TagsClocks bool
+	// NumbersRequests labels client requests with their sequence numbers.
+	NumbersRequests bool
 
 	Labels  bool // show each message's contents beside it
 	Live    bool // the user can act on the run, so show Restart buttons and the drag hint
@@ -107,3 +109,10 @@ func (in *In) isMentionedHeartbeat(m *cluster.MessageView) bool {
 // showsRoundTrips reports whether heartbeat replies are drawn like other replies. They are while a lesson is about
 // heartbeats, unless it's for beginners, who only need the heartbeats themselves.
 func (in *In) showsRoundTrips() bool { return in.Focus.Heartbeats && !in.isSimplified() }
+
+// detailsMessages reports whether labels may include a message's term, index or round, which notes often rely on.
+// Figures and turn-based tasks describe their messages in their own way.
+func (in *In) detailsMessages() bool {
+	hasNotes := in.Lesson || in.Focus.Evidence
+	return hasNotes && in.Labels && !in.isSimplified() && !in.isFigure() && !in.InTurns
+}

@@ -78,6 +78,24 @@ func isRoutine(v *cluster.View, m *cluster.MessageView) bool {
 	return false
 }
 
+// isStale reports whether m is from an earlier term than its receiver's.
+func isStale(v *cluster.View, m *cluster.MessageView) bool {
+	payload, ok := m.Payload.(raft.Message)
+	to := v.Server(m.To.Server)
+	return ok && to != nil && payload.MessageTerm() < to.Raft.Term
+}
+
+// roundOf returns the round of a heartbeat or an AppendEntries reply, or else 0.
+func roundOf(m *cluster.MessageView) uint64 {
+	if reply, ok := m.Payload.(*raft.AppendEntriesReply); ok {
+		return reply.Round
+	}
+	if isHeartbeat(m) {
+		return m.Payload.(*raft.AppendEntries).Round
+	}
+	return 0
+}
+
 // messageColor returns the colour of a message's term.
 func messageColor(cv *canvas.Canvas, m *cluster.MessageView) draw.Color {
 	if p, ok := m.Payload.(raft.Message); ok {
