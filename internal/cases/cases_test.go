@@ -19,30 +19,31 @@ import (
 
 var code = builtin.Code()
 
+// notARule stands for a choice that Raft doesn't require, so that correct code already runs without it.
+const notARule = "a rule that Raft doesn't have"
+
 // ruleOfChoice maps the wording of each rule that a case offers to the rule's name.
 var ruleOfChoice = map[string]string{
 	"Wait for the commit index before replying": "answer-after-commit",
 	"Check the previous entry":                  "append-consistency-check",
 	"Check which entry was applied":             "check-applied-entry",
-	"Commit only entries known to match":        "commit-up-to-last-new-entry",
+	"Commit only as far as the request checked": "commit-up-to-last-new-entry",
 	"Compare last terms before lengths":         "compare-last-terms",
 	"Confirm leadership before a read":          "confirm-before-read",
 	"Count copies only of this term's entries":  "current-term-commit",
 	"Check for a retry when applying":           "dedup-at-apply",
 	"If last terms tie, refuse a shorter log":   "election-restriction",
 	"Count the leader's copy only once saved":   "leader-counts-own-disk",
-	"Start each term with a no-op":              "leader-noop",
 	"Commit only with a majority":               "majority-to-commit",
 	"Count only what was acknowledged":          "match-only-what-was-sent",
 	"Give a retry the same number":              "one-sequence-number",
 	"Vote only once in a term":                  "one-vote-per-term",
+	"Keep the commit index on disk":             notARule,
 	"Keep the log on disk":                      "persistent-log",
 	"Keep the term on disk":                     "persistent-term",
-	"Keep the vote on disk":                     "persistent-vote",
 	"Commit in this term before a read":         "read-from-own-term",
 	"Refuse an old term's request":              "refuse-stale-appends",
 	"Finish saving before replying":             "save-before-send",
-	"Keep sessions in snapshots":                "sessions-in-snapshot",
 	"Step down for a later term":                "step-down-on-higher-term",
 	"Always delete on a conflict":               "truncate-on-conflict",
 	"Delete only on a conflict":                 "truncate-only-on-conflict",
@@ -227,7 +228,11 @@ func TestOnlyTheRightRuleExplainsTheSteps(t *testing.T) {
 			if !ok {
 				t.Fatalf("the choice %q names no rule: add it to ruleOfChoice", choice.Text)
 			}
-			explains := c.firstDifference(t, c.repaired(rule)) == stepQuestion
+			run := c.repaired()
+			if rule != notARule {
+				run = c.repaired(rule)
+			}
+			explains := c.firstDifference(t, run) == stepQuestion
 			expect.Equal(t, "a run without "+rule+" has the same five steps", explains, choice.Right)
 		}
 	})

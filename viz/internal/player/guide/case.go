@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
@@ -38,7 +37,7 @@ func (k *Case) Unsolved() bool { return k.questions.HasOpen() && k.pos.InCase() 
 
 // stepQuestion returns the stop that asks for the forbidden step, or NoStop.
 func (k *Case) stepQuestion() int {
-	return slices.IndexFunc(k.stops.all, func(s lecture.Stop) bool { return s.Ask != nil })
+	return k.stops.firstQuestion()
 }
 
 // Steps returns the stops of the case's steps. A file with too few notes before its first question has none.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -34,7 +35,7 @@ func (p *Picture) Focus() scene.Focus {
 	if p.pos.InCase() { // the steps are easier to compare if the servers stay in place
 		f.Places = ringPlaces(&p.player.View, p.player.Base.Config.Servers)
 		f.Evidence = !p.player.View.Hidden.Has(script.PartTools)
-		f.Since = p.player.View.Events // show only the latest overwrite
+		f.Since = p.caseStepStart()
 	}
 	style, isBuiltIn := p.pos.lessonStyle()
 	if !isBuiltIn {
@@ -66,6 +67,24 @@ func (p *Picture) Focus() scene.Focus {
 		f.Places = ringPlaces(&p.player.View, p.player.Base.Config.Servers)
 	}
 	return f
+}
+
+// caseStepStart returns the event after which a case shows removed entries, so that each step shows only its own. The
+// report and the question about the steps show none, since that would narrow the suspects.
+func (p *Picture) caseStepStart() netsim.EventID {
+	now := p.player.View.Events
+	shown := p.pos.preceding() + 1
+	if shown == p.stops.firstQuestion() {
+		return now
+	}
+
+	// Later stops return to the forbidden step, so the previous stop in the list may lie ahead.
+	for stop := shown - 1; stop > 0; stop-- {
+		if earlier := &p.stops.all[stop]; earlier.At < p.player.View.Now && p.pos.leadsTo(stop) {
+			return earlier.Event
+		}
+	}
+	return now
 }
 
 // Palette returns theme, or its one-colour variant while the user follows a lesson that never explains terms. An

@@ -158,3 +158,8 @@ func (l *StopList) WithoutAttempts(sc script.Scenario) *script.Scenario {
 	}
 	return &sc
 }
+
+// firstQuestion returns the first stop that asks a question, or NoStop.
+func (l *StopList) firstQuestion() int {
+	return slices.IndexFunc(l.all, func(stop lecture.Stop) bool { return stop.Ask != nil })
+}
