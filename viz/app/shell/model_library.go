@@ -121,7 +121,9 @@ func (m *model) startAtStep(step int) {
 		m.player.JumpToTime(rec.FirstLeader, playback.Arrival{})
 		return
 	}
-	followsStops := step != 0 || m.guide.PausesAtStops()
+	// Going to the first stop would leave the future in which the user saved the run.
+	savedInLaterFuture := !m.origin.inLibrary && m.player.Base.Current > 0
+	followsStops := step != 0 || (m.guide.PausesAtStops() && !savedInLaterFuture)
 	if followsStops {
 		m.guide.FindStops(playback.MaxEvents)
 	}

@@ -36,7 +36,7 @@ func describeDivergence(view *cluster.View, v *check.Violation, d evidence.Diver
 		return fmt.Sprintf("%s, but had applied %s before.", start, earlier)
 	default:
 		if s := view.Server(other); s != nil && view.Playback == nil && hasLost(s, v.Index, d.EarlierTerm) {
-			earlier += " and then lost it"
+			earlier += " earlier"
 		}
 		return fmt.Sprintf("%s, but %s applied %s.", start, words.Name(other), earlier)
 	}
