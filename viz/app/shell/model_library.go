@@ -121,9 +121,7 @@ func (m *model) startAtStep(step int) {
 		m.player.JumpToTime(rec.FirstLeader, playback.Arrival{})
 		return
 	}
-	// Going to the first stop would leave the future in which the user saved the run.
-	savedInLaterFuture := !m.origin.inLibrary && m.player.Base.Current > 0
-	followsStops := step != 0 || (m.guide.PausesAtStops() && !savedInLaterFuture)
+	followsStops := step != 0 || m.guide.PausesAtStops()
 	if followsStops {
 		m.guide.FindStops(playback.MaxEvents)
 	}

@@ -300,7 +300,13 @@ func (m *model) openUserFile(f File) {
 		openWrittenHistory{text: f.Text}.apply(m)
 		return
 	}
-	if m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
+	if !m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
+		return
+	}
+
+	// Going to a lesson's first stop would leave the future in which the user saved it.
+	isSavedAttempt := m.guide.PausesAtStops() && m.player.Base.Current > 0 && m.failed == nil
+	if !isSavedAttempt {
 		m.startAtStep(0)
 	}
 }
