@@ -87,7 +87,7 @@ func (w *walker) walk(t types.Type) {
 		w.named(t)
 	case *types.Struct:
 		for field := range t.Fields() {
-			if field.Exported() || field.Embedded() {
+			if field.Exported() || (field.Embedded() && !isOpaque(field.Type())) {
 				w.walk(field.Type())
 			}
 		}
@@ -108,6 +108,26 @@ func (w *walker) walk(t types.Type) {
 	case interface{ Elem() types.Type }: // a pointer, slice, array or channel
 		w.walk(t.Elem())
 	}
+}
+
+// isOpaque reports whether t is a struct that gives a user nothing to select. Embedding it under an unexported name
+// exposes nothing.
+func isOpaque(t types.Type) bool {
+	fields, isStruct := t.Underlying().(*types.Struct)
+	if !isStruct {
+		return false
+	}
+	for field := range fields.Fields() {
+		if field.Exported() || field.Embedded() {
+			return false
+		}
+	}
+	for method := range types.NewMethodSet(types.NewPointer(t)).Methods() {
+		if method.Obj().Exported() {
+			return false
+		}
+	}
+	return true
 }
 
 func (w *walker) named(t *types.Named) {
