@@ -15,7 +15,7 @@ type Focus struct {
 	// Cells, if not empty, lists the log cells to outline instead of the entry that the caption is about.
 	Cells []Cells
 	// Since is the event at which the lesson last paused, or 0. Entries overwritten before then are hidden, unless
-	// they're the most recent or the caption is about them. With Evidence, those are hidden too.
+	// they're the most recent or the caption is about them. With Evidence, the most recent are hidden too.
 	Since netsim.EventID
 	// Heartbeats makes heartbeats as visible as other messages.
 	Heartbeats bool

@@ -151,18 +151,18 @@ func rankOf(g *overwriteGroup, in *In) groupRank {
 
 // stillShown reports whether to keep showing the entries that s lost. Entries that the caption, the lesson or an open
 // card refers to always stay, as do the most recent, unless a task has started since. Others disappear at a lesson's
-// next stop, or once the log has grown well past them. A user who has to judge the run sees only those lost since the
-// last stop, because singling out an older loss would be a hint.
+// next stop, or once the log has grown well past them. For a user who has to judge the run, even the most recent
+// disappear at the next stop, because singling out an older loss would be a hint.
 func (o *overwrites) stillShown(g *overwriteGroup, s *cluster.ServerView, in *In) bool {
 	const maxGrowth = 8 // in entries
 
 	// If the event is unknown, the server's latest overwrite is the best estimate.
 	precedesStop := in.Focus.Since > 0 && cmp.Or(g.event, s.LastOverwrite.Event) <= in.Focus.Since
 	switch {
-	case in.Focus.Evidence:
-		return !precedesStop
 	case g.rank != rankOther:
 		return true
+	case in.Focus.Evidence:
+		return !precedesStop
 	case o.latest.hasEntries(g.entries):
 		return !precedesStop || !in.InTurns
 	}

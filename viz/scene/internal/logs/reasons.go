@@ -177,14 +177,9 @@ func (rc *reasonChooser) requestContext(leader *cluster.ServerView) reason {
 
 	index := uint64(refuser.Refusal.PrevIndex)
 	term := uint64(refuser.Refusal.PrevTerm)
-	sent := reason{
+	return reason{
 		title: t.Begin().Str("Sent to ").Server(refuser.ID).End(),
 		full:  t.Begin().Str("prevLogIndex\u00a0").Num(index).Str(", prevLogTerm\u00a0").Num(term).End(),
 		brief: t.Begin().Str("index ").Num(index).Str(", term ").Num(term).End(),
 	}
-	if rc.in.Focus.Evidence { // a case doesn't introduce the paper's field names
-		sent.title = "Previous entry"
-		sent.full = sent.brief
-	}
-	return sent
 }

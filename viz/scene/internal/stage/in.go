@@ -78,7 +78,7 @@ func (in *In) pinsServers() bool { return len(in.fixedSlots()) > 0 || in.InTurns
 // disclosure returns how much the stage says about majorities.
 func (in *In) disclosure() disclosure {
 	switch {
-	case in.Asking:
+	case in.Asking || in.Focus.Evidence:
 		return hiddenForQuestion
 	case in.Hidden.Roles():
 		return hiddenForBeginner

@@ -2,6 +2,7 @@ package stage_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -28,6 +29,10 @@ func TestAMessageNamesItsTermIfItIsStaleOrInACase(t *testing.T) {
 			fr := f.Frame(scene.Options{Labels: true, Lesson: true})
 			scene.SetFocus(fr, scene.Focus{Evidence: c.inCase})
 			fr.Stage(scenetest.StageArea)
+			label := label
+			if c.inCase {
+				label = strings.Replace(label, "up to", "accepted up to", 1)
+			}
 			expect.Equal(t, fmt.Sprintf("the label %q with %+v", label, c), scenetest.Wrote(fr, label), c.want)
 		}
 	}

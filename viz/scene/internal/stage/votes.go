@@ -71,6 +71,9 @@ func progressOfVotes(s *cluster.ServerView) [2]voteProgress {
 // rival candidate remains in that term. A lesson may remove it sooner.
 func showsVote(v *cluster.View, in *In, s *cluster.ServerView) bool {
 	candidate := v.Server(s.Raft.Vote)
+	if in.Focus.Evidence { // in a case, a tag that disappears would look like a forgotten vote
+		return candidate != nil && candidate != s
+	}
 	// No tag if s hasn't voted, voted for itself, or voted for a server that has crashed or is in another term.
 	if candidate == nil || candidate == s || !candidate.Up || candidate.Raft.Term != s.Raft.Term {
 		return false

@@ -17,7 +17,7 @@ func ClientState(t *Builder, c *cluster.ClientView) string {
 	if c.Last.Expired {
 		t.Str(", its session had ended, so its last operation may or may not have happened")
 	}
-	if c.Swallowed { // the session table recognized a retry
+	if c.Swallowed && !c.Busy { // otherwise this would seem to describe the outstanding operation
 		t.Str(", a duplicate of the last operation was ignored")
 	}
 
