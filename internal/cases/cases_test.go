@@ -24,30 +24,40 @@ const notARule = "a rule that Raft doesn't have"
 
 // ruleOfChoice maps the wording of each rule that a case offers to the rule's name.
 var ruleOfChoice = map[string]string{
-	"Wait for the commit index before replying": "answer-after-commit",
+	"Answer from the newest write in the log":   notARule,
+	"Check that the entry's value is unchanged": notARule,
+	"Commit only entries from this term":        notARule,
+	"Commit only entries that you added":        notARule,
+	"Compare commit indexes before voting":      notARule,
+	"Delete only above the commit index":        notARule,
+	"First ask a majority for its commit index": notARule,
+	"Skip an entry that repeats a value":        notARule,
+	"Wait until no log has a conflict":          notARule,
+	"Check that the index is committed":         "answer-after-commit",
 	"Check the previous entry":                  "append-consistency-check",
-	"Check which entry was applied":             "check-applied-entry",
-	"Commit only as far as the request checked": "commit-up-to-last-new-entry",
+	"Check that the entry's term is unchanged":  "check-applied-entry",
+	"Commit only entries known to match":        "commit-up-to-last-new-entry",
 	"Compare last terms before lengths":         "compare-last-terms",
-	"Confirm leadership before a read":          "confirm-before-read",
+	"Check that you still lead":                 "confirm-before-read",
 	"Count copies only of this term's entries":  "current-term-commit",
-	"Check for a retry when applying":           "dedup-at-apply",
-	"If last terms tie, refuse a shorter log":   "election-restriction",
-	"Count the leader's copy only once saved":   "leader-counts-own-disk",
-	"Commit only with a majority":               "majority-to-commit",
-	"Count only what was acknowledged":          "match-only-what-was-sent",
+	"Check a request's number after its commit": "dedup-at-apply",
+	"Refuse a shorter log of the same term":     "election-restriction",
+	"Leaders save before they count their copy": "leader-counts-own-disk",
+	"Wait for a majority of copies":             "majority-to-commit",
+	"Wait for a majority of votes":              "majority-to-win",
 	"Give a retry the same number":              "one-sequence-number",
-	"Vote only once in a term":                  "one-vote-per-term",
-	"Keep the commit index on disk":             notARule,
-	"Keep the log on disk":                      "persistent-log",
-	"Keep the term on disk":                     "persistent-term",
-	"Commit in this term before a read":         "read-from-own-term",
-	"Refuse an old term's request":              "refuse-stale-appends",
-	"Finish saving before replying":             "save-before-send",
+	"Check votedFor before voting":              "one-vote-per-term",
+	"Keep the log across a restart":             "persistent-log",
+	"Keep the term across a restart":            "persistent-term",
+	"Keep the vote across a restart":            "persistent-vote",
+	"First commit an entry of your term":        "read-from-own-term",
+	"Refuse a request from an old term":         "refuse-stale-appends",
+	"Followers save before they acknowledge":    "save-before-send",
+	"Check a request's number when it arrives":  "session-table",
 	"Step down for a later term":                "step-down-on-higher-term",
 	"Always delete on a conflict":               "truncate-on-conflict",
 	"Delete only on a conflict":                 "truncate-only-on-conflict",
-	"Count only this term's votes":              "votes-count-for-their-term",
+	"Ignore a reply from an old term":           "votes-count-for-their-term",
 }
 
 // The stops of a built-in case.
@@ -56,7 +66,7 @@ const (
 	firstStep    = 2
 	stepQuestion = 7
 	ruleQuestion = 8
-	stopCount    = 12
+	stopCount    = 14
 )
 
 // solvedCase is a case together with its right answers.
@@ -153,7 +163,10 @@ func evidence(s *cluster.Session) string {
 	var b strings.Builder
 	for _, server := range v.Servers {
 		r := &server.Raft
-		fmt.Fprintln(&b, server.Up, r.Role, r.Term, r.Vote, r.Commit)
+		fmt.Fprintln(&b, server.Up, r.Role, r.Term, r.Commit)
+		if server.Up { // a crashed server has no "voted for" tag
+			fmt.Fprintln(&b, r.Vote)
+		}
 		for i := r.FirstIndex(); i <= r.Last(); i++ {
 			fmt.Fprintln(&b, i, r.Entry(i).Term)
 		}
@@ -195,7 +208,11 @@ func TestNotesMatchTheirRuns(t *testing.T) {
 			expect.Equal(t, "the failed expectation at "+stop.Text, stop.Failed, "")
 		}
 		expect.Equal(t, "the stop at which the steps leave the reported run", c.firstDifference(t, c.future(reportStop)), stepQuestion)
-		expect.Equal(t, "the time of the second question", c.stops[ruleQuestion].At, c.stops[c.guilty].At)
+
+		asked := c.stops[ruleQuestion].At
+		if after, until := c.stops[c.guilty-1].At, c.stops[c.guilty].At; asked <= after || asked > until {
+			t.Errorf("the second question is at %v, want it during the forbidden step, from %v to %v", asked, after, until)
+		}
 	})
 }
 

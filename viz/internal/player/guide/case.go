@@ -16,7 +16,7 @@ import (
 // step, and the steps are the notes just before it. Any notes in between set the scene:
 //
 //	stop  0       1      2 to 6  7            8            9 and later
-//	      report  scene  steps   which step?  which rule?  explanation and repaired run
+//	      report  scene  steps   which step?  which rule?  explanations, damage and repaired run
 type Case struct {
 	player    *playback.Player
 	stops     *StopList
@@ -66,6 +66,45 @@ func (k *Case) Choosing() bool {
 		return k.questions.ChoicesShown()
 	}
 	return k.reviewed == k.questions.open && slices.Contains(k.Steps(), k.pos.Current())
+}
+
+// ShownStep returns the choice that stands for the step at the playhead, such as "S2 votes", or "".
+func (k *Case) ShownStep() string {
+	if !k.atStop() {
+		return ""
+	}
+	if index := k.stepAt(k.pos.Current()); index >= 0 {
+		return k.stepChoices()[index].Text
+	}
+	return ""
+}
+
+// stepAt returns the 0-based index of the step that stop shows, or -1. A stop between the first question and the
+// repaired run returns to the first step at or after its time, so it can show a message that is about to arrive.
+func (k *Case) stepAt(stop int) int {
+	if stop <= k.stepQuestion() || k.isRepaired(stop) {
+		return slices.Index(k.Steps(), stop)
+	}
+	return slices.IndexFunc(k.Steps(), func(step int) bool { return k.stops.all[step].At >= k.stops.all[stop].At })
+}
+
+// AtLegalStep reports whether the playhead is at one of the steps that Raft allows.
+func (k *Case) AtLegalStep() bool { return k.atStop() && k.showsLegalStep(k.pos.Current()) }
+
+func (k *Case) showsLegalStep(stop int) bool {
+	index := k.stepAt(stop)
+	return index >= 0 && !k.stepChoices()[index].Right
+}
+
+func (k *Case) atStop() bool { return k.pos.InCase() && k.pos.At(k.pos.Current()) }
+
+// stepChoices returns the choice for each step. The case must have steps.
+func (k *Case) stepChoices() []script.Choice { return k.stops.all[k.stepQuestion()].Ask.Choices }
+
+// Explains reports whether the caption gives a reason, so that the picture may point to its evidence. It does after a
+// wrong choice, and once the case is solved.
+func (k *Case) Explains() bool {
+	return k.atStop() && (k.explainsWrong || !k.Unsolved())
 }
 
 // RuledOut reports whether the user has already tried this choice of the open question.
@@ -153,6 +192,11 @@ func (k *Case) closesCase(stop int) bool {
 	return stop == k.stops.last() && k.stops.question(stop) == nil
 }
 
+// isRepaired reports whether a stop after the questions belongs to the repaired run, which is the case's last future.
+func (k *Case) isRepaired(stop int) bool {
+	return k.stops.Future(stop) == k.stops.Future(k.stops.last())
+}
+
 // heading names the part of the case that stop belongs to.
 func (k *Case) heading(stop int) string {
 	steps := k.Steps()
@@ -167,8 +211,12 @@ func (k *Case) heading(stop int) string {
 		return "We rewind. Look for the first step that Raft forbids."
 	case k.closesCase(stop):
 		return "Case solved"
+	case k.isRepaired(stop):
+		return "The same run, repaired"
+	case k.showsLegalStep(stop):
+		return fmt.Sprintf("Why step %d was legal", k.stepAt(stop)+1)
 	}
-	return "The same run, repaired"
+	return "What the bug leads to"
 }
 
 // reviewCaption shows a step again, along with the question at asked.

@@ -125,8 +125,8 @@ func (p *Picture) styledStop() int {
 
 // Omitted returns the log annotations to hide because they're irrelevant to the current caption.
 func (p *Picture) Omitted() scene.LogParts {
-	if p.pos.InCase() { // a harmless conflict would make the repaired run look broken
-		return scene.LogParts{Remarks: true}
+	if p.pos.InCase() { // a harmless conflict or refusal would make the repaired run look broken
+		return scene.LogParts{Remarks: true, Refusals: true}
 	}
 	style, _ := p.pos.lessonStyle()
 	return style.omitsAt(p.styledStop())

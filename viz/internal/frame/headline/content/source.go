@@ -116,8 +116,8 @@ func (in *Source) annotateFromText(card *headline.Card, caption *guide.Caption) 
 	case guide.Watching:
 		card.Subject = pointing.AfterQuestion(card.Text, in.View, stops)
 	}
-	if in.Guide.Case.Unsolved() { // a frame around an entry would single out one step, or its evidence
-		card.Subject = scene.Subject{Server: card.Subject.Server}
+	if in.Guide.InCase() { // only the server whose step is being judged stands out
+		card.Subject = scene.Subject{Server: pointing.AtNote(in.Guide.Case.ShownStep(), in.View, nil).Server}
 	}
 }
 
