@@ -24,43 +24,39 @@ const notARule = "a rule that Raft doesn't have"
 
 // ruleOfChoice maps the wording of each rule that a case offers to the rule's name.
 var ruleOfChoice = map[string]string{
-	"Answer from the newest write in the log":   notARule,
-	"Check the applied entry's value":           notARule,
-	"Commit only entries from this term":        notARule,
-	"Commit only entries that you added":        notARule,
-	"Compare commit indexes before voting":      notARule,
-	"Delete only above the commit index":        notARule,
-	"First ask a majority for its commit index": notARule,
-	"Leaders save their commit index":           notARule,
-	"Leaders wait until every server saves":     notARule,
-	"Never delete another leader's entry":       notARule,
-	"Skip an entry that repeats a value":        notARule,
-	"Wait until no log has a conflict":          notARule,
-	"Check that the index is committed":         "answer-after-commit",
-	"Check the previous entry":                  "append-consistency-check",
-	"Check the applied entry's term":            "check-applied-entry",
-	"Commit only entries known to match":        "commit-up-to-last-new-entry",
-	"Compare last terms before lengths":         "compare-last-terms",
-	"Check that you still lead":                 "confirm-before-read",
-	"Count copies only of this term's entries":  "current-term-commit",
-	"Check the session table when applying":     "dedup-at-apply",
-	"Refuse a shorter log if last terms tie":    "election-restriction",
-	"Leaders save before they count their copy": "leader-counts-own-disk",
-	"Wait for a majority of copies":             "majority-to-commit",
-	"Wait for a majority of votes":              "majority-to-win",
-	"Give a retry the same number":              "one-sequence-number",
-	"Check votedFor before voting":              "one-vote-per-term",
-	"Keep the log across a restart":             "persistent-log",
-	"Keep the term across a restart":            "persistent-term",
-	"Keep the vote across a restart":            "persistent-vote",
-	"First commit an entry of your term":        "read-from-own-term",
-	"Refuse a request from an old term":         "refuse-stale-appends",
-	"Followers save before they acknowledge":    "save-before-send",
-	"Check the session table on arrival":        "session-table",
-	"Step down for a later term":                "step-down-on-higher-term",
-	"Always delete on a conflict":               "truncate-on-conflict",
-	"Delete only on a conflict":                 "truncate-only-on-conflict",
-	"Ignore a reply from an old term":           "votes-count-for-their-term",
+	"Answer from the newest write in the log":    notARule,
+	"Commit only entries from this term":         notARule,
+	"Compare commit indexes before voting":       notARule,
+	"Delete only above the commit index":         notARule,
+	"First ask a majority for its commit index":  notARule,
+	"Skip an entry that repeats a value":         notARule,
+	"Wait until no log has a conflict":           notARule,
+	"Check that the index is committed":          "answer-after-commit",
+	"Check the previous entry":                   "append-consistency-check",
+	"Check that the entry is still the client's": "check-applied-entry",
+	"Commit only entries known to match":         "commit-up-to-last-new-entry",
+	"Compare last terms before lengths":          "compare-last-terms",
+	"First check that your term is the latest":   "confirm-before-read",
+	"Count copies only of this term's entries":   "current-term-commit",
+	"Check the session table when applying":      "dedup-at-apply",
+	"Refuse a shorter log if last terms tie":     "election-restriction",
+	"Count replies only from this term":          "ignore-stale-replies",
+	"Keep the vote after a heartbeat":            "keep-vote-within-term",
+	"Leaders save before they count their copy":  "leader-counts-own-disk",
+	"Wait for a majority of copies":              "majority-to-commit",
+	"Give a retry the same number":               "one-sequence-number",
+	"Check votedFor before voting":               "one-vote-per-term",
+	"Keep the log across a restart":              "persistent-log",
+	"Keep the term across a restart":             "persistent-term",
+	"Keep the vote across a restart":             "persistent-vote",
+	"First commit an entry of your term":         "read-from-own-term",
+	"Refuse a request from an old term":          "refuse-stale-appends",
+	"Followers save before they acknowledge":     "save-before-send",
+	"Check the session table on arrival":         "session-table",
+	"Step down for a later term":                 "step-down-on-higher-term",
+	"Always delete on a conflict":                "truncate-on-conflict",
+	"Delete only on a conflict":                  "truncate-only-on-conflict",
+	"Ignore a reply from an old term":            "votes-count-for-their-term",
 }
 
 // The stops of a built-in case.
@@ -166,10 +162,7 @@ func evidence(s *cluster.Session) string {
 	var b strings.Builder
 	for _, server := range v.Servers {
 		r := &server.Raft
-		fmt.Fprintln(&b, server.Up, r.Role, r.Term, r.Commit)
-		if server.Up { // a crashed server has no "voted for" tag
-			fmt.Fprintln(&b, r.Vote)
-		}
+		fmt.Fprintln(&b, server.Up, r.Role, r.Term, r.Vote, r.Commit)
 		for i := r.FirstIndex(); i <= r.Last(); i++ {
 			fmt.Fprintln(&b, i, r.Entry(i).Term)
 		}
