@@ -1,6 +1,7 @@
 package pointing
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -27,9 +28,14 @@ const (
 // stands for the last server named before it. An entry that the server has removed goes by its value, or by "old entry
 // 3".
 func Cells(text string, v *cluster.View) (cells []scene.Cells) {
+	var owner raft.ID
+	searched := 0 // owner is the last server in text[:searched]
 	for _, at := range cellPattern.FindAllStringIndex(text, -1) {
 		match := cellPattern.FindStringSubmatch(text[at[0]:at[1]])
-		s := v.Server(lastServerIn(text[:at[0]] + match[ownerGroup]))
+		owner = cmp.Or(lastServerIn(text[searched:at[0]]+match[ownerGroup]), owner)
+		searched = at[1]
+
+		s := v.Server(owner)
 		if s == nil {
 			continue
 		}

@@ -68,7 +68,7 @@ func (k *Case) Choosing() bool {
 	return k.reviewed == k.questions.open && slices.Contains(k.Steps(), k.pos.Current())
 }
 
-// ShownStep returns the choice that stands for the step at the playhead, such as "S2 votes", or "".
+// ShownStep returns the choice that stands for the step at the playhead, such as "S2 in step 1", or "".
 func (k *Case) ShownStep() string {
 	if !k.atStop() {
 		return ""
