@@ -2,6 +2,9 @@
 // It opens at the damage, replays five steps, asks for the first one that Raft forbids and for the missing rule, and
 // ends with the repaired run.
 //
+// The wording must not solve a case. So the forbidden step has a legal twin with nearly the same note, the first
+// question names only the servers, and cases about the same kind of decision offer the same rules.
+//
 // Only a case's title and its [Report] may be shown or searched before it's played. The rest gives the answer away.
 package cases
 
