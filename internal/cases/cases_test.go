@@ -33,7 +33,7 @@ var ruleOfChoice = map[string]string{
 	"Compare last terms before lengths":         "compare-last-terms",
 	"First check that your term is the latest":  "confirm-before-read",
 	"Count copies only of this term's entries":  "current-term-commit",
-	"Check the session table when applying":     "dedup-at-apply",
+	"Skip a duplicate when applying":            "dedup-at-apply",
 	"Refuse a shorter log if last terms tie":    "election-restriction",
 	"Count replies only from this term":         "ignore-stale-replies",
 	"Keep the vote after a heartbeat":           "keep-vote-within-term",
