@@ -1,8 +1,8 @@
 // Package stage implements the cluster view's panel, including the gestures that cut the network.
 //
 // Dragging from the background cuts the links that the line crosses, and a lasso isolates the servers inside it. The
-// user can also drag a server out of the ring, or drag a server or client to another side of a partition. A [Tool]
-// makes the same cuts available from the keyboard. Start at [Panel.Grab].
+// user can also drag a server out of the ring or off the islands, or drag a server or client to another side of
+// a partition. A [Tool] makes the same cuts available from the keyboard. Start at [Panel.Grab].
 //
 // This package uses the following terms:
 //

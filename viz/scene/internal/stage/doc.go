@@ -20,13 +20,14 @@
 //	cut links     linkpainter.go
 //	messages      traffic.go, which points to the other files
 //	lessons       in.go for the rules, cue.go for the button
-//	gestures      Geometry's exported methods for hit testing, gestures.go for drawing
+//	gestures      Geometry's exported methods for hit testing, gestures.go and liftedpainter.go for drawing
 //
 // # Terminology
 //
 //   - The stage is the area in which the cluster view is drawn.
 //   - A server is drawn as a disc, and a client as a card.
 //   - A side is a set of servers that a partition separates from the rest. An unpartitioned network has one side.
+//   - A server or client is lifted while the user drags it, and until it has glided home after the drop.
 //   - A region is a rectangle that holds servers. Usually a single region holds them all, on a ring.
 //   - An island is one side's region during a partition. A shared client is one that isn't on any island.
 //   - An enclosure is a dashed line around a side, used instead of islands when the servers mustn't move.

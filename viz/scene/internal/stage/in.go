@@ -45,6 +45,7 @@ type In struct {
 	NumbersRequests bool
 
 	Labels  bool // show each message's contents beside it
+	Playing bool // time is passing, so a label that has no room is omitted rather than moved
 	Live    bool // the user can act on the run, so show Restart buttons and the drag hint
 	Lesson  bool // a scenario's notes guide the user, so omit the drag hint
 	Asking  bool // a question is open, so omit remarks that would give away the answer

@@ -169,7 +169,7 @@ func electionIn(random *rand.Rand, a, b []int) *scenetest.Cluster {
 
 func TestNoTextOfAPartitionTouchesTheCutOrACross(t *testing.T) {
 	random := rand.New(rand.NewPCG(8, 7))
-	labels, crosses, losses := 0, 0, 0
+	var labels, candidates, crosses, losses int
 	for range slow.Count(2, 40) {
 		for _, area := range []draw.Rect{scenetest.Laptop, {W: 670, H: 430}, scenetest.OnPhone} {
 			eachSplit(5, func(a, b []int) {
@@ -177,6 +177,7 @@ func TestNoTextOfAPartitionTouchesTheCutOrACross(t *testing.T) {
 				_, mem := drawStage(fr, area)
 				scenetest.CheckMarks(t, fmt.Sprintf("sides %v | %v in %+v", a, b, area), fr.List)
 
+				candidates += 2 // one on each side
 				labels += scenetest.Count(fr, "vote? term 1")
 				for _, spot := range mem.Spots() {
 					if spot.Message.Lost {
@@ -193,8 +194,8 @@ func TestNoTextOfAPartitionTouchesTheCutOrACross(t *testing.T) {
 	}
 	// To leave things out must remain the exception. A cross has two lines.
 	expect.Equal(t, fmt.Sprintf("red strokes for %d losses, two per cross", losses), crosses, 2*losses)
-	if labels < losses/2 {
-		t.Errorf("%d vote requests are labelled, want at least %d, half the number of losses", labels, losses/2)
+	if 4*labels < 3*candidates {
+		t.Errorf("%d of %d candidates have a labelled vote request, want at least three quarters", labels, candidates)
 	}
 }
 

@@ -19,6 +19,16 @@ type serverPlace struct {
 	at      draw.Point // its centre in this frame
 	home    draw.Point // resting position; differs from at while gliding or dragged
 	buttons draw.Rect  // space for buttons below it, or empty
+	landing landing    // where the user dropped it, for as long as it stays alone
+}
+
+// isAlone reports whether s is the only server on its side.
+func (s *serverPlace) isAlone() bool { return s.side.size() == 1 }
+
+// landing is the horizontal position of a drop that isolated a server. The zero value means that there was none.
+type landing struct {
+	dropped bool
+	share   float32 // of the stage's width, so that it survives a resize
 }
 
 type serverPlaces []serverPlace

@@ -57,6 +57,35 @@ func drawTraffic(pen messagePen, formatter messageFormatter, subject subjectOper
 	mem.tokens = tokens.lettered
 }
 
+// leadsBroadcast reports whether m, a request for a vote, carries the label that it shares with its candidate's other
+// requests. The one to the farthest voter does, because its path has the most room. A voter on the candidate's own side
+// beats the others, whose requests stop at the partition line.
+func leadsBroadcast(v *cluster.View, g *Geometry, m *cluster.MessageView) bool {
+	sender := g.servers.find(m.From.Server)
+	if sender == nil {
+		return false
+	}
+
+	farthest := raft.None
+	var longest float32
+	for i := range g.servers {
+		s := &g.servers[i]
+		receives := facts.HasVote(&v.Servers[i]) && (s.side == sender.side || sender.isAlone())
+		if distance := plane.Distance(sender.home, s.home); receives && distance > longest+1 { // +1 settles ties
+			farthest, longest = s.id, distance
+		}
+	}
+	return m.To.Server == farthest
+}
+
+func asksForVote(m *cluster.MessageView) bool {
+	switch m.Payload.(type) {
+	case *raft.RequestVote, *raft.PreVote:
+		return true
+	}
+	return false
+}
+
 func isHeartbeat(m *cluster.MessageView) bool {
 	payload, ok := m.Payload.(*raft.AppendEntries)
 	return ok && len(payload.Entries) == 0
