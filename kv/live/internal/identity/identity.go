@@ -57,8 +57,8 @@ func (me *Identity) Check(peer *Identity) error {
 	switch {
 	case peer.Cluster != "" && peer.Cluster != me.Cluster:
 		return fmt.Errorf("%v belongs to cluster %q, not to %q", peer.Server, peer.Cluster, me.Cluster)
-	case ok && known.Disk != peer.Disk:
-		return wrongDiskError(peer.Server)
+	case ok && known.Disk != peer.Disk: // no advice, because the peer may be starting a second cluster
+		return fmt.Errorf("the other server calls itself %v, but %[1]v joined the cluster with a different data folder", peer.Server)
 	case peer.Cluster == "":
 		return fmt.Errorf("%v has not joined the cluster yet", peer.Server)
 	case peer.Server == me.Server || peer.Server == raft.None:
@@ -74,9 +74,20 @@ func (me *Identity) checkSettings(peer *Identity) error {
 	return nil
 }
 
-func wrongDiskError(id raft.ID) error {
-	return fmt.Errorf("%v joined the cluster with a different data folder, and a server that has forgotten its votes and entries must not vote. "+
-		"Use the original folder, or replace the server: run `raftarium kv member remove %d`, and add a server with a new ID", id, id)
+// wrongDiskError reports that peer binds this server's ID to another data folder. Either this server has lost its
+// folder, or peer belongs to a second cluster. Removing the ID would then cost that cluster a healthy server, so the
+// error suggests a removal only if this server is at the member's address.
+func (me *Identity) wrongDiskError(peer *Identity, addresses map[raft.ID]string) error {
+	peerAddress := addresses[peer.Server]
+	refusal := fmt.Sprintf("%v at %s refused this server: %v joined the cluster with a different data folder", peer.Server, peerAddress, me.Server)
+
+	if known := peer.Members[me.Server].Address; known != addresses[me.Server] {
+		return fmt.Errorf("%s, and %v knows it at another address, %s. "+
+			"So first check for a second cluster: run `raftarium kv status --cluster %s`. If it shows another cluster's servers, correct this server's --cluster. "+
+			"Otherwise use the original folder, or see \"Replace a server\" in the manual", refusal, peer.Server, known, peerAddress)
+	}
+	return fmt.Errorf("%s, and a server that has forgotten its votes and entries must not vote. "+
+		"Use the original folder, or replace the server: run `raftarium kv member remove %d --cluster %s`, and add a server with a new ID", refusal, me.Server, peerAddress)
 }
 
 // CheckFolder returns an error if the data folder is outdated.
@@ -125,7 +136,8 @@ func (me *Identity) StartedAt(address string) *Identity {
 // reason to retry later, or an error if the server can never join.
 func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identity) (joined *Identity, wait string, err error) {
 	next := *me
-	for id, peer := range peers {
+	for _, id := range slices.Sorted(maps.Keys(peers)) { // so that each attempt names the same peer
+		peer := peers[id]
 		if peer.Server != id {
 			return nil, "", fmt.Errorf("the server at %s is %v, not %v: check --cluster and --id", addresses[id], peer.Server, id)
 		}
@@ -135,9 +147,10 @@ func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identi
 		switch known, ok := peer.Members[me.Server]; {
 		case peer.Cluster == "":
 		case !ok:
-			wait = fmt.Sprintf("the cluster does not know this server: run `raftarium kv member add %s`", addresses[me.Server])
+			wait = fmt.Sprintf("%v at %s belongs to a cluster that does not know this server. "+
+				"If that is the cluster to join, run `raftarium kv member add %s --cluster %[2]s`", id, addresses[id], addresses[me.Server])
 		case known.Disk != me.Disk:
-			return nil, "", wrongDiskError(me.Server)
+			return nil, "", me.wrongDiskError(peer, addresses)
 		default:
 			next.Cluster = peer.Cluster
 			next.Secret = peer.Secret

@@ -5,6 +5,7 @@ package identity_test
 import (
 	"fmt"
 	"reflect"
+	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -92,5 +93,45 @@ func TestLaterServerAdoptsTheCluster(t *testing.T) {
 	want.Server, want.Disk = 4, late.Disk
 	if joined := mustJoin(t, late, member); !reflect.DeepEqual(joined, &want) {
 		t.Errorf("after it is added, s4's identity has the wrong %v:\n got %+v\nwant %+v", litter.Differences(*joined, want), *joined, want)
+	}
+}
+
+var firstAddresses = map[raft.ID]string{1: "a:1", 2: "a:2", 3: "a:3"}
+
+// runningS3 returns the identity of s3 in a cluster at firstAddresses.
+func runningS3(t *testing.T) *identity.Identity {
+	t.Helper()
+	joined, wait, err := fresh(3).Join(firstAddresses, map[raft.ID]*identity.Identity{1: fresh(1), 2: fresh(2)})
+	if joined == nil {
+		t.Fatalf("s3 did not form a cluster: it waits (%q), with the error %v", wait, err)
+	}
+	return joined
+}
+
+func TestAWipedServerIsToldWhereToRemoveItself(t *testing.T) {
+	_, _, err := fresh(1).Join(firstAddresses, map[raft.ID]*identity.Identity{3: runningS3(t)})
+
+	expect.Contains(t, "the refusal of s1 at its old address", fmt.Sprint(err), "s3 at a:3 refused", "`raftarium kv member remove 1 --cluster a:3`")
+}
+
+// The second cluster's list includes the address of the first one's s3.
+func TestNoServerOfASecondClusterIsToldToRemoveOne(t *testing.T) {
+	addresses := map[raft.ID]string{1: "b:1", 2: "b:2", 3: "a:3", 4: "b:4"}
+	s3 := runningS3(t)
+	for id, want := range map[raft.ID][]string{
+		1: {"s3 at a:3", "another address, a:1", "first check for a second cluster", "kv status --cluster a:3"},
+		2: {"s3 at a:3", "another address, a:2", "first check for a second cluster", "kv status --cluster a:3"},
+		4: {"s3 at a:3", "If that is the cluster to join", "kv member add b:4 --cluster a:3"},
+	} {
+		_, wait, err := fresh(id).Join(addresses, map[raft.ID]*identity.Identity{3: s3})
+		own := fmt.Sprint(wait, err)
+		logged := fmt.Sprint(s3.Check(fresh(id)))
+
+		expect.Contains(t, fmt.Sprintf("the advice for the second cluster's %v", id), own, want...)
+		for _, text := range []string{own, logged} {
+			if strings.Contains(text, "member remove") {
+				t.Errorf("the second cluster's %v met the first one's s3: got %q, want no advice to remove a server", id, text)
+			}
+		}
 	}
 }
