@@ -19,7 +19,9 @@ type File struct {
 	// Brotli and Gzip are the compressed forms of Data, or nil if compression was skipped or saves too little.
 	Brotli, Gzip []byte
 
-	etag string // hash of Data, for the ETag header
+	// etags holds the hash of each form of the file, with "" as the key for Data. A compressed form needs a hash of its
+	// own, because its bytes also depend on the compression level.
+	etags map[contentCoding]string
 	// produce, if not nil, generates the content on demand; see [Site.WithManualOnDemand].
 	produce func() ([]byte, error)
 }
@@ -36,6 +38,11 @@ func (f *File) compress(by compressor) error {
 		return fmt.Errorf("compressing %s: %w", f.Name, err)
 	}
 	return nil
+}
+
+// setETags hashes Data and its compressed forms.
+func (f *File) setETags() {
+	f.etags = map[contentCoding]string{"": digest(f.Data), brotliCoding: digest(f.Brotli), gzipCoding: digest(f.Gzip)}
 }
 
 // materialize returns f with its content filled in. An on-demand file yields a new File every time.
@@ -58,10 +65,11 @@ func hashedFile(stem, ext string, data []byte) *File {
 // manualFile returns a File for part of the manual. These files are only gzipped, except for PNG images, which are
 // already compressed.
 func manualFile(name string, data []byte) (f *File, err error) {
-	f = &File{Name: name, Type: mimeType(name), Data: data, etag: digest(data)}
+	f = &File{Name: name, Type: mimeType(name), Data: data}
 	if path.Ext(name) != ".png" {
 		f.Gzip, err = Quick.compress(data, gzipCoding)
 	}
+	f.setETags()
 	return f, err
 }
 

@@ -62,12 +62,10 @@ func serveFile(w http.ResponseWriter, r *http.Request, f *File) {
 	h.Set("Content-Type", f.Type)
 	h.Set("Vary", "Accept-Encoding")
 	h.Set(RawSizeHeader, strconv.Itoa(len(f.Data)))
-	etag := f.etag
 	if coding != "" {
 		h.Set("Content-Encoding", string(coding))
-		etag += "-" + string(coding)
 	}
-	h.Set("ETag", `"`+etag+`"`)
+	h.Set("ETag", `"`+f.etags[coding]+`"`)
 
 	// Files with hashed names can be cached for a year. All others must be revalidated.
 	h.Set("Cache-Control", "no-cache")
