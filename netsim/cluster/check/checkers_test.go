@@ -105,6 +105,7 @@ func TestViolationHasTimeServerAndProperty(t *testing.T) {
 		Property: ElectionSafety, At: p.now, Event: p.event, Server: 2,
 		Text:    "S2 sent AppendEntries in term 1, but S1 was already that term's leader",
 		Against: Against{led, "S1 began to lead term 1"},
+		named:   bit(1) | bit(2),
 	}
 	expect.DeepEqual(t, "violations after S2 sent AppendEntries in S1's term", p.j.Violations(), []Violation{want})
 }

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -113,7 +112,8 @@ func (f *findings) fail(p Property, id raft.ID, format string, args ...any) *Vio
 	if !f.admit(p) {
 		return nil
 	}
-	v := Violation{Property: p, At: f.now.At, Event: f.now.Event, Server: id, Text: formatText(format, args)}
+	sentence := newPhrase(format, args...)
+	v := Violation{Property: p, At: f.now.At, Event: f.now.Event, Server: id, Text: sentence.text, named: sentence.named}
 	f.violations = append(f.violations, f.withBrokenAssumptions(v))
 	return &f.violations[len(f.violations)-1]
 }
@@ -163,14 +163,6 @@ func (f *findings) blameForgottenVote(v *Violation, firstVote Moment) {
 		}
 	}
 	v.Text = strings.TrimSuffix(v.Text, f.brokenAssumptions.String()) + causes.String()
-}
-
-// formatText is like fmt.Sprintf, but uses display names for servers and clients. It modifies args.
-func formatText(format string, args []any) string {
-	for i, arg := range args {
-		args[i] = displayName(arg)
-	}
-	return fmt.Sprintf(format, args...)
 }
 
 // displayName formats a server or client ID as the visualizer does: S3 rather than s3. It returns other values

@@ -63,6 +63,7 @@ type Violation struct {
 	// record of it.
 	Against Against
 
+	named        uint32 // the set of servers in Text and Against.Text
 	afterOwnVote bool
 	evidence     any // a value from package evidence, or nil
 }
@@ -70,6 +71,10 @@ type Violation struct {
 // Evidence returns the facts from which the visualizer draws the damage, or nil. Their types are internal, and may
 // change in any release.
 func (v *Violation) Evidence() any { return v.evidence }
+
+// Involves reports whether id is Server, or another server that the checkers name as part of the violation, such as a
+// candidate that got one of two votes. For a stall, or a violation read from a recording, only Server counts.
+func (v *Violation) Involves(id raft.ID) bool { return (v.named|bit(v.Server))&bit(id) != 0 }
 
 // AfterOwnVote reports whether the violation is a vote for another server, in a term in which Server
 // had voted for itself.
@@ -109,7 +114,9 @@ func (v *Violation) setMissing(missing bool) *Violation {
 // cite adds the earlier event that contradicts the violation.
 func (v *Violation) cite(m Moment, format string, args ...any) {
 	if v != nil {
-		v.Against = Against{m, formatText(format, args)}
+		cited := newPhrase(format, args...)
+		v.Against = Against{m, cited.text}
+		v.named |= cited.named
 	}
 }
 
