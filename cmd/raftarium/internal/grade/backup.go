@@ -21,6 +21,7 @@ const (
 	lostExercise loss = "it has exercises that the new file lacks"
 	lostColumn   loss = "it has columns that the new file lacks"
 	lostValue    loss = "it has values that the new file lacks"
+	lostBlank    loss = "it has blank grades that the new file fills in"
 )
 
 // lossFinder compares the contents of two results files. It returns unknownLoss if it can't understand one of them.

@@ -26,6 +26,8 @@ func lossInTable(earlier, current []byte) loss {
 		}
 		if !slices.ContainsFunc(newRows, row.isKeptIn) {
 			found = lostValue
+		} else if row.hasClearedGrade(oldHeadings, newRows) {
+			found = lostBlank
 		}
 	}
 	for _, heading := range oldHeadings {
@@ -89,4 +91,22 @@ func (r savedRow) isKeptIn(other savedRow) bool {
 		}
 	}
 	return true
+}
+
+// nonGradeHeadings lists [WriteCSV]'s columns other than the exercises and the total.
+var nonGradeHeadings = []string{"submission", "possible", "note", "student", "id"}
+
+// hasClearedGrade reports whether one of r's grades is blank, although the student has that grade in current. A teacher
+// may clear a grade to withhold it. headings are those of r's table, since a deleted column clears nothing.
+func (r savedRow) hasClearedGrade(headings []string, current []savedRow) bool {
+	for _, heading := range headings {
+		if r[heading] != "" || slices.Contains(nonGradeHeadings, heading) {
+			continue
+		}
+		staysBlank := func(other savedRow) bool { return r.sameStudent(other) && other[heading] == "" }
+		if !slices.ContainsFunc(current, staysBlank) {
+			return true
+		}
+	}
+	return false
 }
