@@ -1,41 +1,33 @@
 package grade
 
-import (
-	"fmt"
-	"slices"
-
-	"raftarium/tests/exercises/syllabus"
-)
+import "slices"
 
 // mistake is the failure that best shows what went wrong in a student's exercise.
 type mistake struct {
 	Exercise string
 	Step     string // as in `step 3, “Ask for votes”`; "" if unknown
 	Test     feedbackTest
+	IsListed bool // the list of the student's failures begins with Test
 }
 
-// mistakesIn returns an exercise's first failure, if it has any. That's the one at which `next` stops, if known,
-// because almost any mistake fails the tests that run a whole cluster. The seeded bugs are independent, so for them it
-// returns every failure. sorted holds e's tests in the order of its steps.
-func mistakesIn(e *Exercise, sorted []Test) (mistakes []mistake) {
-	for _, t := range sorted {
-		if !t.Passed && t.NotGraded == 0 && t.BlockedBy == "" {
-			mistakes = append(mistakes, mistake{Exercise: e.Name, Test: t.forTeacher()})
+// mistakesIn returns an exercise's first failure, given the results of orderTests. The seeded bugs have no first
+// failure, so for them it returns every failure.
+func mistakesIn(e *Exercise, tests []Test, first *firstFailure) (mistakes []mistake) {
+	if first == nil {
+		for _, t := range tests {
+			if t.hasOwnFailure() {
+				mistakes = append(mistakes, mistake{Exercise: e.Name, Test: t.forTeacher()})
+			}
 		}
-	}
-	if len(mistakes) == 0 || hasKind(e.Name, syllabus.Bugs) {
 		return mistakes
 	}
-	if e.undone == nil {
-		return mistakes[:1]
-	}
 
-	step := fmt.Sprint("step ", e.undone.Step)
-	if e.undone.Exercise != e.exam.Number {
-		step += fmt.Sprint(" of exercise ", e.undone.Exercise)
+	test := Test{Exercise: e.Name, Result: first.Result}
+	m := mistake{Exercise: e.Name, Test: test.forTeacher(), IsListed: first.isListed}
+	if e.undone != nil { // otherwise the student's `next` command says that all steps are done
+		m.Step = first.stepName()
 	}
-	first := Test{Exercise: e.Name, Result: e.undone.Result}
-	return []mistake{{Exercise: e.Name, Step: fmt.Sprintf("%s, “%s”", step, e.undone.StepTitle), Test: first.forTeacher()}}
+	return []mistake{m}
 }
 
 // commonFailure lists the students whose mistakes show in the same test.

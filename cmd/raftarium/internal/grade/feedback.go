@@ -51,8 +51,8 @@ type feedbackExercise struct {
 	Credit      string // explains any credit for completed steps
 	// Reason is set if all tests failed the same way, in which case they aren't listed. Command, if set, reproduces it.
 	Reason, Command string
-	Note            string        // optional caveat about the commands
-	FixFirst        *firstFailure // may be nil
+	Note            string     // optional caveat about the commands
+	FixFirst        *fixAdvice // may be nil
 	Failures        []feedbackGroup
 	Passed          []feedbackTest
 }
@@ -157,16 +157,14 @@ func (s *Submission) feedback() feedbackPage {
 // exerciseFeedback builds the page's section for one exercise. all holds the whole submission's tests.
 func exerciseFeedback(e *Exercise, all []Test, clean func(string) string) feedbackExercise {
 	shown := feedbackExercise{Name: e.Name, Score: score(e.Points, e.Of, e.NotGraded), Credit: e.credit.String()}
+	tests, first := orderTests(e, all)
+
 	// The student sees the reproduced failures, so group by those.
 	var public []Test
-	for _, t := range all {
-		if t.Exercise != e.Name {
-			continue
-		}
+	for _, t := range tests {
 		if t.repro != nil {
 			t.Reason = clean(t.repro.Reason)
 			t.Property = t.repro.Property
-			t.Directed = t.repro.Directed
 			t.Small = t.repro.Small
 			t.Pictures = t.repro.Pictures
 		}
@@ -183,20 +181,9 @@ func exerciseFeedback(e *Exercise, all []Test, clean func(string) string) feedba
 		return shown
 	}
 
-	exam := cmp.Or(e.exam, new(lab.Exercise)) // a lab has no steps
-	alike := sameCause
-	isIndependent := hasKind(e.Name, syllabus.Bugs) // each test covers a different bug
-	if !isIndependent {
-		alike = sameCauseOrHint
-		slices.SortStableFunc(public, func(a, b Test) int {
-			return cmp.Or(cmp.Compare(a.rank(e.undone), b.rank(e.undone)), exam.CompareFailures(&a.Result, &b.Result))
-		})
-	}
 	forStudent := func(t *Test) feedbackTest { return t.feedback(clean) }
-	shown.Failures = feedbackGroups(groupFailures(public, e.Name, alike), "your code", forStudent)
-	if !isIndependent {
-		shown.FixFirst = fixFirst(shown.Failures, exam, e.undone, clean)
-	}
+	shown.Failures = feedbackGroups(groupFailures(public, likenessOnPages(e.Name)), "your code", forStudent)
+	shown.FixFirst = newFixAdvice(e.Name, first, shown.Failures, clean)
 	if len(shown.Failures) > 0 && hasKind(e.Name, syllabus.Service) {
 		shown.Note = "If your service runs on the course's Raft, the commands below may give a different run, because the grader's Raft is more complete than your handout's."
 	}

@@ -27,7 +27,8 @@
 //     20, skipping any that are secret.
 //   - The --gradebook output is comma-separated UTF-8, with grades rounded to two decimals. A Moodle worksheet with a
 //     grade such as 1,500 is rejected, unless its maximum shows whether that means 1.5 or 1500.
-//   - In CSV output, a name that looks like a formula is prefixed with an apostrophe.
+//   - In the --csv output, text that looks like a formula is prefixed with an apostrophe. --gradebook copies its cells
+//     unchanged, even if they look like formulas.
 package grade
 
 import (
@@ -82,7 +83,7 @@ type Options struct {
 
 	book            *gradebook.Book // resolves ambiguous Canvas file names; may be nil
 	findsFreePoints bool            // see [builder.markFreePoints]
-	findsSteps      bool            // finds the step at which `next` stops, even without Feedback
+	findsSteps      bool            // finds the step at which `next` stops, even without Feedback; see firstfailure.go
 }
 
 // Run grades the submissions. The results are in argument order, with each submission's tests in exercise order. An

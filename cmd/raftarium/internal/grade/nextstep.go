@@ -1,54 +1,41 @@
 package grade
 
-import (
-	"cmp"
+import "cmp"
 
-	"raftarium/tests/exercises/course"
-	"raftarium/tests/exercises/lab"
-)
-
-// firstFailure is the test that the student should fix first.
-type firstFailure struct {
+// fixAdvice is a feedback page's paragraph about the first failure.
+type fixAdvice struct {
 	Name      string
 	Step      int // 0 if the exercise has no steps
 	StepTitle string
-	// Earlier is the number of an earlier exercise whose check failed, or 0. If set, Step refers to that exercise.
+	// Earlier is the number of an earlier exercise that teaches the broken rule, or 0. If set, Step refers to that
+	// exercise.
 	Earlier   int
-	Direct    bool // the test shows that its step is not done; see [course.Undone]
-	HasOthers bool // other tests failed too
+	Direct    bool   // the test shows that its step is not done; see [course.Undone]
+	Symptom   string // see [firstFailure]
+	HasOthers bool   // other tests failed too
 	// Report describes the failure, and Command reproduces it. Both are empty if the test is also the first graded
 	// failure.
 	Report, Command string
 }
 
-// fixFirst returns the failure that `next` stops at, so that the page gives the same advice. If undone is nil, for
-// example because only a secret seed failed, it falls back to the first of the sorted failures. It returns nil if there
-// is nothing useful to say.
-func fixFirst(failures []feedbackGroup, exam *lab.Exercise, undone *course.Undone, clean func(string) string) *firstFailure {
-	if len(failures) == 0 || failures[0].First.NotGraded {
+// newFixAdvice describes first, for a page that lists failures. It returns nil if there is nothing useful to say.
+func newFixAdvice(exercise string, first *firstFailure, failures []feedbackGroup, clean func(string) string) *fixAdvice {
+	if first == nil {
 		return nil
 	}
-	first := &firstFailure{Name: failures[0].First.Name}
-	first.HasOthers = len(failures) > 1 || len(failures[0].Others) > 0
-	if undone == nil {
-		first.Step = exam.StepOf(first.Name)
-		if first.Step > 0 {
-			first.StepTitle = exam.Steps[first.Step-1].Title
-		} else if !first.HasOthers {
-			return nil
-		}
-		return first
+	advice := &fixAdvice{Name: first.Result.Name, Step: first.Step, StepTitle: first.StepTitle, Direct: first.Direct, Symptom: first.symptom}
+	if first.isEarlier {
+		advice.Earlier = first.Exercise
+	}
+	if !first.isListed {
+		advice.Report = cmp.Or(publicReport(first.Result.Details(), clean), clean(first.Result.Reason))
+		advice.Command = exerciseCommand(exercise, "next")
+		return advice
 	}
 
-	if res := &undone.Result; res.Name != first.Name {
-		first = &firstFailure{Name: res.Name, Command: exerciseCommand(exam.Name, "next")}
-		first.Report = cmp.Or(publicReport(res.Details(), clean), clean(res.Reason))
+	advice.HasOthers = len(failures) > 1 || len(failures[0].Others) > 0
+	if advice.Step == 0 && !advice.HasOthers {
+		return nil
 	}
-	first.Step = undone.Step
-	first.StepTitle = undone.StepTitle
-	first.Direct = undone.Direct
-	if undone.Exercise != exam.Number {
-		first.Earlier = undone.Exercise
-	}
-	return first
+	return advice
 }

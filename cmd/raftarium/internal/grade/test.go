@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"raftarium/netsim/cluster/check"
-	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -33,18 +32,28 @@ func (t *Test) panics() bool {
 	return t.Property == check.Contract && strings.Contains(t.Reason, ": panic")
 }
 
-// rank is the sort key for failures on a feedback page. Failures that the student's own check also shows come first,
-// starting with the test where `next` stops. undone identifies that test, and may be nil.
-func (t *Test) rank(undone *course.Undone) int {
+// hasOwnFailure reports whether the test was graded and failed, and not just because another test did.
+func (t *Test) hasOwnFailure() bool { return !t.Passed && t.NotGraded == 0 && t.BlockedBy == "" }
+
+// studentsRun returns the failure that the student can reproduce, or the graded result if there is none.
+func (t *Test) studentsRun() *lab.Result {
+	if t.repro != nil {
+		return &t.repro.Result
+	}
+	return &t.Result
+}
+
+// rank is the main sort key for failures. Those that the student's own check also shows come first.
+func (t *Test) rank() int {
 	switch {
 	case t.NotGraded > 0:
+		return 4
+	case t.BlockedBy != "":
 		return 3
 	case t.repro == nil:
 		return 2
 	case t.repro.extraSeed:
 		return 1
-	case undone != nil && t.Name == undone.Result.Name:
-		return -1
 	}
 	return 0
 }

@@ -149,6 +149,8 @@ func votesOnce(r *lab.T) {
 				Expected: "no vote for S3",
 				Found:    "a granted vote",
 				Rule:     "A server must vote for at most one candidate in each term, so it may clear its vote only when its term changes.",
+				Exercise: 1,
+				Step:     7,
 			})
 		}
 	}
