@@ -240,11 +240,7 @@ func (s *State) OpenRun(from Source, hasStops bool) {
 
 	switch from {
 	case FromSettings: // the user may keep adjusting the same slider
-	case FromLink:
-		if s.ShowsLibrary() {
-			s.dialog = NoDialog
-		}
-	case FromFile:
+	case FromLink, FromFile:
 		s.dialog = NoDialog
 	case FromRecording:
 		s.dialog = NoDialog
