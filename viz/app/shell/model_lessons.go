@@ -156,7 +156,8 @@ func (m *model) keyIntent(c *Command) intent {
 	return m.commandIntent(c)
 }
 
-// commandIntent returns c's intent, or a hint if c is locked. Keys, buttons, menus and scripts must all ask here.
+// commandIntent returns c's intent, or a hint if c is locked. Keys, buttons and menus must all ask here. Only a
+// script's press bypasses it; see Shell.unlockedIntent.
 func (m *model) commandIntent(c *Command) intent {
 	i := c.intent(m)
 	switch i.(type) {
