@@ -22,6 +22,9 @@ const prefix = "without-"
 // FileName returns the name of a rule's demonstration, as used in links.
 func FileName(rule string) string { return prefix + rule }
 
+// IsFileName reports whether name has the form of a demonstration's name.
+func IsFileName(name string) bool { return strings.HasPrefix(name, prefix) }
+
 // Files returns all the demonstrations as they're stored, for listing their names and titles. To play one, use
 // [Catalog.Find].
 func Files() (files []scenarios.Scenario) {

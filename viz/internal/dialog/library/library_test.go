@@ -15,7 +15,7 @@ import (
 
 func TestTheLibraryFindsScenariosByKeywords(t *testing.T) {
 	l := withDemonstrations()
-	for query, want := range map[string]string{"dedup": "without-dedup-at-apply", "duplicate": "lesson-8", "idempotent": "lesson-8", "split brain": "lesson-3", "InstallSnapshot": "lesson-12"} {
+	for query, want := range map[string]string{"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "split brain": "lesson-3", "InstallSnapshot": "lesson-12"} {
 		found := l.Search(query)[0].Scenarios
 		if len(found) == 0 {
 			t.Fatalf("a search for %q has no results, want %s", query, want)

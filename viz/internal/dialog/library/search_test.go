@@ -2,6 +2,7 @@ package library
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
@@ -105,5 +106,36 @@ func TestEachCommonQuestionStillComesFirstInThePage(t *testing.T) {
 		if q.Scenario != "" {
 			expect.Equal(t, "the first tile for "+q.Text, found.Scenarios[0].Name, q.Scenario)
 		}
+	}
+}
+
+func TestAMatchingLessonComesBeforeDemonstrationsAndCases(t *testing.T) {
+	l := withDemonstrations()
+	expect.Equal(t, "the first result", namesFound(l, "Can a command be applied twice?")[0], "lesson-8")
+
+	queries := []string{"Can a command be applied twice?", "Can a command be applied", "lost write"}
+	for _, file := range slow.OneIn(4, slices.Concat(rulelesson.Files(), cases.All())) {
+		queries = append(queries, file.Summary())
+	}
+	isExtra := func(name string) bool { return strings.HasPrefix(name, "without-") || strings.HasPrefix(name, "case-") }
+	for _, query := range queries {
+		found := namesFound(l, query)
+		firstExtra := slices.IndexFunc(found, isExtra)
+		for _, m := range l.index.index.Rank(query) {
+			isMatchingLesson := m.Scenario != nil && m.Scenario.Lesson() && !m.Partial
+			if isMatchingLesson && firstExtra >= 0 && slices.Index(found, m.Scenario.Name) > firstExtra {
+				t.Errorf("%q finds %q, want %s before %s", query, found, m.Scenario.Name, found[firstExtra])
+			}
+		}
+	}
+}
+
+func TestADemonstrationOrCaseComesFirstIfTheQueryNamesIt(t *testing.T) {
+	l := withDemonstrations()
+	for _, file := range slow.OneIn(4, slices.Concat(rulelesson.Files(), cases.All())) {
+		expect.Equal(t, "the first result for "+file.Name, namesFound(l, file.Name)[0], file.Name)
+	}
+	for _, file := range cases.All() {
+		expect.Equal(t, "the first result for "+file.Heading(), namesFound(l, file.Heading())[0], file.Name)
 	}
 }
