@@ -2,6 +2,7 @@ package lesson_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -165,5 +166,38 @@ func TestADemonstrationPassesWithItsRuleOn(t *testing.T) {
 		sc.Config.Without = slices.DeleteFunc(sc.Config.Without, func(name string) bool { return name == rule.Name })
 		expectNoViolation(t, "the first future with the rule on in the header", play(t, sc, withoutRule))
 		expectNoViolation(t, "the second future with the rule on in the header", play(t, sc, withRule))
+	})
+}
+
+func TestANoteReportsTheCommitOfAnEntryThatALeaderLaterLacks(t *testing.T) {
+	reportsCommit := regexp.MustCompile(`\b(commit|confirm)`)
+	forEachDemonstration(t, func(t *testing.T, _ raft.Rule, text string) {
+		sc := parse(t, text)
+		violations := play(t, sc, withoutRule).Final().Violations
+		first := slices.IndexFunc(violations, func(v check.Violation) bool { return v.Property == check.LeaderCompleteness })
+		if first < 0 {
+			return
+		}
+		index := violations[first].Index
+		knowsCommit := func(s cluster.ServerView) bool { return s.Raft.Commit >= index }
+
+		s, err := cluster.Open(code, &script.Scenario{Config: sc.Config, Set: sc.Set, Steps: sc.Futures[withoutRule].Steps}, cluster.Options{Trace: -1})
+		if err != nil {
+			t.Fatalf("opening the first future: %v", err)
+		}
+		for _, note := range notes(t, sc) {
+			for !s.AdvanceTo(note.At) { // it returns early at each violation
+			}
+			var v cluster.View
+			s.View(&v)
+			if !slices.ContainsFunc(v.Servers, knowsCommit) {
+				continue
+			}
+			if !reportsCommit.MatchString(note.Text) {
+				t.Errorf("the first note after entry %d commits is %q, want it to say so", index, note.Text)
+			}
+			return
+		}
+		t.Errorf("no stop shows entry %d as committed, want one", index)
 	})
 }
