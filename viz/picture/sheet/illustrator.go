@@ -63,7 +63,7 @@ func (il *illustrator) panel(original *Moment, stop int) Panel {
 	if hasLeaseBars { // they change as time passes
 		il.states[stop] += original.At.Duration().String()
 	}
-	still := guide.Still{Lesson: il.builtIn, Servers: il.servers, Stop: stop, Text: original.Text, View: original.View}
+	still := guide.Still{Lesson: il.builtIn, Servers: il.servers, Stop: stop, InCase: original.inCase, Text: original.Text, View: original.View}
 	focus := still.Focus()
 
 	m := *original
@@ -79,9 +79,10 @@ func (il *illustrator) panel(original *Moment, stop int) Panel {
 	drawing := drawForPaper(&m, focus)
 	label := template.HTMLEscapeString(m.Description())
 	return Panel{
-		Stop:    m.Stop,
-		Picture: template.HTML(drawing.Inline(`role="img" aria-label="` + label + `"`)),
-		rewinds: stop > 0 && il.stops[stop-1].Future != m.Future,
+		Stop:        m.Stop,
+		Picture:     template.HTML(drawing.Inline(`role="img" aria-label="` + label + `"`)),
+		rewinds:     stop > 0 && il.stops[stop-1].Future != m.Future,
+		stepHeading: m.stepHeading,
 		figure: figure{
 			height:   drawing.Height * pageWidth / figureWidth,
 			state:    il.states[stop],

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
@@ -28,6 +29,9 @@ type Moment struct {
 	Options scene.Options
 
 	service bool // the scenario asks for the service view instead of the cluster
+	inCase  bool // the scenario is a case of "Find the bug"
+	// stepHeading is a heading such as "Step 2 of 5" if the stop is one of a case's steps.
+	stepHeading string
 }
 
 // Walk plays sc and calls visit at each stop. The Moment is only valid during the call. It's an error for sc to have no
@@ -49,6 +53,11 @@ func visitStops(ctx context.Context, code cluster.Code, sc *script.Scenario, sto
 	file := scenarios.New(sc.Source.Name, sc.Source.Text)
 	futures := run.Futures()
 	firstQuestion := slices.IndexFunc(stops, func(s lecture.Stop) bool { return s.Ask != nil })
+	inCase := cases.Is(&file) && firstQuestion >= 0
+	var steps []int
+	if inCase {
+		steps = cases.Steps(firstQuestion, len(stops[firstQuestion].Ask.Choices))
+	}
 
 	var view cluster.View
 	for i, stop := range stops {
@@ -76,7 +85,13 @@ func visitStops(ctx context.Context, code cluster.Code, sc *script.Scenario, sto
 		if stop.Ask == nil {
 			options.Subject = pointing.AtNote(stop.Text, &view, run.Session().Stops())
 		}
-		visit(&Moment{Stop: stop, View: &view, Options: options, service: file.View() == "service"})
+		if inCase && i < firstQuestion { // a frame or a count of copies could point to the forbidden step
+			options.Subject = scene.Subject{Server: options.Subject.Server}
+		}
+		visit(&Moment{
+			Stop: stop, View: &view, Options: options,
+			service: file.View() == "service", inCase: inCase, stepHeading: cases.StepHeading(steps, i),
+		})
 	}
 	return nil
 }

@@ -3,12 +3,16 @@ package sheet_test
 import (
 	"context"
 	"errors"
+	"fmt"
+	"html/template"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 	"raftarium/viz/picture/sheet"
@@ -131,5 +135,39 @@ at 1s note Break it.
 	for _, secret := range []string{"<li>Crash S2</li><li>Wait</li>", "Servers vote once."} {
 		expect.Equal(t, "the solution's '"+secret+"' is on the front", strings.Contains(front, secret), false)
 		expect.Equal(t, "the solution's '"+secret+"' is on the back", strings.Contains(back, secret), true)
+	}
+}
+
+func TestACaseNumbersTheStepsThatItsQuestionOffers(t *testing.T) {
+	for _, file := range slow.OneIn(6, cases.All()) {
+		s, err := sheet.New(t.Context(), code, parse(t, file.Text))
+		if err != nil {
+			t.Fatalf("making a sheet of %s: %v", file.Name, err)
+		}
+		var html strings.Builder
+		if err := s.WriteHTML(&html); err != nil {
+			t.Fatalf("writing the sheet of %s: %v", file.Name, err)
+		}
+
+		const firstStep = 2 // after the report and the scene
+		for i, step := range s.Front[firstStep : firstStep+5] {
+			want := fmt.Sprintf("<b>Step %d of 5:</b> %s", i+1, template.HTMLEscapeString(step.Text))
+			expect.Equal(t, file.Name+" has "+want, strings.Contains(html.String(), want), true)
+		}
+		expect.Equal(t, "the numbered notes of "+file.Name, strings.Count(html.String(), "<b>Step "), 5)
+	}
+}
+
+func TestALessonsNotesHaveNoNumbers(t *testing.T) {
+	front, _ := pages(t, strings.Replace(cases.Find("case-9").Text, cases.Topic, "Course", 1))
+	expect.Equal(t, "the lesson has a numbered step", strings.Contains(front, "<b>Step "), false)
+}
+
+func TestACaseOnPaperShowsTheTermsOfItsMessages(t *testing.T) {
+	front, _ := pages(t, cases.Find("case-9").Text)
+	_, step, _ := strings.Cut(front, "S2 votes for S3, although")
+	step, _, _ = strings.Cut(step, "</figure>")
+	for _, label := range []string{">term 2: yes<", ">term 3: yes<"} {
+		expect.Equal(t, "step 1 has the label "+label, strings.Contains(step, label), true)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/web/link"
 )
 
@@ -57,9 +58,10 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	sections := []*section{current}
 
 	used := anchors{}
+	steps := caseSteps(s, stops)
 	for i := range stops {
 		start.Step = i + 1
-		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step]}
+		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step], StepHeading: cases.StepHeading(steps, i)}
 		heading := ""
 		if st.Choices != nil {
 			l.Questions = append(l.Questions, st)
@@ -84,6 +86,23 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	}
 	markSpoilers(l.Stops)
 	return l, sections
+}
+
+// caseSteps returns the indexes of the stops that are a case's steps, or nil if s isn't a case.
+func caseSteps(s scenarios.Scenario, stops []article.Stop) []int {
+	question := slices.IndexFunc(stops, func(stop article.Stop) bool { return stop.Choices != nil })
+	if !cases.Is(&s) || question < 0 {
+		return nil
+	}
+	return cases.Steps(question, len(stops[question].Choices))
+}
+
+// describeLesson returns the text for link previews of a lesson's page.
+func describeLesson(s scenarios.Scenario, stops []article.Stop) string {
+	if cases.Is(&s) { // what it teaches is its answer
+		return cmp.Or(s.Summary(), stops[0].Text)
+	}
+	return cmp.Or(s.Summary(), s.Teaches(), stops[0].Text)
 }
 
 // markSpoilers flags the first figure after each question, so that the page hides it until the reader has answered.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/cases"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
@@ -41,19 +42,12 @@ func (k *Case) stepQuestion() int {
 }
 
 // Steps returns the stops of the case's steps. A file with too few notes before its first question has none.
-func (k *Case) Steps() (stops []int) {
+func (k *Case) Steps() []int {
 	asked := k.stepQuestion()
 	if asked == NoStop {
 		return nil
 	}
-	first := asked - len(k.stops.all[asked].Ask.Choices)
-	if first < 1 { // stop 0 is the report
-		return nil
-	}
-	for stop := first; stop < asked; stop++ {
-		stops = append(stops, stop)
-	}
-	return stops
+	return cases.Steps(asked, len(k.stops.all[asked].Ask.Choices))
 }
 
 // Choosing reports whether the user can answer the open question now, either at the question or at a step that they
@@ -206,7 +200,7 @@ func (k *Case) heading(stop int) string {
 	case stop == 0:
 		return "A user's report"
 	case slices.Contains(steps, stop):
-		return fmt.Sprintf("Step %d of %d", stop-steps[0]+1, len(steps))
+		return cases.StepHeading(steps, stop)
 	case stop < k.stepQuestion():
 		return "We rewind. Look for the first step that Raft forbids."
 	case k.closesCase(stop):

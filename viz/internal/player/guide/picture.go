@@ -123,10 +123,14 @@ func (p *Picture) styledStop() int {
 	return stop
 }
 
+// omittedInCase holds the log annotations that a case hides. A harmless conflict or refusal would make its repaired run
+// look broken.
+var omittedInCase = scene.LogParts{Remarks: true, Refusals: true}
+
 // Omitted returns the log annotations to hide because they're irrelevant to the current caption.
 func (p *Picture) Omitted() scene.LogParts {
-	if p.pos.InCase() { // a harmless conflict or refusal would make the repaired run look broken
-		return scene.LogParts{Remarks: true, Refusals: true}
+	if p.pos.InCase() {
+		return omittedInCase
 	}
 	style, _ := p.pos.lessonStyle()
 	return style.omitsAt(p.styledStop())

@@ -2,6 +2,7 @@ package guide
 
 import (
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/scene"
 )
 
@@ -10,6 +11,7 @@ type Still struct {
 	Lesson  string // the scenario's name, or "" if it isn't built in
 	Servers int    // the cluster's initial size
 	Stop    int    // 0-based
+	InCase  bool   // the scenario is a case of "Find the bug"
 	Text    string
 	View    *cluster.View
 }
@@ -17,6 +19,10 @@ type Still struct {
 // Focus is like [Picture.Focus].
 func (s Still) Focus() scene.Focus {
 	f := scene.Focus{Heartbeats: mentionsHeartbeats(s.Text)}
+	if s.InCase {
+		f.Places = ringPlaces(s.View, s.Servers)
+		f.Evidence = !s.View.Hidden.Has(script.PartTools)
+	}
 	style, hasStyle := lessonStyles[s.Lesson]
 	if !hasStyle {
 		return f
@@ -31,4 +37,9 @@ func (s Still) Focus() scene.Focus {
 }
 
 // Omitted is like [Picture.Omitted].
-func (s Still) Omitted() scene.LogParts { return lessonStyles[s.Lesson].omitsAt(s.Stop) }
+func (s Still) Omitted() scene.LogParts {
+	if s.InCase {
+		return omittedInCase
+	}
+	return lessonStyles[s.Lesson].omitsAt(s.Stop)
+}
