@@ -36,7 +36,7 @@ func (m *model) nextStop() {
 	switch {
 	case m.guide.Demo() != nil: // a demonstration has its own final button
 		m.perform(m.guide.Demo().Last.Intent)
-	case !m.embedded && m.caseNumber() > 0:
+	case !m.embedded && m.inListedCase():
 		m.perform(m.nextCaseButton().Intent)
 	case !m.embedded && (m.inIntro() || m.puzzleNumber() > 0 || m.adjacentLesson(1) != nil || m.demonstratedRule() != nil):
 		m.perform(m.onwardButton().Intent)

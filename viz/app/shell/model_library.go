@@ -216,7 +216,7 @@ func (m *model) onwardButton() widget.Item {
 		return widget.Item{}
 	case m.demonstratedRule() != nil:
 		return widget.Item{Label: "More rules", Intent: showRule{m.demonstratedRule().Name}}
-	case m.caseNumber() > 0:
+	case m.inListedCase():
 		return m.nextCaseButton()
 	case m.inIntro():
 		return widget.Item{Label: "Break Raft", Intent: openFromLibrary{Scenario: &m.library.Puzzles[0]}}

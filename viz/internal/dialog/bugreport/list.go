@@ -41,9 +41,10 @@ func textWidth(d *widget.Dialog) float32 {
 
 // ListIn holds the inputs to [DrawList].
 type ListIn struct {
-	Cases   []Case
-	Bugs    []cluster.Bug
-	Current string // name of the current run's bug, or ""
+	CourseCases []Case // a teacher's own
+	Cases       []Case
+	Bugs        []cluster.Bug
+	Current     string // name of the current run's bug, or ""
 }
 
 // DrawList draws the dialog that lists the cases, and below them the seeded bugs with their reports. If the current run
@@ -64,10 +65,11 @@ func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
 			rows = append(rows, row)
 		}
 	}
+	cases := caseRows(c, width, in.CourseCases, in.Cases)
 	if in.Current == "" {
-		rows = append(caseRows(c, width, in.Cases), rows...)
+		rows = append(cases, rows...)
 	} else {
-		rows = append(rows, caseRows(c, width, in.Cases)...)
+		rows = append(rows, cases...)
 	}
 
 	r := c.Dialog(d.Window, "dialog", "Find the bug", dialogWidth, d.Window.H-windowMargins)
