@@ -10,7 +10,6 @@ package cases
 
 import (
 	"embed"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -68,26 +67,4 @@ func Report(file *scenarios.Scenario) string {
 		}
 	}
 	return ""
-}
-
-// Steps returns the stops of a case's steps, counted from 0. question is the stop of its first question, which has one
-// choice for each step. The steps are the notes just before it, so a file with too few of them has none.
-func Steps(question, choices int) (stops []int) {
-	first := question - choices
-	if first < 1 { // stop 0 is the report
-		return nil
-	}
-	for stop := first; stop < question; stop++ {
-		stops = append(stops, stop)
-	}
-	return stops
-}
-
-// StepHeading returns a heading such as "Step 2 of 5" if stop is one of steps, and "" otherwise.
-func StepHeading(steps []int, stop int) string {
-	index := slices.Index(steps, stop)
-	if index < 0 {
-		return ""
-	}
-	return fmt.Sprintf("Step %d of %d", index+1, len(steps))
 }

@@ -82,7 +82,7 @@ func (il *illustrator) panel(original *Moment, stop int) Panel {
 		Stop:        m.Stop,
 		Picture:     template.HTML(drawing.Inline(`role="img" aria-label="` + label + `"`)),
 		rewinds:     stop > 0 && il.stops[stop-1].Future != m.Future,
-		stepHeading: m.stepHeading,
+		caseHeading: m.caseHeading,
 		figure: figure{
 			height:   drawing.Height * pageWidth / figureWidth,
 			state:    il.states[stop],

@@ -30,8 +30,8 @@ type Moment struct {
 
 	service bool // the scenario asks for the service view instead of the cluster
 	inCase  bool // the scenario is a case of "Find the bug"
-	// stepHeading is a heading such as "Step 2 of 5" if the stop is one of a case's steps.
-	stepHeading string
+	// caseHeading names the stop's part in a case, such as "Step 2 of 5", or is "".
+	caseHeading string
 }
 
 // Walk plays sc and calls visit at each stop. The Moment is only valid during the call. It's an error for sc to have no
@@ -54,9 +54,9 @@ func visitStops(ctx context.Context, code cluster.Code, sc *script.Scenario, sto
 	futures := run.Futures()
 	firstQuestion := slices.IndexFunc(stops, func(s lecture.Stop) bool { return s.Ask != nil })
 	inCase := cases.Is(&file) && firstQuestion >= 0
-	var steps []int
+	headings := make([]string, len(stops))
 	if inCase {
-		steps = cases.Steps(firstQuestion, len(stops[firstQuestion].Ask.Choices))
+		headings = caseHeadings(stops)
 	}
 
 	var view cluster.View
@@ -90,10 +90,22 @@ func visitStops(ctx context.Context, code cluster.Code, sc *script.Scenario, sto
 		}
 		visit(&Moment{
 			Stop: stop, View: &view, Options: options,
-			service: file.View() == "service", inCase: inCase, stepHeading: cases.StepHeading(steps, i),
+			service: file.View() == "service", inCase: inCase, caseHeading: headings[i],
 		})
 	}
 	return nil
+}
+
+// caseHeadings returns the heading of each of a case's stops, or "".
+func caseHeadings(stops []lecture.Stop) []string {
+	outline := make([]cases.Stop, len(stops))
+	for i, stop := range stops {
+		outline[i].Rewinds = i > 0 && stops[i-1].Future != stop.Future
+		if stop.Ask != nil {
+			outline[i].Choices = len(stop.Ask.Choices)
+		}
+	}
+	return cases.Headings(outline)
 }
 
 // stopsOf plays all futures of a scenario to find its stops.

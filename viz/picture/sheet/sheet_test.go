@@ -155,6 +155,7 @@ func TestACaseNumbersTheStepsThatItsQuestionOffers(t *testing.T) {
 			expect.Equal(t, file.Name+" has "+want, strings.Contains(html.String(), want), true)
 		}
 		expect.Equal(t, "the numbered notes of "+file.Name, strings.Count(html.String(), "<b>Step "), 5)
+		expect.Equal(t, "the headings of "+file.Name+"'s repaired run", strings.Count(html.String(), cases.RepairedHeading), 1)
 	}
 }
 

@@ -58,10 +58,10 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	sections := []*section{current}
 
 	used := anchors{}
-	steps := caseSteps(s, stops)
+	headings := caseHeadings(s, stops)
 	for i := range stops {
 		start.Step = i + 1
-		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step], StepHeading: cases.StepHeading(steps, i)}
+		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step], CaseHeading: headings[i]}
 		heading := ""
 		if st.Choices != nil {
 			l.Questions = append(l.Questions, st)
@@ -88,13 +88,16 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	return l, sections
 }
 
-// caseSteps returns the indexes of the stops that are a case's steps, or nil if s isn't a case.
-func caseSteps(s scenarios.Scenario, stops []article.Stop) []int {
-	question := slices.IndexFunc(stops, func(stop article.Stop) bool { return stop.Choices != nil })
-	if !cases.Is(&s) || question < 0 {
-		return nil
+// caseHeadings returns each stop's heading, such as "Step 2 of 5". They're all "" unless s is a case.
+func caseHeadings(s scenarios.Scenario, stops []article.Stop) []string {
+	if !cases.Is(&s) {
+		return make([]string, len(stops))
 	}
-	return cases.Steps(question, len(stops[question].Choices))
+	var outline []cases.Stop
+	for _, stop := range stops {
+		outline = append(outline, cases.Stop{Choices: len(stop.Choices), Rewinds: stop.Rewinds})
+	}
+	return cases.Headings(outline)
 }
 
 // describeLesson returns the text for link previews of a lesson's page.

@@ -198,7 +198,7 @@ func (k *Case) heading(stop int) string {
 	case k.stops.question(stop) != nil:
 		return "Find the bug"
 	case stop == 0:
-		return "A user's report"
+		return cases.ReportHeading
 	case slices.Contains(steps, stop):
 		return cases.StepHeading(steps, stop)
 	case stop < k.stepQuestion():
@@ -206,7 +206,7 @@ func (k *Case) heading(stop int) string {
 	case k.closesCase(stop):
 		return "Case solved"
 	case k.isRepaired(stop):
-		return "The same run, repaired"
+		return cases.RepairedHeading
 	case k.showsLegalStep(stop):
 		return fmt.Sprintf("Why step %d was legal", k.stepAt(stop)+1)
 	}
