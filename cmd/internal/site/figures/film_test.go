@@ -13,8 +13,11 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
 )
 
 func recordFilm(t *testing.T, f recorder, narrow bool) (data filmData, script []byte) {
@@ -133,4 +136,27 @@ func TestEachCaptionStaysUntilItIsRead(t *testing.T) {
 			t.Errorf("the caption %q shows for %v, want at least %v; all captions: %v", caption, got, want, shown)
 		}
 	}
+}
+
+func TestACasesFilmShowsTheEvidenceButNoCaptionBeforeItsQuestions(t *testing.T) {
+	file := cases.Find("case-9")
+	sc, err := script.Parse(strings.NewReader(file.Text), file.File())
+	if err != nil {
+		t.Fatalf("parsing %s: %v", file.Name, err)
+	}
+	poster := func(step int) article.Request {
+		return article.Request{Form: article.Poster, After: article.Moment{Step: step - 1}, Moment: article.Moment{Step: step}}
+	}
+	const twoVotes, forbiddenStep, repairedRun = 3, 6, 13
+	drawn, err := Article(t.Context(), builtin.Code(), sc, []article.Request{poster(twoVotes), poster(forbiddenStep), poster(repairedRun)})
+	if err != nil {
+		t.Fatalf("drawing %s: %v", file.Name, err)
+	}
+
+	for _, label := range []string{">term 2: yes<", ">term 3: yes<"} {
+		expect.Equal(t, "the wide figure of step 1 has "+label, strings.Contains(drawn.Figures[0].Wide.Light, label), true)
+		expect.Equal(t, "the narrow figure of step 1 has "+label, strings.Contains(drawn.Figures[0].Narrow.Light, label), true)
+	}
+	expect.Equal(t, "the forbidden step's caption", drawn.Figures[1].Line, "")
+	expect.Equal(t, "the repaired run has a caption", drawn.Figures[2].Line != "", true)
 }

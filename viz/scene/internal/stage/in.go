@@ -111,8 +111,8 @@ func (in *In) isMentionedHeartbeat(m *cluster.MessageView) bool {
 func (in *In) showsRoundTrips() bool { return in.Focus.Heartbeats && !in.isSimplified() }
 
 // detailsMessages reports whether labels may include a message's term, index or round, which notes often rely on.
-// Figures and turn-based tasks describe their messages in their own way.
+// Figures and turn-based tasks describe their messages in their own way, except for a case's figures.
 func (in *In) detailsMessages() bool {
-	hasNotes := in.Lesson || in.Focus.Evidence
-	return hasNotes && in.Labels && !in.isSimplified() && !in.isFigure() && !in.InTurns
+	hasNotes := (in.Lesson && !in.isFigure()) || in.Focus.Evidence
+	return hasNotes && in.Labels && !in.isSimplified() && !in.InTurns
 }
