@@ -36,7 +36,7 @@ func (m *model) nextStop() {
 	switch {
 	case m.guide.Demo() != nil: // a demonstration has its own final button
 		m.perform(m.guide.Demo().Last.Intent)
-	case !m.embedded && m.caseNumber() > 0:
+	case !m.embedded && m.inListedCase():
 		m.perform(m.nextCaseButton().Intent)
 	case !m.embedded && (m.inIntro() || m.puzzleNumber() > 0 || m.adjacentLesson(1) != nil || m.demonstratedRule() != nil):
 		m.perform(m.onwardButton().Intent)
@@ -156,7 +156,8 @@ func (m *model) keyIntent(c *Command) intent {
 	return m.commandIntent(c)
 }
 
-// commandIntent returns c's intent, or a hint if c is locked. Keys, buttons, menus and scripts must all ask here.
+// commandIntent returns c's intent, or a hint if c is locked. Keys, buttons and menus must all ask here. Only a
+// script's press bypasses it; see Shell.unlockedIntent.
 func (m *model) commandIntent(c *Command) intent {
 	i := c.intent(m)
 	switch i.(type) {

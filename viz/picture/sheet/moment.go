@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
@@ -28,6 +29,9 @@ type Moment struct {
 	Options scene.Options
 
 	service bool // the scenario asks for the service view instead of the cluster
+	inCase  bool // the scenario is a case of "Find the bug"
+	// caseHeading names the stop's part in a case, such as "Step 2 of 5", or is "".
+	caseHeading string
 }
 
 // Walk plays sc and calls visit at each stop. The Moment is only valid during the call. It's an error for sc to have no
@@ -49,6 +53,11 @@ func visitStops(ctx context.Context, code cluster.Code, sc *script.Scenario, sto
 	file := scenarios.New(sc.Source.Name, sc.Source.Text)
 	futures := run.Futures()
 	firstQuestion := slices.IndexFunc(stops, func(s lecture.Stop) bool { return s.Ask != nil })
+	inCase := cases.Is(&file) && firstQuestion >= 0
+	headings := make([]string, len(stops))
+	if inCase {
+		headings = caseHeadings(stops)
+	}
 
 	var view cluster.View
 	for i, stop := range stops {
@@ -76,9 +85,27 @@ func visitStops(ctx context.Context, code cluster.Code, sc *script.Scenario, sto
 		if stop.Ask == nil {
 			options.Subject = pointing.AtNote(stop.Text, &view, run.Session().Stops())
 		}
-		visit(&Moment{Stop: stop, View: &view, Options: options, service: file.View() == "service"})
+		if inCase && i < firstQuestion { // a frame or a count of copies could point to the forbidden step
+			options.Subject = scene.Subject{Server: options.Subject.Server}
+		}
+		visit(&Moment{
+			Stop: stop, View: &view, Options: options,
+			service: file.View() == "service", inCase: inCase, caseHeading: headings[i],
+		})
 	}
 	return nil
+}
+
+// caseHeadings returns the heading of each of a case's stops, or "".
+func caseHeadings(stops []lecture.Stop) []string {
+	outline := make([]cases.Stop, len(stops))
+	for i, stop := range stops {
+		outline[i].Rewinds = i > 0 && stops[i-1].Future != stop.Future
+		if stop.Ask != nil {
+			outline[i].Choices = len(stop.Ask.Choices)
+		}
+	}
+	return cases.Headings(outline)
 }
 
 // stopsOf plays all futures of a scenario to find its stops.

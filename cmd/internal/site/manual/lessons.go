@@ -8,6 +8,7 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/web/link"
 )
 
@@ -57,9 +58,10 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	sections := []*section{current}
 
 	used := anchors{}
+	headings := caseHeadings(s, stops)
 	for i := range stops {
 		start.Step = i + 1
-		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step]}
+		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step], CaseHeading: headings[i]}
 		heading := ""
 		if st.Choices != nil {
 			l.Questions = append(l.Questions, st)
@@ -84,6 +86,26 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	}
 	markSpoilers(l.Stops)
 	return l, sections
+}
+
+// caseHeadings returns each stop's heading, such as "Step 2 of 5". They're all "" unless s is a case.
+func caseHeadings(s scenarios.Scenario, stops []article.Stop) []string {
+	if !cases.Is(&s) {
+		return make([]string, len(stops))
+	}
+	var outline []cases.Stop
+	for _, stop := range stops {
+		outline = append(outline, cases.Stop{Choices: len(stop.Choices), Rewinds: stop.Rewinds})
+	}
+	return cases.Headings(outline)
+}
+
+// describeLesson returns the text for link previews of a lesson's page.
+func describeLesson(s scenarios.Scenario, stops []article.Stop) string {
+	if cases.Is(&s) { // what it teaches is its answer
+		return cmp.Or(s.Summary(), stops[0].Text)
+	}
+	return cmp.Or(s.Summary(), s.Teaches(), stops[0].Text)
 }
 
 // markSpoilers flags the first figure after each question, so that the page hides it until the reader has answered.
