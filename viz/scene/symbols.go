@@ -24,6 +24,7 @@ const (
 	DownValue     = canvas.DownValue
 	ShortValue    = canvas.ShortValue
 	HiddenEntries = canvas.HiddenEntries
+	FoldedEntries = canvas.FoldedEntries
 )
 
 // SymbolAt returns the topmost symbol drawn since Begin that is within reach of p, or the zero Symbol.

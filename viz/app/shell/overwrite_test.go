@@ -40,7 +40,7 @@ func afterOverwrite(t *testing.T, size draw.Point, bursts int) *rig {
 	return r
 }
 
-func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
+func TestTheLatestOverwriteStaysWhileThereIsRoom(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 900, Y: 640}} {
 		for _, bursts := range []int{1, 3, 8} {
 			t.Run(fmt.Sprint("size ", size, ", ", bursts, " bursts of Appends"), func(t *testing.T) {
@@ -60,11 +60,12 @@ func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
 				r.wantCard("F was overwritten at index 7, retried, and applied once at index ")
 				r.checkEntryCard("overwritten/4/7", places)
 
+				r.Apply(cards.Close{}) // a selected cell keeps its column
 				r.perform("fire 5 x", "1s", "fire 5 x", "1s")
 				r.node(fmt.Sprint("cell/4/", r.view.Leader().Raft.Last()))
-				if got := r.overwrittenNodes(); got != nil {
-					t.Errorf("after further actions, the logs still show %q, want no overwritten entries", got)
-				}
+				const roomBesideABurst = 8 // columns: the newest six, a fold and the overwrite
+				hasRoom := r.logs.Grid().Columns >= roomBesideABurst
+				expect.Equal(t, "after further actions, the logs show the overwritten entry", r.overwrittenNodes() != nil, hasRoom)
 			})
 		}
 	}

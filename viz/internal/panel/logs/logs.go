@@ -4,6 +4,8 @@
 // The panel follows the newest entries, keeps the selected entry in view, or stays where the user scrolled it. It
 // resumes following when the user scrolls to the end, or when a new entry appears after an action, since they'll want
 // to see it. A violation also takes over from the user's position, once, to show its index.
+//
+// While it follows, package scene may fold the middle of long logs. Scroll positions count as if all folds were open.
 package logs
 
 import (

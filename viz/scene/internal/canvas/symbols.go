@@ -24,6 +24,7 @@ const (
 	DownValue     // the dash in a crashed server's columns
 	ShortValue    // a truncated value
 	HiddenEntries // the arrow showing that a log continues off screen
+	FoldedEntries // a column of the logs that holds several indexes
 )
 
 // Symbol is a meaningful but unlabelled shape, which needs its own tooltip.
@@ -34,7 +35,7 @@ type Symbol struct {
 	Ring float32
 	// Whole optionally bounds the thing that the symbol belongs to, such as its server. Tooltips must not cover it.
 	Whole draw.Rect
-	// Text is the full value of a ShortValue.
+	// Text is the full value of a ShortValue, or the indexes of FoldedEntries, such as "13 to 20".
 	Text string
 	// Above is the length of the draw list just after the symbol was drawn. Only later commands can cover it.
 	Above int

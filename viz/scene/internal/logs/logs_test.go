@@ -172,12 +172,23 @@ func TestLettersFitAPhoneAndALaptop(t *testing.T) {
 }
 
 func TestAConflictStaysInView(t *testing.T) {
-	for more, want := range map[int]string{12: "F", 60: "‹ ends at 7, entry 7 " + doomed} {
+	for _, c := range []struct {
+		more    int
+		options scene.Options
+		want    string
+	}{
+		{12, scene.Options{}, "F"},
+		{60, scene.Options{}, "F"},
+		// A lesson has no folds.
+		{12, scene.Options{Lesson: true}, "1"},
+		{60, scene.Options{Lesson: true}, "‹ ends at 7, entry 7 " + doomed},
+	} {
+		more, want := c.more, c.want
 		f := twoLeaders()
 		long := scenetest.Log(firstBurst + strings.Repeat(" 2:x+=G", more))
 		f.View.Ledger = scenetest.CommittedLog(long)
 		f.Log(1, long, len(long))
-		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+		fr, _ := logsOf(f, c.options, laptopLogs)
 		if got := textsInRow(fr, 3); !slices.Contains(got, want) {
 			t.Errorf("%d entries later, S3's row has %q, want %q in it", more, got, want)
 		}

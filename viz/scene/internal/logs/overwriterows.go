@@ -21,12 +21,13 @@ type overwriteRows struct {
 // dividerHeight is the unscaled space for the line above these rows.
 const dividerHeight = 4
 
-// placeOverwriteRows assigns the available rows to the most important visible groups.
+// placeOverwriteRows assigns the available rows to the most important groups that have a cell in view.
 func placeOverwriteRows(geo *geometry, o *overwrites, in *In) overwriteRows {
 	divider := geo.style.Pt(dividerHeight)
 	rows := overwriteRows{top: geo.cells.Y + geo.cells.H + divider, pitch: geo.rowPitch - geo.progressHeight}
 	for k := range o.groups() {
-		if from, to := geo.visibleRange(o.list[k].from(), o.list[k].to()); from <= to && rows.count < geo.maxOverwriteRows {
+		from, to := geo.visibleRange(o.list[k].from(), o.list[k].to())
+		if hasCell := geo.cellFrom(from) <= to; hasCell && rows.count < geo.maxOverwriteRows {
 			rows.groups[rows.count] = uint8(k)
 			rows.count++
 		}

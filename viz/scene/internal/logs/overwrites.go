@@ -206,15 +206,17 @@ func (o *overwrites) lastOccupied(s *cluster.ServerView) raft.Index {
 	return last
 }
 
-// keptInView returns the first index of the latest overwrite if the table should scroll to it, or 0. The overwrite must
-// not precede In.OverwritesSince, and the table must have nothing more important to show: an exam question, a failed
-// test's cell or, under load, the end of the logs.
-func (o *overwrites) keptInView(v *cluster.View, in *In) raft.Index {
-	isRecent := in.OverwritesSince > 0 && o.latest.event >= in.OverwritesSince
-	if !isRecent || in.Answer != nil || in.Subject.Failed || in.evidenceCell().Index > 0 || facts.UnderLoad(v) {
-		return 0
+// latestRange returns the indexes of the latest overwrite as one of its two results, depending on whether it precedes
+// In.OverwritesSince. Both are zero if no overwrite is to stay in view.
+func (o *overwrites) latestRange(in *In) (recent, older difference) {
+	if in.OverwritesSince == 0 || o.latest.entries == nil {
+		return difference{}, difference{}
 	}
-	return o.latest.from()
+	indexes := difference{from: o.latest.from(), to: o.latest.to()}
+	if o.latest.event < in.OverwritesSince {
+		return difference{}, indexes
+	}
+	return indexes, difference{}
 }
 
 // rowsWanted returns how many rows to set aside below the logs. spareRows is how many the table can afford to leave

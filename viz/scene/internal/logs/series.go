@@ -15,27 +15,29 @@ import (
 //
 // Pass every image to [Series.Add] first, then draw them with In.Series set. The zero value is an empty series.
 type Series struct {
-	servers       []raft.ID  // every server in any image, sorted; each gets a row
-	last          raft.Index // the last index of the longest log
-	foldedEntries raft.Index // leading entries that need no column in any image
-	key           string     // the key whose value the logs show
-	widestLabel   float32    // width of the widest cell label
-	votersWidth   float32    // width of the voters column, or 0
-	hasReasons    bool       // some image explains a refusal
-	hasBadge      bool       // some image has a badge such as "on 3 of 5" below a column
-	overwriteRows int        // the maximum in any image
-	marks         marks      // the union over all images, for the legend
+	servers        []raft.ID  // every server in any image, sorted; each gets a row
+	last           raft.Index // the last index of the longest log
+	leadingEntries raft.Index // leading entries that need no column in any image
+	key            string     // the key whose value the logs show
+	widestLabel    float32    // width of the widest cell label
+	votersWidth    float32    // width of the voters column, or 0
+	hasReasons     bool       // some image explains a refusal
+	hasBadge       bool       // some image has a badge such as "on 3 of 5" below a column
+	overwriteRows  int        // the maximum in any image
+	marks          marks      // the union over all images, for the legend
 }
 
-// Add records the space that one image needs. To measure it, Add draws the image on cv as if it stood alone.
+// Add records the space that one image needs. To measure it, Add draws the image on cv as if it stood alone, but
+// without folds.
 func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) {
 	in.Series = nil
+	in.measuresSeries = true
 	l, listed := drawTable(cv, v, &in, area)
 
 	if len(s.servers) == 0 { // the first image initializes the minimum
-		s.foldedEntries = l.extent.folded
+		s.leadingEntries = l.extent.leading
 	}
-	s.foldedEntries = min(s.foldedEntries, l.extent.folded)
+	s.leadingEntries = min(s.leadingEntries, l.extent.leading)
 	s.last = max(s.last, l.extent.last)
 	s.widestLabel = max(s.widestLabel, l.geo.widestLabel)
 	s.hasBadge = s.hasBadge || !l.subject.badge.Empty()
@@ -64,9 +66,9 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 // steadyExtent widens one image's extent to cover the whole series, unless the logs are long enough to scroll. s may be
 // nil, here and in badgeSpace.
 func (s *Series) steadyExtent(e extent) extent {
-	if s != nil && s.last-s.foldedEntries <= maxFullyShownLog {
+	if s != nil && s.last-s.leadingEntries <= maxFullyShownLog {
 		e.last = s.last
-		e.folded = s.foldedEntries
+		e.leading = s.leadingEntries
 	}
 	return e
 }

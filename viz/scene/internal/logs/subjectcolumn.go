@@ -11,8 +11,8 @@ import (
 	"raftarium/viz/ui"
 )
 
-// subjectColumn is the frame around the subject's column, plus the badge below it that counts the subject's copies.
-// It's drawn behind the heading and rows. Notes, labels and the legend keep clear of it.
+// subjectColumn is the frame around the subject's column or fold, plus the badge below it that counts the subject's
+// copies. It's drawn behind the heading and rows. Notes, labels and the legend keep clear of it.
 type subjectColumn struct {
 	index  raft.Index // 0 if no column has a frame
 	frame  draw.Rect
@@ -35,7 +35,9 @@ func placeSubjectColumn(cv *canvas.Canvas, v *cluster.View, in *In, g *geometry,
 
 	// The frame runs through the gaps beside the column, from the top of the heading to just below the last row.
 	bottom := g.area.Y + g.area.H
-	c.frame = draw.Rect{X: g.cellX(i) - g.cellGap/2, Y: g.area.Y + c.stroke/2, W: g.cellX(i+1) - g.cellX(i)}
+	column := g.columnOf(i)
+	left, right := g.cellX(column.first), g.cellX(column.last+1)
+	c.frame = draw.Rect{X: left - g.cellGap/2, Y: g.area.Y + c.stroke/2, W: right - left}
 	c.frame.H = min(cellsEnd+min(rowGap, cv.Pt(9))+c.stroke/2, bottom-c.stroke/2) - c.frame.Y
 
 	// Voters is 0 if the caption doesn't count copies. The damage sentence takes over the badge's space.
