@@ -17,9 +17,9 @@ type extent struct {
 	last raft.Index
 	// lastShared is the index up to which a pair's futures agree, or 0. Those entries collapse into one cell.
 	lastShared raft.Index
-	// leading is the number of entries at the start that need no column, because a pair shares them or, failing that, every
-	// server has them in its snapshot. The last one or two such entries keep their columns, to hold the block that
-	// represents them all.
+	// leading is the number of entries at the start that need no column, because a pair shares them or, failing that,
+	// every server has them in its snapshot. The last one or two such entries keep their columns, to hold the block
+	// that represents them all.
 	leading raft.Index
 }
 

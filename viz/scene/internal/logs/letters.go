@@ -14,7 +14,7 @@ import (
 
 // letterGap is the width of that gap, as a fraction of the font size. It's narrower than a space, so that nobody takes
 // it for part of the value.
-const letterGap = 0.2
+const letterGap = 0.16
 
 func isCapital(c byte) bool { return 'A' <= c && c <= 'Z' }
 
@@ -29,22 +29,23 @@ func valueEnd(cv *canvas.Canvas, value []byte, w float32) (end string, spaced bo
 	return cmp.Or(letters, end), letters != ""
 }
 
-// endsInLongLetters reports whether the last n bytes of value consist of letters, and include one such as "Aa".
-func endsInLongLetters(value []byte, n int) (found bool) {
+// endsInLongLetters reports whether the last n bytes of value consist of several letters, and include one such as "Aa".
+func endsInLongLetters(value []byte, n int) bool {
 	const maxLetterBytes = 3 // a longer one is probably a word
-	lowercase := 0           // since the last capital, going backwards
+	var letters, longest int
+	length := 0 // of the current letter, going backwards
 	for i := len(value) - 1; i >= max(len(value)-n, 0); i-- {
+		length++
 		switch c := value[i]; {
 		case isCapital(c):
-			found = found || lowercase > 0
-			lowercase = 0
-		case 'a' <= c && c <= 'z' && lowercase+1 < maxLetterBytes && i > 0:
-			lowercase++
-		default:
+			letters++
+			longest = max(longest, length)
+			length = 0
+		case c < 'a' || c > 'z' || length == maxLetterBytes || i == 0:
 			return false
 		}
 	}
-	return found
+	return letters > 1 && longest > 1
 }
 
 // lastLetters returns as many whole letters from the end of value as fit in width w in the small font, after an
