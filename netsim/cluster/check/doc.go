@@ -27,15 +27,15 @@
 //	requests.go      each sequence number identifies one operation
 //	stores.go        each server's store matches the model
 //	lostwrites.go    an acknowledged write is committed
-//	witness.go       linearizability in log order; linear.go searches other orders
+//	witness.go       linearizability in log order; keysearch.go and linear.go search other orders
 //	progress.go      the cluster doesn't stall; the rules are in internal/progress
 //
 // A stateless checker is a plain function, such as checkCommit, and a stateful one is a type, such as castVotes. Both
 // report violations to a findings, conventionally named f.
 //
-// Linearizability is checked in two stages. The witness first tries the log order, in linear time. Porcupine then
-// searches for any valid order: over each key's first 250 operations as a cross-check, and over up to 20,000 for a key
-// that the witness rejects. A Get that bypasses the log may return any value that its key held while it was in flight,
+// Linearizability is checked in two stages. The witness first tries the log order, in linear time. If it accepts a key,
+// Porcupine cross-checks the first 250 operations. If it rejects one, keysearch.go looks for any valid order of up to
+// 20,000 operations. A Get that bypasses the log may return any value that its key held while it was in flight,
 // looking back at least 256 writes. Any other result triggers an immediate search, so that a stale read can stop the
 // run as soon as it returns. With reads through the log, such a search only adds to the verdict: see wrongresults.go.
 //
@@ -55,8 +55,8 @@
 //	internal/progress  the deadlines; it reads the other components through progressRun
 //	findings.go        the violations
 //
-// [History] and [KeyHistory] explain a run to the user, and don't affect the verdict. KeyHistory is built on
-// ordering.go, proof.go and reduction.go.
+// [History] and [KeyHistory] explain a run to the user, and don't affect the verdict. KeyHistory shares
+// ordering.go and proof.go with keysearch.go, and shrinks its counterexamples with reduction.go.
 //
 // The Judge sees a message, answer or applied entry only when it takes effect, which may be long after the step that
 // produced it. A checker therefore can't infer anything about that step from the current logs, and must record what it

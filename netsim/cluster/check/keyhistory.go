@@ -50,7 +50,6 @@ type KeyHistory struct {
 	phase       phase
 	recordsRead int          // history records scanned so far
 	search      *orderSearch // set when searching begins
-	earlyProofs int          // attempts to cut the search short with a proof
 	reduction   *reduction   // set when reducing begins
 }
 
@@ -142,7 +141,11 @@ func (h *KeyHistory) startSearch() int {
 		}
 	}
 	h.phase = searching
-	h.search = newOrderSearch(h.Calls)
+	var observed observedValues
+	if h.keyState().rejected { // otherwise the search has no need to backtrack
+		observed = recoverObservedValues(h.prover())
+	}
+	h.search = newOrderSearch(h.Calls, observed)
 	h.useRecordedVerdict() // a recording may have the answer already
 	return len(h.Calls)
 }
@@ -178,26 +181,12 @@ func (h *KeyHistory) insert(r *historyOp) {
 	h.Calls = slices.Insert(h.Calls, i, Call{r: h.keyState().amend(r)})
 }
 
-// maxEarlyProofs limits the attempts to cut a search short with a proof, because each one scans all the calls.
-const maxEarlyProofs = 8
-
 // advance runs one step of the search, and returns its cost.
 func (h *KeyHistory) advance() int {
-	blockedBefore := h.search.blocked
-	answer, cost := h.search.step()
-	blocked := h.search.blocked
-
-	// If the search gets stuck on a new operation, refuting that operation directly saves trying every other order.
-	triesEarly := blocked != blockedBefore && h.earlyProofs < maxEarlyProofs
-	if triesEarly {
-		h.earlyProofs++
-		cost += len(h.Calls)
-	}
-	if triesEarly || answer == No {
-		if p := h.prover().prove(blocked); p != nil {
-			h.refute(p)
-			return cost
-		}
+	answer, p, cost := h.search.stepOrProve(h.prover())
+	if p != nil {
+		h.refute(p)
+		return cost
 	}
 
 	switch answer {
@@ -207,7 +196,7 @@ func (h *KeyHistory) advance() int {
 		h.Linearizable = Unknown
 	case No:
 		h.phase = reducing
-		h.reduction = newReduction(h.prover(), blocked)
+		h.reduction = newReduction(h.prover(), h.search.blocked)
 		cost += len(h.Calls)
 	}
 	return cost

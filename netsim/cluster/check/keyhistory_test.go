@@ -190,19 +190,25 @@ func TestAProofInALongHistoryIsReduced(t *testing.T) {
 	}
 }
 
-func TestKeySearchGivesUpOnManyConcurrentAppends(t *testing.T) {
-	p, result := led(), ""
-	for c := kv.ClientID(1); c <= 16; c++ {
-		p.invoke(c, app("x", fmt.Sprint(c, " ")))
-		result = fmt.Sprint(c, " ") + result
+// tooManyOrders returns a history that the searches can't decide. Its concurrent Appends are all equal, so any subset of
+// them could begin the Get's result, which has one too many.
+func tooManyOrders() *Judge {
+	const appends = 30
+	p := led()
+	for c := kv.ClientID(1); c <= appends; c++ {
+		p.invoke(c, app("x", "a"))
 	}
-	for c := kv.ClientID(1); c <= 16; c++ {
+	for c := kv.ClientID(1); c <= appends; c++ {
 		p.result(c, "")
 	}
 	p.invoke(1, get("x"))
-	p.result(1, result)
-	h := keyHistory(p.j, "x")
-	expect.Equal(t, "linearizable with 16 concurrent Appends", h.Linearizable, Unknown)
+	p.result(1, strings.Repeat("a", appends+1))
+	return p.j
+}
+
+func TestKeySearchGivesUpOnManyConcurrentAppends(t *testing.T) {
+	h := keyHistory(tooManyOrders(), "x")
+	expect.Equal(t, "linearizable with 30 equal concurrent Appends", h.Linearizable, Unknown)
 	expect.DeepEqual(t, "order after giving up", h.Order, nil)
 	expect.DeepEqual(t, "proof after giving up", h.Proof, nil)
 }

@@ -7,7 +7,8 @@ import "raftarium/kv"
 // operation is consistent with the current value, the search backtracks.
 //
 // Unlike Porcupine, it can pause after each step. It tries the log order first, so it never backtracks on a history
-// that the witness accepts.
+// that the witness accepts. It also treats all unobserved values as one (see observed.go), so the cost of successive
+// bursts of Appends adds up instead of multiplying.
 //
 // Example: A appends "a", B concurrently appends "b", and a later Get G returns "ba". The path after each step is:
 //
@@ -34,16 +35,42 @@ const (
 	maxOrderingSteps = 1 << 24
 )
 
-// newOrderSearch starts a search. It omits pending Gets, which needn't appear in the order.
-func newOrderSearch(calls []Call) *orderSearch {
+// newOrderSearch starts a search. It omits pending Gets, which needn't appear in the order. observed may be nil.
+func newOrderSearch(calls []Call, observed observedValues) *orderSearch {
 	remaining := newCallList(len(calls))
+	hasFailedSwap := false
 	for i, c := range calls {
 		if c.r.kind == kv.Get && c.r.pending() {
 			remaining.remove(i)
 		}
+		if c.r.kind == kv.CompareAndSwap && c.r.isRead() {
+			hasFailedSwap = true
+		}
 	}
-	empty := partialOrder{calls: calls, remaining: remaining, path: make([]move, 0, len(calls)), lastFailed: noCall}
+	empty := partialOrder{
+		calls: calls, observed: observed, hasFailedSwap: hasFailedSwap,
+		path: make([]move, 0, len(calls)), remaining: remaining, val: orderValue{texts: observed.all()}, lastFailed: noCall,
+	}
 	return &orderSearch{partialOrder: empty, failedStates: map[uint64]bool{}, blocked: noCall}
+}
+
+// stepOrProve is like step, but whenever the search gets stuck on a new operation, it tries to refute that operation
+// directly, which saves trying every other order. If that succeeds, it returns No and the proof.
+func (s *orderSearch) stepOrProve(pr prover) (answer Answer, p *proof, cost int) {
+	blockedBefore := s.blocked
+	answer, cost = s.step()
+	if s.blocked == blockedBefore {
+		return answer, nil, cost
+	}
+	if _, known := pr.wholeResult(s.blocked); !known {
+		return answer, nil, cost
+	}
+
+	cost += len(s.calls)
+	if p = pr.prove(s.blocked); p != nil {
+		answer = No
+	}
+	return answer, p, cost
 }
 
 // step extends the order by one operation, or backtracks. It returns undecided until the search ends.
@@ -80,14 +107,18 @@ func (s *orderSearch) returnsAfterBlocked(i int) bool {
 	return s.blocked == noCall || s.calls[i].r.ret > s.calls[s.blocked].r.ret
 }
 
-// backtrack undoes operations up to and including the last write, since reads aren't choice points. It returns No if
-// there is no write to undo, and undecided otherwise.
+// backtrack undoes operations up to and including the last write that has alternatives. Reads have none. It returns No
+// if there is no such write, and undecided otherwise.
 func (s *orderSearch) backtrack() Answer {
 	for len(s.path) > 0 {
 		undone := s.pop()
-		if undone.Writes() {
+		if !undone.Writes() {
+			continue
+		}
+		if !s.isInevitablyUnobserved(undone.r) {
 			return undecided
 		}
+		s.failedStates[s.state()] = true
 	}
 	return No
 }

@@ -10,23 +10,28 @@ const noCall = -1
 // Writes are always tried in priority order, so lastFailed is enough to know which have been tried: after push(A) and
 // pop, choose offers only writes that rank after A.
 type partialOrder struct {
-	calls []Call // in invocation order
-	// resultPrefixes, if not nil, holds every prefix of every Get's result. A pending write is then tried only if it
-	// produces one of them, because otherwise no Get saw it.
-	resultPrefixes map[digest]bool
+	calls         []Call // in invocation order
+	observed      observedValues
+	hasFailedSwap bool // calls includes a CompareAndSwap that returned without swapping
 
 	// Only push and pop change these. Each call that needs a place is in path or in remaining.
 	path       []move
 	remaining  callList
-	val        valueHash // the value after path
-	pathHash   uint64    // hash of the set of calls in path
-	lastFailed int       // the call most recently popped from the end of path, or noCall
+	val        orderValue // the value after path
+	pathHash   uint64     // hash of the set of calls in path
+	lastFailed int        // the call most recently popped from the end of path, or noCall
+}
+
+// orderValue is the key's value at some point in an order.
+type orderValue struct {
+	valueHash
+	texts textRange // see observedValues
 }
 
 // move is an operation in a partial order, with the value before it.
 type move struct {
 	call   int
-	before valueHash
+	before orderValue
 }
 
 // push appends a call to the order, and unlinks it from the remaining calls.
@@ -52,18 +57,48 @@ func (s *partialOrder) pop() *Call {
 // hashCall returns a call's contribution to pathHash. Contributions are XORed, so order doesn't matter.
 func hashCall(i int) uint64 { return finishHash(mixHash(rootChain, uint64(i))) }
 
-// state returns a hash of the set of calls in path, and of the value. Equal states have the same continuations.
-func (s *partialOrder) state() uint64 { return mixHash(s.pathHash, s.val.digest().hash) }
+// state returns a hash of the set of calls in path, and of the value if it's observed. Equal states have the same
+// continuations.
+func (s *partialOrder) state() uint64 {
+	if s.isUnobserved(s.val) {
+		return mixHash(s.pathHash, rootChain)
+	}
+	return mixHash(s.pathHash, s.val.digest().hash)
+}
+
+func (s *partialOrder) isUnobserved(v orderValue) bool { return s.observed.isUnobserved(v.texts) }
 
 // valueAfter returns what the value would be if r came next.
-func (s *partialOrder) valueAfter(r *historyOp) (v valueHash) {
-	if !r.overwrites() {
-		v = s.val
+func (s *partialOrder) valueAfter(r *historyOp) orderValue {
+	v := s.val
+	if r.isRead() {
+		return v
 	}
-	if !r.isRead() {
-		v.writeString(r.value)
+	if r.overwrites() {
+		v = orderValue{texts: s.observed.all()}
 	}
+	v.texts = s.observed.narrow(v.texts, v.n, r.value)
+	v.writeString(r.value)
 	return v
+}
+
+// isInevitablyUnobserved reports whether the value stays unobserved until write w has taken effect, in every
+// continuation of the order. That is so if it's unobserved now, and w returned before any remaining Put of an observed
+// value began. No other write can make the value observed again.
+//
+// Any valid continuation then stays valid if w is moved to its front, because only unobserved values change. So if the
+// search fails with w next, it needn't try other writes. This spares it the 2^n subsets of n concurrent Appends.
+func (s *partialOrder) isInevitablyUnobserved(w *historyOp) bool {
+	if !s.isUnobserved(s.val) || w.pending() {
+		return false
+	}
+	head := s.remaining.head()
+	for i := s.remaining.after(head); i != head && s.calls[i].r.call < w.ret; i = s.remaining.after(i) {
+		if r := s.calls[i].r; r.kind == kv.Put && !s.isUnobserved(s.valueAfter(r)) {
+			return false
+		}
+	}
+	return true
 }
 
 // choose returns the operation to try next, and the earliest-returning operation that it examined (due). Either may be
@@ -125,8 +160,11 @@ func (s *partialOrder) mayTryWrite(i int) bool {
 	if comparisonFails || triedBefore {
 		return false
 	}
-	unseen := s.resultPrefixes != nil && r.pending() && !s.resultPrefixes[s.valueAfter(r).digest()]
-	return !unseen
+
+	// A pending write need never take effect. If it leaves an unobserved value, no Get or successful CompareAndSwap can
+	// follow before the next Put, so the order is just as valid without it. Only a failed CompareAndSwap could need it.
+	isNeedless := r.pending() && !s.hasFailedSwap && s.isUnobserved(s.valueAfter(r))
+	return !isNeedless
 }
 
 // callList is a circular, doubly linked list of call indexes in increasing order. The last element is a sentinel head.

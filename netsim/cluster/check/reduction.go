@@ -1,6 +1,7 @@
 package check
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -23,10 +24,10 @@ import (
 //	3       yes            3 5     2, which ends the reduction
 type reduction struct {
 	// Fixed inputs. Operations are identified by their index in calls.
-	calls          []Call
-	last           int             // the operation whose return makes the history non-linearizable
-	pool           []int           // the candidates, and the writes that may explain their results
-	resultPrefixes map[digest]bool // the values that a pending write may produce; nil allows any
+	calls    []Call
+	last     int            // the operation whose return makes the history non-linearizable
+	pool     []int          // the candidates, and the writes that may explain their results
+	observed observedValues // by the candidates, and by any CompareAndSwap
 
 	kept   []int // the smallest counterexample so far, or nil
 	needed int   // kept[:needed] have proved necessary
@@ -46,14 +47,12 @@ func newReduction(pr prover, blocked int) *reduction {
 	last := lastRelevant(pr.calls, blocked)
 	candidates, results := candidatesUpTo(pr, last)
 	red := &reduction{calls: pr.calls, last: last}
+	red.observed = newObservedValues(pr.calls, slices.Collect(maps.Values(results)))
 
 	// Writes other than the candidates are pending in every trial, so they matter only if a Get saw them. If the only
-	// result is "ab", an Append of "c" is left out of the pool, and an Append of "b" is tried only when the value is
-	// "a". This pruning doesn't work with CompareAndSwap, which can depend on any write.
+	// result is "ab", an Append of "c" is left out of the pool. This pruning doesn't work with CompareAndSwap, which
+	// can depend on any write.
 	hasSwap := slices.ContainsFunc(pr.calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
-	if !hasSwap {
-		red.resultPrefixes = prefixesOf(results)
-	}
 	for i, c := range pr.calls {
 		if c.r.call >= pr.calls[last].r.ret {
 			break // this call and all later ones began after the failure
@@ -105,20 +104,6 @@ func candidatesUpTo(pr prover, last int) (candidates []int, results map[int]stri
 	return candidates, results
 }
 
-// prefixesOf returns the digests of all prefixes of the results, including the empty one.
-func prefixesOf(results map[int]string) map[digest]bool {
-	prefixes := map[digest]bool{}
-	for _, result := range results {
-		var prefix valueHash
-		prefixes[prefix.digest()] = true
-		for k := range len(result) {
-			prefix.writeString(result[k : k+1])
-			prefixes[prefix.digest()] = true
-		}
-	}
-	return prefixes
-}
-
 // startTrial starts a search of the pool in which only the given operations have a return.
 func (red *reduction) startTrial(trial []int) {
 	calls := make([]Call, len(red.pool))
@@ -131,8 +116,7 @@ func (red *reduction) startTrial(trial []int) {
 		calls[k].r = &r
 	}
 	red.trial = trial
-	red.search = newOrderSearch(calls)
-	red.search.resultPrefixes = red.resultPrefixes
+	red.search = newOrderSearch(calls, red.observed)
 }
 
 // step advances the current trial, and starts the next when it ends.

@@ -25,14 +25,13 @@ func (w *wrongResults) needsSearch(key int, state *keyState) bool {
 }
 
 // search looks for a wrong result among a key's operations, and stores it.
-func (w *wrongResults) search(f *findings, key int, state *keyState, ops []*historyOp, cs *clients) {
-	budget := earlySearchSteps
-	if searchKey(ops, cs, false, &budget) != porcupine.Illegal {
+func (w *wrongResults) search(f *findings, key int, search *keySearch) {
+	if search.decide(false, newSearchBudget(earlySearchSteps)) != porcupine.Illegal {
 		w.fruitlessSearches++
 		return
 	}
 
-	v := f.withBrokenAssumptions(firstNonLinearizable(state, ops))
+	v := f.withBrokenAssumptions(search.violation())
 	at, _ := slices.BinarySearch(w.keys, key)
 	w.keys = slices.Insert(slices.Clip(w.keys), at, key)
 	w.violations = slices.Insert(slices.Clip(w.violations), at, v)
