@@ -12,6 +12,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // openIdle opens a narrated scenario without a workload.
@@ -168,4 +169,40 @@ func TestPanicInAnyStepOfAServiceIsReportedOnce(t *testing.T) {
 			t.Errorf("a panic in step %d: got the violations %v, want only the service's panic", step, got)
 		}
 	}
+}
+
+func TestAnEntryCountsAsCommittedEvenIfNoServerSavesIt(t *testing.T) {
+	for _, rule := range []string{"persistent-log", "persistent-log leader-noop"} {
+		s := openIdle(t, ours(), "servers 3\nfor 2s\nwithout "+rule+"\nat 10ms timeout s1\nat 60ms append c1 x A\n"+
+			"at 100ms timeout s2\nat 110ms isolate s1\nat 1s append c2 x B")
+		for s.Now() < ms(2000) && s.Step() {
+			committed := s.Stats().Committed
+			if committed > 0 && s.Judge().CommittedTerm(raft.Index(committed)) == 0 {
+				t.Fatalf("without %s, at %v: entry %d is committed, but CommittedTerm returns 0", rule, s.Now(), committed)
+			}
+		}
+		expect.Equal(t, "without "+rule+": the term of committed entry 1", s.Judge().CommittedTerm(1), 1)
+	}
+}
+
+// S2 wins with a shortened log, and commits and applies all of it.
+func TestALeaderThatLostCommittedEntriesIsNotSaidToLeaveItsLogUncommitted(t *testing.T) {
+	s := openIdle(t, ours(), `servers 3
+clients 2
+latency 5ms
+at 10ms timeout s1
+at 300ms append c1 x a
+at 400ms append c1 x b
+at 500ms append c1 x c
+at 600ms append c1 x d
+at 1s forget s1 1
+at 1s forget s2 3
+at 1s forget s3 3
+at 1.1s restart s2 s3
+at 2s append c2 x Z
+at 3s restart s1
+at 4s get c2 x`)
+	for !s.AdvanceTo(ms(6000)) {
+	}
+	expect.Contains(t, "the reason why progress is not judged", s.Final().Stall, "the leader did not apply all the committed entries")
 }
