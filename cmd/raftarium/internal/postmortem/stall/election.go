@@ -184,7 +184,7 @@ func (el elections) addElectionTimer(st *statement, s *cluster.ServerView, after
 	case started <= after:
 		st.add("its election timer is set to %s ms", st.count(int(timer.Total.Milliseconds())))
 	default:
-		st.add("never timed out")
+		st.add("hasn't timed out since then")
 		events := filter(el.records, func(r *message) bool {
 			return r.Node == serverNode(s.ID) && r.At == started && r.Kind != 0 && r.Kind != netsim.Lost // Kind 0 means still in flight
 		})

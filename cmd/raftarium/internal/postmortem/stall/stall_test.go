@@ -93,7 +93,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a leader hears nothing": {
 			bug: noBug, scenario: "without check-quorum\nat 100ms cut s2 -> s1\nat 100ms cut s3 -> s1\nat 110ms put c1 x a via s1\n",
-			want: []string{"no reply arrived (link cut)", "S1 still leads", "never timed out (timer last reset on AppendEntries from S1)"},
+			want: []string{"no reply arrived (link cut)", "S1 still leads", "hasn't timed out since then (timer last reset on AppendEntries from S1)"},
 		},
 		"a snapshot never ends": {
 			bug: noLaterChunks, scenario: needsSnapshot, server: 3,
