@@ -41,6 +41,11 @@ func LastChance(start *cluster.Session, v *check.Violation) (d cluster.Differenc
 		if before == nil {
 			continue
 		}
+		// Switching a rule on can have an effect of its own: a server then saves the entries that it has skipped, for
+		// example. If the switch helps only because it comes early enough for that, the next event isn't to blame.
+		if !s.avoids(justBeforeNextEvent(before), rule.Name) {
+			continue
+		}
 		chance := cluster.Difference{Event: before.Events() + 1, Rule: rule.Name, Kind: rule.Kind}
 		switch {
 		case !s.happensSoon(before, rule.Name):
@@ -61,7 +66,7 @@ func LastChance(start *cluster.Session, v *check.Violation) (d cluster.Differenc
 // Avoids reports whether obeying rule from the given event on avoids v, which must not be a stall. start is as for
 // [LastChance], and from must come after v's horizon.
 func Avoids(start *cluster.Session, v *check.Violation, rule string, from netsim.EventID) bool {
-	return newSearch(start, v).avoids(cloneAfter(start, max(from, 1)-1), rule)
+	return newSearch(start, v).avoids(justBeforeNextEvent(cloneAfter(start, max(from, 1)-1)), rule)
 }
 
 // search replays the events before a violation with a disabled rule switched on.

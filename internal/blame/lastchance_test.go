@@ -55,6 +55,9 @@ func stillHappens(t *testing.T, sc *script.Scenario, v *check.Violation, rule st
 	s := open(t, shifted)
 	for s.Events()+1 < from && s.Step() {
 	}
+	if next := s.Clone(); from <= v.Event && next.Step() {
+		s.Wait(next.Now())
+	}
 	if _, err := s.Do("with " + rule); err != nil {
 		t.Fatalf("switching on %s: %v", rule, err)
 	}
@@ -160,4 +163,28 @@ func TestAStallAtTheEndIsNotBlamedOnAHarmlessRule(t *testing.T) {
 		t.Fatalf("setup: the rule changes no event (error: %v), want some", err)
 	}
 	expect.Equal(t, "the number of blamed events", len(blame.Select(open(t, sc), v, found)), 0)
+}
+
+// Switching persistent-log on makes each server save its log, which avoids the later violations if it comes early
+// enough. That is no reason to blame whichever event happens to come next.
+func TestEveryLastChanceHoldsAtItsOwnTime(t *testing.T) {
+	const settings = "servers 3\nclients 1\nworkload none\nwithout persistent-log leader-noop\nfor 100ms\n"
+	const steps = "at 10ms timeout s1\nat 60ms append c1 x A\n"
+	for _, latency := range []string{"5ms", "1ms..9ms"} {
+		sc := parse(t, settings+"latency "+latency+"\n"+steps)
+		marked := 0
+		for _, v := range finish(open(t, sc)) {
+			d, ok := blame.LastChance(open(t, sc), &v)
+			if !ok {
+				continue
+			}
+			marked++
+			if stillHappens(t, sc, &v, d.Rule, d.Event) {
+				t.Errorf("latency %s: %q is blamed on event %d, but obeying the rule from there doesn't avoid it", latency, v.Text, d.Event)
+			}
+		}
+		if marked == 0 {
+			t.Errorf("latency %s: no violation has a last chance, want the acknowledgements to have one", latency)
+		}
+	}
 }

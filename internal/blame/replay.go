@@ -65,3 +65,10 @@ func cloneAfter(s *cluster.Session, event netsim.EventID) *cluster.Session {
 	}
 	return c
 }
+
+// justBeforeNextEvent returns a copy of s whose clock has moved on to the time of its next event.
+func justBeforeNextEvent(s *cluster.Session) *cluster.Session {
+	c := s.Checkpoint()
+	c.Wait(cloneAfter(s, s.Events()+1).Now())
+	return c
+}
