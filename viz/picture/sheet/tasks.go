@@ -50,7 +50,8 @@ var lessonTasks = map[string]paperTask{
 	"lesson-12": {accept: "S3 restarts, and S2 or a restarted S1 wins an election. S3 itself can't win before it has caught up."},
 	"lesson-13": {accept: "one follower loses its link to S1, and the other either loses its link too or is timed out. S2 and S3 stay connected."},
 	"lesson-14": {
-		given:  "S2 voted for S1 in term 1. Wiping S2's disk also crashes S2.",
+		given: "S2 voted for S1 in term 1. Wiping S2's disk also crashes S2. " +
+			"Unlike in Figure 2, S1 never resends an entry that S2 has acknowledged, so it won't refill S2's log.",
 		accept: "S2's disk is wiped, S2 restarts, and only then does S3 time out. No server may start term 2.",
 	},
 }
