@@ -10,14 +10,15 @@ import (
 // The visualizer uses KeyHistory to show why a key's history is or isn't linearizable. The work is done incrementally
 // to keep it responsive, and doesn't affect the verdict.
 
-// phase is a stage of a KeyHistory's work. The phases run in this order, and any of them can finish the job by setting
-// Linearizable.
+// phase is a stage of a KeyHistory's work. The first two run in this order, and one of the others may follow. Any of them
+// can finish the job by setting Linearizable.
 type phase uint8
 
 const (
 	collecting phase = iota // copying the key's operations from the Judge
 	searching               // looking for an order, or a simple proof that none exists
-	reducing                // neither was found, so shrinking the history to a small counterexample
+	reducing                // there is no order and no simple proof, so shrinking the history to a small counterexample
+	proving                 // the search gave up, so checking each Get for a stale result
 )
 
 // undecided is the Answer while a search is still running.
@@ -48,9 +49,11 @@ type KeyHistory struct {
 	key      int // index into model.keys
 
 	phase       phase
-	recordsRead int          // history records scanned so far
-	search      *orderSearch // set when searching begins
-	reduction   *reduction   // set when reducing begins
+	recordsRead int               // history records scanned so far
+	search      *orderSearch      // set when searching begins
+	recovered   map[digest]string // see recoverResults
+	callsTried  int               // by the proving phase
+	reduction   *reduction        // set when reducing begins
 }
 
 func newKeyHistory(svc *service, recorded *playback, key string) *KeyHistory {
@@ -107,6 +110,8 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 			steps -= h.advance()
 		case reducing:
 			steps -= h.reduce()
+		case proving:
+			steps -= h.proveNext()
 		}
 	}
 	if h.Linearizable != undecided {
@@ -143,7 +148,8 @@ func (h *KeyHistory) startSearch() int {
 	h.phase = searching
 	var observed observedValues
 	if h.keyState().rejected { // otherwise the search has no need to backtrack
-		observed = recoverObservedValues(h.prover())
+		h.recovered = recoverResults(h.Calls)
+		observed = observedBy(h.prover())
 	}
 	h.search = newOrderSearch(h.Calls, observed)
 	h.useRecordedVerdict() // a recording may have the answer already
@@ -170,7 +176,9 @@ func (h *KeyHistory) useRecordedVerdict() {
 
 func (h *KeyHistory) keyState() *keyState { return &h.service.model.keys[h.key] }
 
-func (h *KeyHistory) prover() prover { return prover{h.Calls, h.keyState().rejectedResults} }
+func (h *KeyHistory) prover() prover {
+	return prover{h.Calls, h.keyState().rejectedResults, h.recovered}
+}
 
 // insert adds r to Calls in invocation order. Records arrive in return order, so r usually belongs near the end.
 func (h *KeyHistory) insert(r *historyOp) {
@@ -193,7 +201,7 @@ func (h *KeyHistory) advance() int {
 	case Yes:
 		h.accept(h.search.path)
 	case Unknown:
-		h.Linearizable = Unknown
+		h.phase = proving
 	case No:
 		h.phase = reducing
 		h.reduction = newReduction(h.prover(), h.search.blocked)
@@ -209,6 +217,19 @@ func (h *KeyHistory) reduce() int {
 		h.refute(h.prover().proofOf(h.reduction))
 	}
 	return cost
+}
+
+// proveNext checks whether the next call is a stale read, and returns the cost. After the last call, it gives up.
+func (h *KeyHistory) proveNext() int {
+	p := h.prover().proveIfStale(h.callsTried)
+	h.callsTried++
+	switch {
+	case p != nil:
+		h.refute(p)
+	case h.callsTried == len(h.Calls):
+		h.Linearizable = Unknown
+	}
+	return len(h.Calls)
 }
 
 // refute finishes with the answer No.

@@ -192,7 +192,7 @@ func TestAProofInALongHistoryIsReduced(t *testing.T) {
 
 // tooManyOrders returns a history that the searches can't decide. Its concurrent Appends are all equal, so any subset of
 // them could begin the Get's result, which has one too many.
-func tooManyOrders() *Judge {
+func tooManyOrders() *play {
 	const appends = 30
 	p := led()
 	for c := kv.ClientID(1); c <= appends; c++ {
@@ -203,11 +203,11 @@ func tooManyOrders() *Judge {
 	}
 	p.invoke(1, get("x"))
 	p.result(1, strings.Repeat("a", appends+1))
-	return p.j
+	return p
 }
 
 func TestKeySearchGivesUpOnManyConcurrentAppends(t *testing.T) {
-	h := keyHistory(tooManyOrders(), "x")
+	h := keyHistory(tooManyOrders().j, "x")
 	expect.Equal(t, "linearizable with 30 equal concurrent Appends", h.Linearizable, Unknown)
 	expect.DeepEqual(t, "order after giving up", h.Order, nil)
 	expect.DeepEqual(t, "proof after giving up", h.Proof, nil)

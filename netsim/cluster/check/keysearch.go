@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/anishathalye/porcupine"
 )
@@ -17,7 +18,15 @@ type keySearch struct {
 	clients *clients
 	plain   bool // see Config.PlainSearch
 
-	refutedAt int // once decide has returned Illegal, the history up to this many returns is not linearizable
+	suspects suspects // set when decide returns Illegal
+}
+
+// suspects is the range of ticks in which a return makes a history non-linearizable. It's usually a single tick.
+type suspects struct{ first, last uint64 }
+
+// suspectsFor returns the suspects if no order explains calls[failed]. See lastRelevant.
+func suspectsFor(calls []Call, failed int) suspects {
+	return suspects{first: calls[failed].r.ret, last: calls[lastRelevant(calls, failed)].r.ret}
 }
 
 // searchBudget holds the steps that remain for one or more keys. Each search has its own, so that the orderSearch never
@@ -34,13 +43,13 @@ func newSearchBudget(steps int) *searchBudget {
 // decide searches the whole history, and deducts its steps from budget. accepted says whether the witness accepted the
 // key.
 func (s *keySearch) decide(accepted bool, budget *searchBudget) porcupine.CheckResult {
-	s.refutedAt = len(s.ops)
+	s.suspects = suspects{first: 0, last: noReturn}
 	if !accepted && !s.plain {
-		answer, last := searchOrders(s.key, s.ops, &budget.ordering)
+		answer, found := searchOrders(s.key, s.ops, &budget.ordering)
 		isWholeHistory := s.key.cutoff == noCutoff
 		switch {
 		case answer == No:
-			s.refutedAt = 1 + slices.IndexFunc(s.ops, func(r *historyOp) bool { return r.ret == last.ret })
+			s.suspects = found
 			return porcupine.Illegal
 		case answer == Yes && isWholeHistory:
 			return porcupine.Ok
@@ -52,7 +61,9 @@ func (s *keySearch) decide(accepted bool, budget *searchBudget) porcupine.CheckR
 // violation binary-searches for the first return that makes the history non-linearizable, and describes it. decide must
 // have returned Illegal.
 func (s *keySearch) violation() Violation {
-	lo, hi := 0, s.refutedAt // the history is linearizable up to return lo, but not up to return hi
+	// The history is not linearizable up to return hi, but no search has refuted it up to return lo.
+	lo := sort.Search(len(s.ops), func(i int) bool { return s.ops[i].ret >= s.suspects.first })
+	hi := sort.Search(len(s.ops), func(i int) bool { return s.ops[i].ret > s.suspects.last })
 	for hi-lo > 1 {
 		mid := (lo + hi) / 2
 		if s.refutesUpTo(mid) {
@@ -77,26 +88,34 @@ func (s *keySearch) refutesUpTo(n int) bool {
 	return result == porcupine.Illegal
 }
 
-// searchOrders runs an orderSearch of a key's operations, and deducts its steps from budget. If the answer is No, the
-// history is already non-linearizable when last returns.
-func searchOrders(key *keyState, ops []*historyOp, budget *int) (answer Answer, last *historyOp) {
+// searchOrders runs an orderSearch of a key's operations, and deducts its steps from budget. It returns
+// suspects only with the answer No.
+func searchOrders(key *keyState, ops []*historyOp, budget *int) (answer Answer, found suspects) {
 	calls := make([]Call, len(ops))
 	for i, r := range ops {
 		calls[i].r = key.amend(r)
 	}
 	slices.SortFunc(calls, func(a, b Call) int { return cmp.Compare(a.r.call, b.r.call) })
 
-	pr := prover{calls, key.rejectedResults}
-	search := newOrderSearch(calls, recoverObservedValues(pr))
-	for *budget > 0 {
-		answer, _, cost := search.stepOrProve(pr)
+	pr := prover{calls, key.rejectedResults, recoverResults(calls)}
+	search := newOrderSearch(calls, observedBy(pr))
+	for answer == undecided && *budget > 0 {
+		var cost int
+		answer, _, cost = search.stepOrProve(pr)
 		*budget -= cost
-		if answer == No {
-			return No, calls[lastRelevant(calls, search.blocked)].r
-		}
-		if answer != undecided {
-			return answer, nil
+	}
+	switch answer {
+	case Yes:
+		return Yes, found
+	case No:
+		return No, suspectsFor(calls, search.blocked)
+	}
+
+	// The search got stuck among too many orders, but a later stale read needs no search.
+	for i := range calls {
+		if pr.proveIfStale(i) != nil {
+			return No, suspectsFor(calls, i)
 		}
 	}
-	return Unknown, nil
+	return Unknown, found
 }

@@ -244,3 +244,16 @@ func TestATruncatedHistoryCanBeRefutedButNotAccepted(t *testing.T) {
 		expect.Equal(t, fmt.Sprintf("Final().Linearizable if the Gets return %q", result), p.j.Final().Linearizable, want)
 	}
 }
+
+func TestAStaleReadIsProvedEvenIfTheSearchGivesUpBeforeIt(t *testing.T) {
+	p := tooManyOrders()
+	write(p, put("x", "old"))
+	write(p, put("x", "new"))
+	p.invoke(2, get("x"))
+	p.result(2, "old")
+
+	if wrong := p.j.WrongResults(); expect.Len(t, "wrong results", wrong, 1) {
+		expect.Equal(t, "the wrong result's event", wrong[0].Event, p.event)
+	}
+	expect.Equal(t, "the KeyHistory's answer", keyHistory(p.j, "x").Linearizable, No)
+}

@@ -31,8 +31,7 @@ type observedValues []string
 // textRange holds the texts that begin with a value. They are adjacent in observedValues.
 type textRange struct{ from, to int32 }
 
-// newObservedValues returns the values that calls observe. results must include each completed Get's result, or a text
-// that begins with it.
+// newObservedValues returns the values that calls observe. results must include each completed Get's result.
 func newObservedValues(calls []Call, results []string) observedValues {
 	texts := append(observedValues{""}, results...)
 	for _, c := range calls {
@@ -61,58 +60,51 @@ func (o observedValues) narrow(r textRange, length uint64, suffix string) textRa
 // isUnobserved reports whether a value with the range r is unobserved.
 func (o observedValues) isUnobserved(r textRange) bool { return o != nil && r.from == r.to }
 
-// recoverObservedValues returns the values that a key's operations observe, or nil if it can't recover every result.
-//
-// A history keeps only the hash of most long results, but nearly all of them, even stale ones, are values that the key
-// once held in the log order. The log merely suggests texts, and the hash confirms them, so a wrong log does no harm.
-func recoverObservedValues(pr prover) observedValues {
+// observedBy returns the values that the prover's calls observe, or nil if it doesn't know every result.
+func observedBy(pr prover) observedValues {
 	var results []string
-	missing := map[digest]bool{}
 	for i, c := range pr.calls {
 		if c.r.kind != kv.Get || c.r.pending() {
 			continue
 		}
-		if result, known := pr.wholeResult(i); known {
-			results = append(results, result)
-		} else {
-			missing[c.r.resultDigest] = true
+		result, known := pr.wholeResult(i)
+		if !known {
+			return nil
 		}
-	}
-
-	results = append(results, takeValuesInLogOrder(pr.calls, missing)...)
-	if len(missing) > 0 {
-		return nil
+		results = append(results, result)
 	}
 	return newObservedValues(pr.calls, results)
 }
 
-// takeValuesInLogOrder replays the applied writes, and deletes each value that they produce from wanted. Every deleted
-// value is a prefix of one of the returned texts.
-func takeValuesInLogOrder(calls []Call, wanted map[digest]bool) (texts []string) {
+// recoverResults replays the applied writes in log order, and returns the values that match a Get's result.
+//
+// A history keeps only the hash of most long results, but nearly all of them, even stale ones, are values that the key
+// once held. The log merely suggests texts, and the hash confirms them, so a wrong log does no harm.
+func recoverResults(calls []Call) map[digest]string {
 	var writes []*historyOp
+	isResult := map[digest]bool{}
 	for _, c := range calls {
-		if c.Writes() && c.r.applied() {
+		if c.r.kind == kv.Get {
+			isResult[c.r.resultDigest] = true
+		} else if c.r.applied() {
 			writes = append(writes, c.r)
 		}
 	}
 	slices.SortFunc(writes, func(a, b *historyOp) int { return cmp.Compare(a.appliedTick, b.appliedTick) })
 
+	results := map[digest]string{}
 	var value strings.Builder
 	var hash valueHash
-	longest := "" // the longest wanted value since the last overwrite
 	for _, r := range writes {
 		if r.overwrites() {
-			texts = append(texts, longest)
-			longest = ""
 			value.Reset()
 			hash = valueHash{}
 		}
 		value.WriteString(r.value)
 		hash.writeString(r.value)
-		if wanted[hash.digest()] {
-			delete(wanted, hash.digest())
-			longest = value.String()
+		if isResult[hash.digest()] {
+			results[hash.digest()] = value.String()
 		}
 	}
-	return append(texts, longest)
+	return results
 }

@@ -36,6 +36,7 @@ func newProof(calls []int, format string, args ...any) *proof {
 type prover struct {
 	calls           []Call
 	rejectedResults []rejectedResult
+	recovered       map[digest]string // see recoverResults; may be nil
 }
 
 // prove looks for a proof that no order explains an operation.
@@ -50,10 +51,22 @@ func (pr prover) prove(get int) *proof {
 	return pr.proveGarbled(get, result)
 }
 
-// wholeResult returns call i's result, if it's a Get whose full result was kept.
+// proveIfStale is like prove, but takes any call, and looks only for a stale result. Its cost is about len(pr.calls).
+func (pr prover) proveIfStale(i int) *proof {
+	result, known := pr.wholeResult(i)
+	if !known || pr.calls[i].r.pending() {
+		return nil
+	}
+	return pr.proveStale(i, result)
+}
+
+// wholeResult returns call i's result, if it's a Get whose full result was kept or recovered.
 func (pr prover) wholeResult(i int) (result string, known bool) {
 	g := pr.calls[i].r
-	result = string(g.tail[:g.tailLen])
+	result, known = pr.recovered[g.resultDigest]
+	if !known {
+		result = string(g.tail[:g.tailLen])
+	}
 	for _, d := range pr.rejectedResults {
 		if d.call == g.call {
 			result = d.result
