@@ -28,34 +28,55 @@ func Approach(ctx context.Context, s *cluster.Session, v *check.Violation) error
 //
 // start is the run at its beginning, or anywhere up to the horizon. It must keep a trace, and isn't advanced.
 func LastChance(start *cluster.Session, v *check.Violation) (d cluster.Difference, ok bool) {
-	if IsStall(v.Property) || start.Config().Bug != "" {
-		return d, false
-	}
-	s := newSearch(start, v)
+	s := NewSearch(start, v)
+	s.finish()
+	return s.Result()
+}
 
-	// A rule can avoid v by merely delaying it. That may be the real cause: if one forbidden vote is refused, another
-	// that is already in flight elects the same leader. But a harmless rule that changes some timing does it too.
-	var prevent, delay []cluster.Difference
-	for _, rule := range s.suspects {
-		before := s.beforeLastChance(rule.Name)
-		if before == nil {
-			continue
-		}
-		// Switching a rule on can have an effect of its own: a server then saves the entries that it has skipped, for
-		// example. If the switch helps only because it comes early enough for that, the next event isn't to blame.
-		if !s.avoids(justBeforeNextEvent(before), rule.Name) {
-			continue
-		}
-		chance := cluster.Difference{Event: before.Events() + 1, Rule: rule.Name, Kind: rule.Kind}
-		switch {
-		case !s.happensSoon(before, rule.Name):
-			prevent = append(prevent, chance)
-		case !s.happensSoon(s.checkpoints[0], rule.Name):
-			delay = append(delay, chance)
-		}
-	}
+// Avoids reports whether obeying rule from the given event on avoids v, which must not be a stall. start is as for
+// [LastChance], and from must come after v's horizon.
+func Avoids(start *cluster.Session, v *check.Violation, rule string, from netsim.EventID) (avoided bool) {
+	s := &Search{violation: v, rule: raft.Rule{Name: rule}}
+	s.survey(start, func() {
+		s.cloneAfter(start, max(from, 1)-1, func(before *cluster.Session) {
+			s.avoidsAtNextEvent(before, func(result bool) { avoided = result })
+		})
+	})
+	s.finish()
+	return avoided
+}
 
-	for _, chances := range [][]cluster.Difference{prevent, delay} {
+// Search is [LastChance] in small steps. Call Work until it returns true, and then [Search.Result].
+//
+// It replays the events before the violation with one disabled rule switched on. Each rule goes through scanBack,
+// bisect, confirm and classify, any of which may drop the rule and continue with examineNextRule.
+type Search struct {
+	worker
+	violation *check.Violation
+
+	// Results of survey.
+	// checkpoints begin at the horizon, and each halves the distance to the violation. The last is one event before it.
+	checkpoints []*cluster.Session
+	end         *cluster.Session // the run just after the violation
+	suspects    []raft.Rule      // the rules left to examine: they are off at some point, and may cause the violation
+	needsFinal  bool             // only the final verdict, which is slow, finds the violation
+
+	rule           raft.Rule            // the rule under examination
+	prevent, delay []cluster.Difference // the last chances so far; see classify
+}
+
+// NewSearch takes the same arguments as [LastChance]. The caller must not modify v until the work is done.
+func NewSearch(start *cluster.Session, v *check.Violation) *Search {
+	s := &Search{violation: v}
+	if !IsStall(v.Property) && start.Config().Bug == "" {
+		s.survey(start, s.examineNextRule)
+	}
+	return s
+}
+
+// Result returns what [LastChance] would.
+func (s *Search) Result() (d cluster.Difference, ok bool) {
+	for _, chances := range [][]cluster.Difference{s.prevent, s.delay} {
 		if len(chances) > 0 {
 			return slices.MaxFunc(chances, func(a, b cluster.Difference) int { return cmp.Compare(a.Event, b.Event) }), true
 		}
@@ -63,47 +84,39 @@ func LastChance(start *cluster.Session, v *check.Violation) (d cluster.Differenc
 	return d, false
 }
 
-// Avoids reports whether obeying rule from the given event on avoids v, which must not be a stall. start is as for
-// [LastChance], and from must come after v's horizon.
-func Avoids(start *cluster.Session, v *check.Violation, rule string, from netsim.EventID) bool {
-	return newSearch(start, v).avoids(justBeforeNextEvent(cloneAfter(start, max(from, 1)-1)), rule)
+// survey replays the run up to the violation, and collects the checkpoints and suspects.
+func (s *Search) survey(start *cluster.Session, then func()) {
+	s.cloneAfter(start, horizon(s.violation), func(run *cluster.Session) {
+		run.Compare(nil)
+		s.addSuspects(run)
+		s.start(func() bool { return s.surveyEvent(run) }, func() {
+			s.end = run
+			s.needsFinal = !slices.ContainsFunc(run.Judge().Quick().Violations, s.isSame)
+			then()
+		})
+	})
 }
 
-// search replays the events before a violation with a disabled rule switched on.
-type search struct {
-	violation *check.Violation
-	// checkpoints begin at the horizon, and each halves the distance to the violation. The last is one event before it.
-	checkpoints []*cluster.Session
-	end         *cluster.Session // the run just after the violation
-	suspects    []raft.Rule      // the rules that are off at some point after the horizon, and may cause the violation
-	needsFinal  bool             // only the final verdict, which is slow, finds the violation
-}
-
-func newSearch(start *cluster.Session, v *check.Violation) *search {
-	s := &search{violation: v}
-	run := cloneAfter(start, horizon(v))
-	run.Compare(nil)
-	s.addSuspects(run)
-
-	for next := run.Events(); run.Events() < v.Event; {
-		if run.Events() >= next {
-			s.checkpoints = append(s.checkpoints, run.Checkpoint())
-			next = (run.Events() + v.Event + 1) / 2
-		}
-		if !run.Step() {
-			break
-		}
-		if hasJustDisabledRules(run) {
-			s.addSuspects(run)
-		}
+// surveyEvent runs the next event, unless run has reached the violation.
+func (s *Search) surveyEvent(run *cluster.Session) (more bool) {
+	if run.Events() >= s.violation.Event {
+		return false
+	}
+	n := len(s.checkpoints)
+	if n == 0 || run.Events() >= (s.checkpoints[n-1].Events()+s.violation.Event+1)/2 {
+		s.checkpoints = append(s.checkpoints, s.clone(run))
 	}
 
-	s.end = run
-	s.needsFinal = !slices.ContainsFunc(run.Judge().Quick().Violations, s.isSame)
-	return s
+	if !run.Step() {
+		return false
+	}
+	if hasJustDisabledRules(run) {
+		s.addSuspects(run)
+	}
+	return true
 }
 
-func (s *search) addSuspects(run *cluster.Session) {
+func (s *Search) addSuspects(run *cluster.Session) {
 	for _, rule := range run.RulesOff() {
 		known := slices.ContainsFunc(s.suspects, func(r raft.Rule) bool { return r.Name == rule.Name })
 		if !known && mayCause(rule.Kind, s.violation.Property) {
@@ -112,66 +125,148 @@ func (s *search) addSuspects(run *cluster.Session) {
 	}
 }
 
-// beforeLastChance returns the run just before rule's last chance, or nil if it has none. It searches backwards,
-// because most causes are recent, and their replays short.
-func (s *search) beforeLastChance(rule string) *cluster.Session {
-	tooLate := s.violation.Event // obeying the rule after this event doesn't help
-	for _, inTime := range slices.Backward(s.checkpoints) {
-		if !s.avoids(inTime, rule) {
-			tooLate = inTime.Events()
-			continue
+func (s *Search) examineNextRule() {
+	if len(s.suspects) == 0 {
+		return
+	}
+	s.rule = s.suspects[0]
+	s.suspects = s.suspects[1:]
+	s.scanBack(len(s.checkpoints)-1, s.violation.Event)
+}
+
+// scanBack looks for the latest checkpoint, up to number i, at which the rule is in time. Obeying it after the event
+// tooLate doesn't help. It searches backwards, because most causes are recent, and their replays short.
+func (s *Search) scanBack(i int, tooLate netsim.EventID) {
+	if i < 0 {
+		s.examineNextRule()
+		return
+	}
+	checkpoint := s.checkpoints[i]
+	s.avoids(checkpoint, func(avoided bool) {
+		if avoided {
+			s.bisect(checkpoint, tooLate)
+		} else {
+			s.scanBack(i-1, checkpoint.Events())
 		}
-		for inTime.Events()+1 < tooLate {
-			event := (inTime.Events() + tooLate) / 2
-			middle := cloneAfter(inTime, event)
-			if middle.Events() == event && s.avoids(middle, rule) {
-				inTime = middle
+	})
+}
+
+// bisect narrows the events between inTime and tooLate down to one.
+func (s *Search) bisect(inTime *cluster.Session, tooLate netsim.EventID) {
+	if inTime.Events()+1 >= tooLate {
+		s.confirm(inTime, tooLate)
+		return
+	}
+	event := (inTime.Events() + tooLate) / 2
+	s.cloneAfter(inTime, event, func(middle *cluster.Session) {
+		if middle.Events() != event {
+			s.bisect(inTime, event)
+			return
+		}
+		s.avoids(middle, func(avoided bool) {
+			if avoided {
+				s.bisect(middle, tooLate)
 			} else {
-				tooLate = event
+				s.bisect(inTime, event)
 			}
-		}
-		if tooLate == s.violation.Event && s.avoids(s.end, rule) {
-			return nil // the replay lacks the violation either way, as it may with nondeterministic code
-		}
-		return inTime
-	}
-	return nil
+		})
+	})
 }
 
-// avoids reports whether obeying rule from the given position on avoids the violation at its time.
-func (s *search) avoids(from *cluster.Session, rule string) bool {
-	return !slices.ContainsFunc(s.violationsWith(from, rule, s.violation.At), s.isSame)
+// confirm checks that the event after before really makes the difference.
+//
+// Switching a rule on can have an effect of its own: a server then saves the entries that it has skipped, for example.
+// If the switch helps only because it comes early enough for that, the next event isn't to blame.
+func (s *Search) confirm(before *cluster.Session, tooLate netsim.EventID) {
+	s.avoidsAtNextEvent(before, func(avoided bool) {
+		switch {
+		case !avoided:
+			s.examineNextRule()
+		case tooLate == s.violation.Event:
+			s.confirmViolation(before)
+		default:
+			s.classify(before)
+		}
+	})
 }
 
-// happensSoon reports whether the violation happens, if perhaps a little later, although rule is obeyed from the given
-// position on.
-func (s *search) happensSoon(from *cluster.Session, rule string) bool {
+// confirmViolation drops the rule if the replay lacks the violation either way, as it may with nondeterministic code.
+func (s *Search) confirmViolation(before *cluster.Session) {
+	s.avoids(s.end, func(avoided bool) {
+		if avoided {
+			s.examineNextRule()
+		} else {
+			s.classify(before)
+		}
+	})
+}
+
+// classify records the event after before as the rule's last chance, if the rule prevents the violation.
+//
+// A rule can also avoid the violation by merely delaying it. That may be the real cause: if one forbidden vote is
+// refused, another that is already in flight elects the same leader. But a harmless rule that changes some timing does
+// it too, so a delay counts only if obeying the rule throughout prevents the violation.
+func (s *Search) classify(before *cluster.Session) {
+	chance := cluster.Difference{Event: before.Events() + 1, Rule: s.rule.Name, Kind: s.rule.Kind}
+	s.happensSoon(before, func(isOnlyDelayed bool) {
+		if !isOnlyDelayed {
+			s.prevent = append(s.prevent, chance)
+			s.examineNextRule()
+			return
+		}
+		s.happensSoon(s.checkpoints[0], func(happensAnyway bool) {
+			if !happensAnyway {
+				s.delay = append(s.delay, chance)
+			}
+			s.examineNextRule()
+		})
+	})
+}
+
+// avoids tells then whether obeying the rule from the given position on avoids the violation at its time.
+func (s *Search) avoids(from *cluster.Session, then func(bool)) {
+	s.replayWithRule(from, s.violation.At, func(found []check.Violation) { then(!slices.ContainsFunc(found, s.isSame)) })
+}
+
+// avoidsAtNextEvent is like avoids, but first lets the clock move on to the time of the next event.
+func (s *Search) avoidsAtNextEvent(from *cluster.Session, then func(bool)) {
+	s.cloneAfter(from, from.Events()+1, func(next *cluster.Session) {
+		justBefore := s.clone(from)
+		justBefore.Wait(next.Now())
+		s.avoids(justBefore, then)
+	})
+}
+
+// happensSoon tells then whether the violation happens, if perhaps a little later, although the rule is obeyed from the
+// given position on.
+func (s *Search) happensSoon(from *cluster.Session, then func(bool)) {
 	past := from.Judge().Quick().Violations
-	later := s.violationsWith(from, rule, s.violation.At.Add(slack))
-	return s.countSimilar(later) > s.countSimilar(past)
+	s.replayWithRule(from, s.violation.At.Add(slack), func(later []check.Violation) {
+		then(s.countSimilar(later) > s.countSimilar(past))
+	})
 }
 
-// violationsWith runs a copy of from until end with rule on, and returns its violations.
-func (s *search) violationsWith(from *cluster.Session, rule string, end netsim.Time) []check.Violation {
-	run := from.Clone()
-	obey(run, rule).advanceTo(end)
-
-	verdict := run.Judge().Quick()
-	if s.needsFinal {
-		verdict = run.Final()
-	}
-	return verdict.Violations
+// replayWithRule runs a copy of from until end with the rule on, and passes its violations to then.
+func (s *Search) replayWithRule(from *cluster.Session, end netsim.Time, then func([]check.Violation)) {
+	run := s.clone(from)
+	s.start(obey(run, s.rule.Name).stepsUntil(end), func() {
+		if s.needsFinal {
+			then(s.final(run))
+		} else {
+			then(run.Judge().Quick().Violations)
+		}
+	})
 }
 
 // isSame reports whether a replay's violation is the one in question. Event numbers differ between replays.
-func (s *search) isSame(w check.Violation) bool { return w.At == s.violation.At && s.isSimilar(w) }
+func (s *Search) isSame(w check.Violation) bool { return w.At == s.violation.At && s.isSimilar(w) }
 
-func (s *search) isSimilar(w check.Violation) bool {
+func (s *Search) isSimilar(w check.Violation) bool {
 	v := s.violation
 	return w.Property == v.Property && w.Server == v.Server && w.Index == v.Index && w.Key == v.Key
 }
 
-func (s *search) countSimilar(list []check.Violation) (n int) {
+func (s *Search) countSimilar(list []check.Violation) (n int) {
 	for _, w := range list {
 		if s.isSimilar(w) {
 			n++

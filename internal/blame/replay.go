@@ -37,14 +37,19 @@ func (r replay) switchOn() {
 	s.Follow(s.Taken(), ahead)
 }
 
-// advanceTo runs all events up to and including the time end. It gives up if there are far too many.
-func (r replay) advanceTo(end netsim.Time) {
+// stepsUntil returns a function that runs the next event up to and including the time end, and reports whether more may
+// follow. It gives up if there are far too many.
+func (r replay) stepsUntil(end netsim.Time) func() (more bool) {
 	s := r.session
 	limit := s.Events() + 2*maxReplayEvents
-	for s.Now() <= end && s.Events() < limit && !s.AdvanceWithin(end, 1) {
+	return func() bool {
+		if s.Now() > end || s.Events() >= limit || s.AdvanceWithin(end, 1) {
+			return false
+		}
 		if hasJustDisabledRules(s) {
 			r.switchOn()
 		}
+		return true
 	}
 }
 
@@ -56,19 +61,4 @@ func hasJustDisabledRules(s *cluster.Session) bool {
 	}
 	_, isWithout := r.Payload.(script.Without)
 	return isWithout
-}
-
-// cloneAfter returns a copy of s that has run up to and including the given event.
-func cloneAfter(s *cluster.Session, event netsim.EventID) *cluster.Session {
-	c := s.Checkpoint()
-	for c.Events() < event && c.Step() {
-	}
-	return c
-}
-
-// justBeforeNextEvent returns a copy of s whose clock has moved on to the time of its next event.
-func justBeforeNextEvent(s *cluster.Session) *cluster.Session {
-	c := s.Checkpoint()
-	c.Wait(cloneAfter(s, s.Events()+1).Now())
-	return c
 }

@@ -18,7 +18,7 @@ const (
 	comparisonCost = 16
 )
 
-// violationTracer explains a violation. Its causes can be identified only in hindsight, so the tracer makes up to three
+// violationTracer explains a violation. Its causes can be identified only in hindsight, so the tracer makes several
 // passes over the run. It can pause after any event.
 type violationTracer struct {
 	pass pass
@@ -30,11 +30,17 @@ type violationTracer struct {
 
 	// Results of the collecting pass.
 	recent            eventRing
-	chain             []netsim.Record    // leads to the violation
-	contradictedChain []netsim.Record    // leads to the earlier event that the violation contradicts, if any
-	lastChance        cluster.Difference // see blame.LastChance; zero if there is none
+	chain             []netsim.Record // leads to the violation
+	contradictedChain []netsim.Record // leads to the earlier event that the violation contradicts, if any
 
 	inChains map[netsim.EventID]bool // the events in either chain, for the marking pass
+
+	search    *blame.Search    // for the searching pass
+	selection *blame.Selection // for the selecting pass
+
+	// Results of those two passes.
+	lastChance cluster.Difference   // see blame.LastChance; zero if there is none
+	blamed     []cluster.Difference // the last chance, or the differences that led to a stall
 }
 
 type pass uint8
@@ -43,7 +49,9 @@ type pass uint8
 const (
 	finding    pass = iota // runs up to the violation
 	collecting             // traces the violation's causes
+	searching              // finds the last chance to obey a disabled rule; not for a stall
 	marking                // finds the events that a disabled rule would have changed; only for a stall
+	selecting              // drops the marks of rules that didn't lead to the stall
 	concluded              // finished; only the violation is kept
 )
 
@@ -51,7 +59,8 @@ func newViolationTracer(s *cluster.Session) *violationTracer {
 	return &violationTracer{checkpoints: []*cluster.Session{s.Clone()}, hasDisabledRule: len(s.Config().Without) > 0}
 }
 
-// work implements Teller.Work. find, collect and mark each handle one event and return the pass to run next.
+// work implements Teller.Work. find, collect and mark each handle one event, and the passes in package blame get all the
+// remaining ones. Each returns the pass to run next.
 func (vt *violationTracer) work(t *Teller, events int) (done bool) {
 	for events > 0 && vt.pass != concluded {
 		cost := 1
@@ -62,6 +71,10 @@ func (vt *violationTracer) work(t *Teller, events int) (done bool) {
 			vt.pass = vt.collect(t)
 		case marking:
 			vt.pass, cost = vt.mark(t)
+		case searching:
+			vt.pass, cost = vt.searchLastChance(t, events), events
+		case selecting:
+			vt.pass, cost = vt.selectMarks(t, events), events
 		}
 		events -= cost
 	}
@@ -163,9 +176,8 @@ func (vt *violationTracer) collect(t *Teller) (next pass) {
 	}
 
 	if !blame.IsStall(vt.violation.Property) {
-		vt.lastChance, _ = blame.LastChance(vt.checkpointBeforeCauses(), &vt.violation)
-		t.lines = vt.lines(t.session)
-		return concluded
+		vt.search = blame.NewSearch(vt.checkpointBeforeCauses(), &vt.violation)
+		return searching
 	}
 
 	vt.inChains = map[netsim.EventID]bool{}
@@ -175,6 +187,19 @@ func (vt *violationTracer) collect(t *Teller) (next pass) {
 	vt.rewind(t)
 	t.session.Compare(vt.compares)
 	return marking
+}
+
+// searchLastChance spends the given number of events on the search for the last chance.
+func (vt *violationTracer) searchLastChance(t *Teller, events int) (next pass) {
+	if !vt.search.Work(events) {
+		return searching
+	}
+	if d, ok := vt.search.Result(); ok {
+		vt.lastChance = d
+		vt.blamed = []cluster.Difference{d}
+	}
+	t.lines = vt.lines(t.session)
+	return concluded
 }
 
 // eventRing is a ring buffer of recent events, indexed by ID modulo its length.
@@ -210,11 +235,21 @@ func (vt *violationTracer) comparesAllEvents() bool { return vt.violation.Event 
 // mark replays one event, while the session records whether the disabled rules would have changed it.
 func (vt *violationTracer) mark(t *Teller) (next pass, cost int) {
 	if t.session.Events() >= vt.violation.Event || t.step() == nil {
-		t.lines = vt.lines(t.session)
-		return concluded, 1
+		vt.selection = blame.NewSelection(vt.checkpoints[0], &vt.violation, t.session.Differences())
+		return selecting, 1
 	}
 	if vt.compares(t.session.Events()) {
 		return marking, comparisonCost
 	}
 	return marking, 1
+}
+
+// selectMarks spends the given number of events on finding the rules that led to a stall.
+func (vt *violationTracer) selectMarks(t *Teller, events int) (next pass) {
+	if !vt.selection.Work(events) {
+		return selecting
+	}
+	vt.blamed = vt.selection.Result()
+	t.lines = vt.lines(t.session)
+	return concluded
 }

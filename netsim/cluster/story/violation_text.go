@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/internal/blame"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -54,11 +53,7 @@ func (vt *violationTracer) lines(s *cluster.Session) (lines []Line) {
 // causes returns the violation's causes, followed by the contradicted event's. cut means that the violation's earliest
 // causes were dropped.
 func (vt *violationTracer) causes(s *cluster.Session) (causes []Cause, cut bool) {
-	blamed := []cluster.Difference{vt.lastChance}
-	if vt.lastChance.Event == 0 { // only a stall has differences
-		blamed = blame.Select(vt.checkpoints[0], &vt.violation, s.Differences())
-	}
-	marks, firstOfEachRule := Mark(s.Config(), blamed)
+	marks, firstOfEachRule := Mark(s.Config(), vt.blamed)
 	causes, cut = Chain(vt.chain, marks) // merges repeats, and keeps only the latest causes
 
 	// The two chains may share a prefix, which should appear only once.
