@@ -34,6 +34,7 @@ func TestAWrongResultInALongHistoryLeavesTheVerdictUndecided(t *testing.T) {
 
 func TestAWrongResultStillCountsOnceTheHistoryIsTooLongToSearch(t *testing.T) {
 	p := staleAfter(1)
+	p.j.service.plainSearch = true // the default search would refute the history's beginning again
 	for range maxKeyOperations {
 		p.do(1, 1, put("x", "a"), "")
 	}
