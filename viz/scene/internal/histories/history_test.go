@@ -1,7 +1,6 @@
 package histories_test
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -28,18 +27,18 @@ func historyOf(j *check.Judge, violations ...check.Violation) *scene.Frame {
 }
 
 func TestHistoriesSayWhenTheCheckerGivesUp(t *testing.T) {
-	j, result := check.New(check.Config{Servers: 3, KeepHistory: true}), ""
-	for c := kv.ClientID(1); c <= 16; c++ {
-		j.Invoked(c, kv.Op{Kind: kv.Append, Key: "x", Value: fmt.Sprint(c, " ")})
-		result = fmt.Sprint(c, " ") + result
+	// Any subset of these equal Appends could begin the result, which has one too many.
+	j := check.New(check.Config{Servers: 3, KeepHistory: true})
+	for c := kv.ClientID(1); c <= 24; c++ {
+		j.Invoked(c, kv.Op{Kind: kv.Append, Key: "x", Value: "a"})
 	}
-	j.Invoked(17, kv.Op{Kind: kv.Get, Key: "x"})
-	j.Returned(17, &kv.Result{Value: []byte(result)})
+	j.Invoked(25, kv.Op{Kind: kv.Get, Key: "x"})
+	j.Returned(25, &kv.Result{Value: []byte(strings.Repeat("a", 25))})
 	f := historyOf(j)
-	expect.Contains(t, "the heading for 16 concurrent Appends", f.Tree.Find("history/finding").Label, "gave up")
-	get := f.Tree.Find("history/operation/17")
+	expect.Contains(t, "the heading for 24 equal concurrent Appends", f.Tree.Find("history/finding").Label, "gave up")
+	get := f.Tree.Find("history/operation/25")
 	if get == nil {
-		t.Fatal("the Get has no node, want history/operation/17")
+		t.Fatal("the Get has no node, want history/operation/25")
 	}
 	for _, claim := range []string{"order", "contradiction"} {
 		if strings.Contains(get.Value, claim) {
