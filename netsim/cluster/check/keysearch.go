@@ -1,0 +1,121 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/anishathalye/porcupine"
+)
+
+// keySearch decides whether one key's operations are linearizable.
+//
+// Unless the witness has accepted the key, it first runs an orderSearch, which needs far fewer steps than Porcupine.
+// Porcupine gets its turn only if that search gives up. Both are exact, so they differ only in what they leave unknown.
+type keySearch struct {
+	key     *keyState
+	ops     []*historyOp // in return order; see byKey
+	clients *clients
+	plain   bool // see Config.PlainSearch
+
+	suspects suspects // set when decide returns Illegal
+}
+
+// suspects is the range of ticks in which a return makes a history non-linearizable. It's usually a single tick.
+type suspects struct{ first, last uint64 }
+
+// suspectsFor returns the suspects if no order explains calls[failed]. See lastRelevant.
+func suspectsFor(calls []Call, failed int) suspects {
+	return suspects{first: calls[failed].r.ret, last: calls[lastRelevant(calls, failed)].r.ret}
+}
+
+// searchBudget holds the steps that remain for one or more keys. Each search has its own, so that the orderSearch never
+// uses up steps that would have let Porcupine decide.
+type searchBudget struct{ porcupine, ordering int }
+
+// orderingStepsPerStep is how many of an orderSearch's steps are allowed for each of Porcupine's, which are much slower.
+const orderingStepsPerStep = 16
+
+func newSearchBudget(steps int) *searchBudget {
+	return &searchBudget{porcupine: steps, ordering: steps * orderingStepsPerStep}
+}
+
+// decide searches the whole history, and deducts its steps from budget. accepted says whether the witness accepted the
+// key.
+func (s *keySearch) decide(accepted bool, budget *searchBudget) porcupine.CheckResult {
+	s.suspects = suspects{first: 0, last: noReturn}
+	if !accepted && !s.plain {
+		answer, found := searchOrders(s.key, s.ops, &budget.ordering)
+		isWholeHistory := s.key.cutoff == noCutoff
+		switch {
+		case answer == No:
+			s.suspects = found
+			return porcupine.Illegal
+		case answer == Yes && isWholeHistory:
+			return porcupine.Ok
+		}
+	}
+	return searchKey(s.ops, s.clients, accepted, &budget.porcupine)
+}
+
+// violation binary-searches for the first return that makes the history non-linearizable, and describes it. decide must
+// have returned Illegal.
+func (s *keySearch) violation() Violation {
+	// The history is not linearizable up to return hi, but no search has refuted it up to return lo.
+	lo := sort.Search(len(s.ops), func(i int) bool { return s.ops[i].ret >= s.suspects.first })
+	hi := sort.Search(len(s.ops), func(i int) bool { return s.ops[i].ret > s.suspects.last })
+	for hi-lo > 1 {
+		mid := (lo + hi) / 2
+		if s.refutesUpTo(mid) {
+			hi = mid
+		} else {
+			lo = mid
+		}
+	}
+	return describeWrongResult(s.key, s.ops, s.ops[hi-1])
+}
+
+// refutesUpTo reports whether a search proves that the history up to the nth return is not linearizable.
+func (s *keySearch) refutesUpTo(n int) bool {
+	ops := historyUpTo(s.ops, n)
+	budget := newSearchBudget(maxSteps(s.ops))
+	if !s.plain {
+		if answer, _ := searchOrders(s.key, ops, &budget.ordering); answer != Unknown {
+			return answer == No
+		}
+	}
+	result, _ := linearize(ops, budget.porcupine)
+	return result == porcupine.Illegal
+}
+
+// searchOrders runs an orderSearch of a key's operations, and deducts its steps from budget. It returns
+// suspects only with the answer No.
+func searchOrders(key *keyState, ops []*historyOp, budget *int) (answer Answer, found suspects) {
+	calls := make([]Call, len(ops))
+	for i, r := range ops {
+		calls[i].r = key.amend(r)
+	}
+	slices.SortFunc(calls, func(a, b Call) int { return cmp.Compare(a.r.call, b.r.call) })
+
+	pr := prover{calls, key.rejectedResults, recoverResults(calls)}
+	search := newOrderSearch(calls, observedBy(pr))
+	for answer == undecided && *budget > 0 {
+		var cost int
+		answer, _, cost = search.stepOrProve(pr)
+		*budget -= cost
+	}
+	switch answer {
+	case Yes:
+		return Yes, found
+	case No:
+		return No, suspectsFor(calls, search.blocked)
+	}
+
+	// The search got stuck among too many orders, but a later stale read needs no search.
+	for i := range calls {
+		if pr.proveIfStale(i) != nil {
+			return No, suspectsFor(calls, i)
+		}
+	}
+	return Unknown, found
+}
