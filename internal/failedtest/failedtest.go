@@ -13,6 +13,7 @@ package failedtest
 import (
 	"fmt"
 	"hash/fnv"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -20,6 +21,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
 
@@ -35,11 +37,19 @@ type Failure struct {
 	// State is the result of [StateOf] at that position.
 	State string
 
-	// Violation is the failure's 1-based index among the run's violations, or 0 if only the test detects it.
+	// Violation is the failure's 1-based position in the order of [check.ByPriority], or 0 if only the test detects it.
 	Violation int
 	// Server and Index identify what the message refers to. Either may be 0.
 	Server raft.ID
 	Index  raft.Index
+}
+
+// IndexIn returns the failure's index in a verdict's list of violations, or -1.
+func (f *Failure) IndexIn(list []check.Violation) int {
+	if f.Violation < 1 || f.Violation > len(list) {
+		return -1
+	}
+	return slices.Index(list, check.ByPriority(list)[f.Violation-1])
 }
 
 const (

@@ -258,15 +258,9 @@ func (w *World) finishOperation(c *client, r *kv.Result) {
 	w.judge.Returned(c.id, r)
 	w.obs.returned(c, &o, r)
 	if wrong := w.judge.WrongResults(); len(wrong) > len(known) {
-		w.obs.violationsFound(withoutKeysOf(wrong, known))
+		isKnown := func(v check.Violation) bool { return slices.Contains(known, v) }
+		w.obs.violationsFound(slices.DeleteFunc(slices.Clone(wrong), isKnown))
 	}
-}
-
-// withoutKeysOf returns the violations in list whose keys have no violation in known.
-func withoutKeysOf(list, known []check.Violation) []check.Violation {
-	return slices.DeleteFunc(slices.Clone(list), func(v check.Violation) bool {
-		return slices.ContainsFunc(known, func(old check.Violation) bool { return old.Key == v.Key })
-	})
 }
 
 // endRefused abandons a refused "via" operation. The machine never sees the refusal, because it would retry.

@@ -200,7 +200,7 @@ func (w *World) Holds(f script.Fact) (ok bool, actual string) {
 	if f.Kind != script.FactViolation {
 		return w.facts.holds(&w.system, &f), stateText(&w.system, &w.facts.store, &f)
 	}
-	list := w.judge.Violations()
+	list := w.judge.Quick().Violations
 	if f.Property == string(check.Linearizability) && !violates(list, f.Property) {
 		list = w.judge.Clone().Final().Violations // some cases need a search of the history
 	}

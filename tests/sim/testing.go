@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
@@ -98,7 +99,7 @@ func (c *TestCluster) finish() {
 		program, hint = "PROGRAM", "PROGRAM is a main package that passes your machines to command.Main: see docs/own-raft.md"
 	}
 	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
-	c.t.Logf("%s", driver.Report(program, name, hint, c.code, c.Scenario(), c.run.Final().Violations))
+	c.t.Logf("%s", driver.Report(program, name, hint, c.code, c.Scenario(), check.ByPriority(c.run.Final().Violations)))
 }
 
 // logUndone logs the actions that were accepted but never took effect, because the test may have passed only for lack

@@ -85,30 +85,27 @@ func (s *Subject) timeline(ctx context.Context) (*scene.Timeline, error) {
 	return &t, Finish(ctx, run)
 }
 
-// noViolation means "none" where a 1-based violation number is expected.
-const noViolation = 0
-
 // drawSpaceTime draws the causes of the first violation, or the whole run if there is none. If the user specified a
 // position, it draws the causes of a violation there, or else the events leading up to it.
 func drawSpaceTime(ctx context.Context, s *Subject) (*Picture, error) {
 	session := s.Run.Session()
-	violation := noViolation
+	var violation story.Subject
 	// At a specified position, only a violation at exactly that event counts. Otherwise use Final, which includes
 	// end-of-run checks such as linearizability.
 	if s.Timed {
 		happensNow := func(v check.Violation) bool { return v.Event == session.Events() }
 		if i := slices.IndexFunc(session.Judge().Quick().Violations, happensNow); i >= 0 {
-			violation = i + 1
+			violation = story.Subject{Violation: i + 1, Event: session.Events()}
 		}
 	} else if len(session.Clone().Final().Violations) > 0 {
-		violation = 1
+		violation.Violation = 1
 	}
 	return drawViolationOrRun(ctx, s, violation)
 }
 
 // drawViolationOrRun draws a space-time diagram. Given a violation, it shows the chain of events that caused it and
-// moves the run to the last of them. Given noViolation, it shows the run up to its current position.
-func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Picture, err error) {
+// moves the run to the last of them. Given the zero value, it shows the run up to its current position.
+func drawViolationOrRun(ctx context.Context, s *Subject, about story.Subject) (_ *Picture, err error) {
 	end := s.Run.Now()
 	// By default the window is the whole run plus a 1/64 margin, and is never empty. A causal chain or specified
 	// position overrides it below.
@@ -121,11 +118,7 @@ func drawViolationOrRun(ctx context.Context, s *Subject, violation int) (_ *Pict
 	}
 
 	// Replay a copy of the run to find the causal chain, with one line per event.
-	if violation != noViolation {
-		about := story.Subject{Violation: violation}
-		if s.Timed && violation > len(s.Run.Session().Judge().Violations()) { // a wrong result, whose number isn't final
-			about.Event = end.Events
-		}
+	if about.Violation != 0 {
 		teller := story.New(s.Run.Copy(about.Before), about, end.Events)
 		if err := repeatUntil(ctx, func() bool { return teller.Work(eventsPerStep) }); err != nil {
 			return nil, err
@@ -233,6 +226,6 @@ func Causes(ctx context.Context, code cluster.Code, sc *script.Scenario, violati
 	if answer != check.No {
 		history = nil
 	}
-	chain, err = drawViolationOrRun(ctx, s, violation)
+	chain, err = drawViolationOrRun(ctx, s, story.Subject{Violation: violation})
 	return chain, history, err
 }

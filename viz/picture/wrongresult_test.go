@@ -1,6 +1,7 @@
 package picture_test
 
 import (
+	"html"
 	"strings"
 	"testing"
 
@@ -39,6 +40,24 @@ func TestPicturesShowAStaleReadFromItsReturn(t *testing.T) {
 				if got := strings.Contains(strings.ToLower(svgAfter(t, v, r, event)), "linearizability"); got != want {
 					t.Errorf("after event %d, the %s view names linearizability: %t, want %t", event, v.Name, got, want)
 				}
+			}
+		}
+	})
+}
+
+func TestCausesDrawsTheViolationWithItsNumberInTheReport(t *testing.T) {
+	stale.EachOvertaken(t, builtin.Code(), func(t *testing.T, r stale.Run) {
+		for i, v := range r.All[:2] {
+			chain, _, err := picture.Causes(t.Context(), builtin.Code(), r.Scenario, i+1, netsim.Time(r.Scenario.Config.For))
+			if err != nil {
+				t.Fatalf("drawing violation %d: %v", i+1, err)
+			}
+			var svg strings.Builder
+			if err := chain.WriteSVG(&svg); err != nil {
+				t.Fatalf("writing violation %d: %v", i+1, err)
+			}
+			if !strings.Contains(html.UnescapeString(svg.String()), string(v.Property)) {
+				t.Errorf("the picture of violation %d doesn't name %q, want it to", i+1, v.Property)
 			}
 		}
 	})

@@ -7,9 +7,9 @@ package failure
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
+	"raftarium/internal/violation"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -24,13 +24,18 @@ const batchEvents = 10_000
 // replayOptions disables the trace, and leaves memory limits to the process.
 var replayOptions = cluster.Options{Trace: -1, Memory: -1}
 
-// Violations runs sc until enough returns true or the scenario ends, and returns the violations found.
+// Violations runs sc until enough returns true or the scenario ends, and returns the violations found, in time order.
+// enough sees only those whose numbers are final.
 func Violations(ctx context.Context, code cluster.Code, sc *script.Scenario, enough func([]check.Violation) bool) ([]check.Violation, error) {
+	return violationsOnce(ctx, code, sc, func(j *check.Judge) bool { return enough(j.Quick().Violations[:j.Settled()]) })
+}
+
+func violationsOnce(ctx context.Context, code cluster.Code, sc *script.Scenario, enough func(*check.Judge) bool) ([]check.Violation, error) {
 	s, err := cluster.Open(code, sc, replayOptions)
 	if err != nil {
 		return nil, err
 	}
-	for !enough(s.Judge().Violations()) {
+	for !enough(s.Judge()) {
 		if ctx.Err() != nil {
 			return nil, interruptedError(s)
 		}
@@ -38,7 +43,7 @@ func Violations(ctx context.Context, code cluster.Code, sc *script.Scenario, eno
 			return s.Final().Violations, nil
 		}
 	}
-	return s.Judge().Violations(), nil
+	return s.Judge().Quick().Violations, nil
 }
 
 func interruptedError(s *cluster.Session) error {
@@ -75,7 +80,7 @@ func Before(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, 
 		Digest: Digest(s), About: story.Subject{Violation: n}.String(),
 	}
 	// The checkers only report a stall at the next event, and some violations only at the end.
-	for len(s.Judge().Violations()) < n && !s.AdvanceWithin(netsim.Time(sc.Config.For), batchEvents) {
+	for s.Judge().Settled() < n && !s.AdvanceWithin(netsim.Time(sc.Config.For), batchEvents) {
 		if ctx.Err() != nil {
 			return link.Start{}, interruptedError(s)
 		}
@@ -84,13 +89,14 @@ func Before(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, 
 	return start, nil
 }
 
-// First returns the position just before the first violation of p, and that violation's number. n is 0 if there is none
-// or the replay fails.
+// First returns the position just before the violation of p that a test or hunt reports (see [check.ByPriority]), and
+// that violation's number. n is 0 if there is none or the replay fails.
 func First(code cluster.Code, sc *script.Scenario, p check.Property) (start link.Start, n int) {
 	ctx := context.Background()
-	matches := func(v check.Violation) bool { return v.Property == p }
-	list, err := Violations(ctx, code, sc, func(list []check.Violation) bool { return slices.ContainsFunc(list, matches) })
-	i := slices.IndexFunc(list, matches)
+	list, err := violationsOnce(ctx, code, sc, func(j *check.Judge) bool {
+		return violation.Failure(j.Violations(), p) >= 0 && violation.Failure(j.Quick().Violations, p) < j.Settled()
+	})
+	i := violation.Failure(list, p)
 	if err != nil || i < 0 {
 		return start, 0
 	}

@@ -76,7 +76,7 @@ func (r *report) endChecks() {
 	r.run.Verdict = r.judge.Final()
 	r.run.Checked = r.run.Length
 	r.judge.Defer()
-	if all := r.run.Verdict.Violations; len(all) > 0 {
+	if all := check.ByPriority(r.run.Verdict.Violations); len(all) > 0 {
 		rule := string(all[0].Property)
 		r.tape.emit(raft.None, tape.Event{Kind: tape.Found, Text: rule, Finding: &tape.Finding{Rule: rule, Text: all[0].Text}})
 		r.tape.end("a checker has found a violation")

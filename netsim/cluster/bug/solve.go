@@ -143,7 +143,7 @@ func runToViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 	if !s.AdvanceTo(end) {
 		return s.Judge().Violations()
 	}
-	return s.Final().Violations
+	return check.ByPriority(s.Final().Violations)
 }
 
 // chooseFirst picks the first faulty event, and any others that earn full credit.

@@ -53,7 +53,7 @@
 //	service.go         client operations (clients.go), a model of the store (model.go), and the
 //	                   history (historytable.go)
 //	internal/progress  the deadlines; it reads the other components through progressRun
-//	findings.go        the violations
+//	findings.go        the violations, which a Verdict lists in time order
 //
 // [History] and [KeyHistory] explain a run to the user, and don't affect the verdict. KeyHistory is built on
 // ordering.go, proof.go and reduction.go.

@@ -18,7 +18,7 @@ import (
 // maxPerProperty caps the violations stored per property, so that one kind can't crowd out the others.
 const maxPerProperty = 8
 
-// findings collects the violations of a run.
+// findings owns the violations of a run. Every list that the Judge returns is a view of them.
 type findings struct {
 	// now is the current position in the run. Violations are stamped with it, and checkers save it to cite later.
 	now Moment
@@ -26,7 +26,8 @@ type findings struct {
 	judged   []Property                // see Config.Judged
 	unjudged [1 + len(properties)]bool // indexed by propertyIndex
 
-	violations        []Violation                // the first few per property; append-only
+	violations        []Violation                // from the checkers: the first few per property; append-only
+	wrongResults      []Violation                // from searches during the run, ordered by key; replaced, never modified
 	violationCounts   [1 + len(properties)]uint8 // stored violations, indexed by propertyIndex
 	brokenAssumptions assumptions
 
@@ -94,8 +95,27 @@ func (f *findings) isClean() bool {
 // add records a violation whose time and event are already set.
 func (f *findings) add(v Violation) {
 	if f.admit(v.Property) {
-		f.violations = append(f.violations, f.withBrokenAssumptions(v))
+		f.violations = append(f.violations, f.complete(v, fromChecker, len(f.violations)))
+		f.wrongResults = slices.DeleteFunc(slices.Clone(f.wrongResults), v.isSame)
 	}
+}
+
+// addWrongResult records a violation that a search of the given key has proved.
+func (f *findings) addWrongResult(v Violation, key int) {
+	f.wrongResults = ByPriority(append(slices.Clip(f.wrongResults), f.complete(v, fromSearch, key)))
+}
+
+// hasWrongResult reports whether addWrongResult has recorded a violation for the key.
+func (f *findings) hasWrongResult(key int) bool {
+	return slices.ContainsFunc(f.wrongResults, func(v Violation) bool { return v.order == key })
+}
+
+// judgedWrongResults returns the wrong results, unless linearizability is no longer checked.
+func (f *findings) judgedWrongResults() []Violation {
+	if len(f.wrongResults) == 0 || !f.judges(Linearizability) {
+		return nil
+	}
+	return slices.Clip(f.wrongResults)
 }
 
 // report is like add, but fills in the current time and event if v.Event is 0.
@@ -114,7 +134,7 @@ func (f *findings) fail(p Property, id raft.ID, format string, args ...any) *Vio
 		return nil
 	}
 	v := Violation{Property: p, At: f.now.At, Event: f.now.Event, Server: id, Text: formatText(format, args)}
-	f.violations = append(f.violations, f.withBrokenAssumptions(v))
+	f.violations = append(f.violations, f.complete(v, fromChecker, len(f.violations)))
 	return &f.violations[len(f.violations)-1]
 }
 
@@ -146,9 +166,11 @@ func (f *findings) hasRoomFor(p Property) bool {
 	return f.judges(p) && f.violationCounts[propertyIndex(p)] < maxPerProperty && len(f.violations) < MaxViolations
 }
 
-// withBrokenAssumptions appends the broken assumptions to v's text. It lists every fault, because any of them may be
-// the cause.
-func (f *findings) withBrokenAssumptions(v Violation) Violation {
+// complete gives v its source and order, and appends the broken assumptions to its text. It lists every fault, because
+// any of them may be the cause.
+func (f *findings) complete(v Violation, from source, order int) Violation {
+	v.source = from
+	v.order = order
 	v.Text += f.brokenAssumptions.String()
 	return v
 }

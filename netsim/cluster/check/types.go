@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -65,6 +66,37 @@ type Violation struct {
 
 	afterOwnVote bool
 	evidence     any // a value from package evidence, or nil
+	source       source
+	order        int // orders the violations of one source
+}
+
+// source says what found a violation. Tests and hunts prefer the earlier sources.
+type source uint8
+
+const (
+	fromChecker   source = iota // the only kind that stops tests and hunts, and enters the digest; ordered as found
+	fromLostWrite               // known only at the end of the run; ordered by client
+	fromLastStall               // a stall that lasts to the end of the run
+	fromSearch                  // a key's first result that no order explains; ordered by key
+)
+
+func comparePriority(a, b Violation) int {
+	return cmp.Or(cmp.Compare(a.source, b.source), cmp.Compare(a.order, b.order))
+}
+
+func compareTime(a, b Violation) int {
+	return cmp.Or(cmp.Compare(a.Event, b.Event), cmp.Compare(a.At, b.At), comparePriority(a, b))
+}
+
+// ByPriority returns a copy of list in the order in which tests and hunts choose their failure. It begins with
+// [Judge.Violations], because those stop a test, even if a wrong result came earlier.
+func ByPriority(list []Violation) []Violation {
+	return slices.SortedStableFunc(slices.Values(list), comparePriority)
+}
+
+// isSame reports whether v and w are one violation. A key has only one wrong result, however often it's searched.
+func (v *Violation) isSame(w Violation) bool {
+	return *v == w || (v.Property == Linearizability && w.Property == Linearizability && v.Key == w.Key)
 }
 
 // Evidence returns the facts from which the visualizer draws the damage, or nil. Their types are internal, and may
@@ -146,12 +178,36 @@ type Verdict struct {
 	// Stall describes the delay that made Progress Unknown, such as a client's longest wait, and its cause. Only
 	// [Judge.FinalWith] sets it.
 	Stall string
-	// Violations lists up to MaxViolations violations, in the order they were detected, except that
-	// [Judge.WrongResults] come last.
+	// Violations lists up to MaxViolations violations in time order. A violation's number is its index plus 1.
 	Violations []Violation
 	// Judged lists the checked properties, besides Contract, or is nil for all. The
 	// verdict does not cover other properties. The slice is read-only.
 	Judged []Property
+}
+
+// Add counts violations against v, and lists the new ones in time order, as far as there is room. Use it to tell an
+// earlier verdict what a later one has revealed. It doesn't modify the old slice.
+func (v *Verdict) Add(found ...Violation) {
+	list := slices.Clip(v.Violations)
+	for _, x := range found {
+		switch x.Property {
+		case ExactlyOnce:
+			v.ExactlyOnce = false
+		case Linearizability:
+			v.Linearizable = No
+		case Progress, ChangeEnds:
+			v.Progress = No
+		default:
+			v.Safety = false
+		}
+		if len(list) < MaxViolations && !slices.ContainsFunc(list, x.isSame) {
+			list = append(list, x)
+		}
+	}
+	if !slices.IsSortedFunc(list, compareTime) {
+		list = slices.SortedStableFunc(slices.Values(list), compareTime)
+	}
+	v.Violations = list
 }
 
 // Judges reports whether a property was checked.

@@ -1,39 +1,39 @@
 package check
 
 import (
-	"slices"
+	"cmp"
 
 	"github.com/anishathalye/porcupine"
+
+	"raftarium/netsim"
 )
 
-// wrongResults holds each key's first result that no order explains. It searches as soon as a suspect key returns a
+// wrongResults looks for each key's first result that no order explains. It searches as soon as a suspect key returns a
 // result, so that the verdict for any moment includes it. Correct machines have no suspect keys, and pay nothing.
-//
-// These violations are kept apart from the findings, which are part of a run's digest and stop tests and hunts.
 type wrongResults struct {
-	// violations[i] is about keys[i], and keys is sorted, as in the final verdict. Clones share both slices.
-	keys       []int
-	violations []Violation
-
 	fruitlessSearches int // searches that found an order, or hit their limit
+	// firstUndecided is the first event that returned a result which only the final search can judge, or 0.
+	firstUndecided netsim.EventID
 }
 
-// needsSearch reports whether a key is still without a wrong result, and the limits allow another search.
-func (w *wrongResults) needsSearch(key int, state *keyState) bool {
-	affordable := w.fruitlessSearches < maxEarlySearches && state.records <= earlySearchOperations
-	return affordable && len(w.keys) < MaxViolations && !slices.Contains(w.keys, key)
+// leaveUndecided records that no search has judged the result of the current event.
+func (w *wrongResults) leaveUndecided(f *findings) {
+	w.firstUndecided = cmp.Or(w.firstUndecided, f.now.Event)
 }
 
-// search looks for a wrong result among a key's operations, and stores it.
-func (w *wrongResults) search(f *findings, key int, state *keyState, ops []*historyOp, cs *clients) {
+// canAfford reports whether the limits allow another search of a key.
+func (w *wrongResults) canAfford(f *findings, state *keyState) bool {
+	return w.fruitlessSearches < maxEarlySearches && state.records <= earlySearchOperations && len(f.wrongResults) < MaxViolations
+}
+
+// search looks for a wrong result among a key's operations, and reports whether it reached an answer.
+func (w *wrongResults) search(f *findings, key int, state *keyState, ops []*historyOp, cs *clients) (decided bool) {
 	budget := earlySearchSteps
-	if searchKey(ops, cs, false, &budget) != porcupine.Illegal {
+	result := searchKey(ops, cs, false, &budget)
+	if result == porcupine.Illegal {
+		f.addWrongResult(firstNonLinearizable(state, ops), key)
+	} else {
 		w.fruitlessSearches++
-		return
 	}
-
-	v := f.withBrokenAssumptions(firstNonLinearizable(state, ops))
-	at, _ := slices.BinarySearch(w.keys, key)
-	w.keys = slices.Insert(slices.Clip(w.keys), at, key)
-	w.violations = slices.Insert(slices.Clip(w.violations), at, v)
+	return result != porcupine.Unknown
 }

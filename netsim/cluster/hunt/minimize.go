@@ -175,7 +175,7 @@ func firstViolation(s *cluster.Session) (v check.Violation, ok bool) {
 	if !s.AdvanceTo(netsim.Time(s.Config().For)) {
 		list = s.Judge().Violations()
 	} else {
-		list = s.Final().Violations
+		list = check.ByPriority(s.Final().Violations)
 	}
 	if len(list) > 0 {
 		v = list[0]

@@ -23,20 +23,20 @@ type Result struct {
 // Failed reports whether a property was violated. Undecided linearizability is not a failure.
 func (r *Result) Failed() bool { return !r.Verdict.OK() }
 
-// First returns the first violation found. ok is false if there is none.
+// First returns the failure that a hunt reports, which is the first by [check.ByPriority]. ok is false if there is none.
 func (r *Result) First() (v check.Violation, ok bool) {
 	if len(r.Verdict.Violations) == 0 {
 		return v, false
 	}
-	return r.Verdict.Violations[0], true
+	return check.ByPriority(r.Verdict.Violations)[0], true
 }
 
-// Properties returns the violated properties, in order of their first violation.
+// Properties returns the violated properties, beginning with the one that [Result.First] violates.
 func (r *Result) Properties() []check.Property {
 	var list []check.Property
-	for i := range r.Verdict.Violations {
-		if p := r.Verdict.Violations[i].Property; !slices.Contains(list, p) {
-			list = append(list, p)
+	for _, v := range check.ByPriority(r.Verdict.Violations) {
+		if !slices.Contains(list, v.Property) {
+			list = append(list, v.Property)
 		}
 	}
 	return list

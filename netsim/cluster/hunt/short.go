@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -113,7 +114,7 @@ const variants = 300
 // [Minimize] alone often keeps dozens of steps that only affect the timing of a later election, because fixed steps,
 // unlike the driver, can't adapt when the election moves.
 func shortestVariant(code cluster.Code, o *Options, best *cluster.Session) (*cluster.Session, error) {
-	seed, property := best.Config().Seed, best.Final().Violations[0].Property
+	seed, property := best.Config().Seed, check.ByPriority(best.Final().Violations)[0].Property
 	for variant := uint64(1); variant <= variants; variant++ {
 		s, err := driveVariant(code, o, seed, variant, best.Events())
 		if err != nil {

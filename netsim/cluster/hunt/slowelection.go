@@ -21,7 +21,7 @@ const slowElectionTime = 20 * time.Second
 func isSlowElection(code cluster.Code, s *cluster.Session) bool {
 	stalledAt, hasLeader := highestCommit(s)
 	membershipChanged := s.Judge().Reconfigured() > 0
-	if hasLeader || !membershipChanged || s.Final().Violations[0].Property != check.Progress {
+	if hasLeader || !membershipChanged || check.ByPriority(s.Final().Violations)[0].Property != check.Progress {
 		return false
 	}
 

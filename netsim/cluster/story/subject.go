@@ -29,8 +29,8 @@ type Subject struct {
 	Seq    uint64
 	// Elected selects a term's election.
 	Elected raft.Term
-	// Violation is a violation's number within its run, starting at 1. Wrong results come last in a verdict, so their
-	// numbers change as the run goes on. If Event is set too, it selects the violation that this event revealed.
+	// Violation is a violation's number in time order, starting at 1. If Event is set too, the event decides, and the
+	// number chooses among its violations. A number that is none of them selects the first.
 	Violation int
 	// Event selects an event, whose causes and direct effects are explained.
 	Event netsim.EventID
@@ -121,7 +121,7 @@ func (s Subject) String() string {
 const subjectSyntax = "write `entry:4` for the entry at index 4, `entry:4:2` for the entry at index 4 from term 2, `operation:c1:3` for C1's third operation, `term:5` for the election in term 5, `event:120` for one event, or `violation:1` for the first violation"
 
 // ParseSubject parses a subject, ignoring case: "entry:4", "entry:4:2" (index 4, term 2), "operation:c1:3" (C1's
-// sequence number 3), "term:5", "event:120", "violation:1" or "violation:1@120" (as numbered at event 120).
+// sequence number 3), "term:5", "event:120", "violation:1" or "violation:1@120" (a violation in event 120).
 func ParseSubject(text string) (Subject, error) {
 	name, event, hasEvent := strings.Cut(text, "@")
 	s := parseName(name)

@@ -114,7 +114,7 @@ func (t *Teller) Lines() []Line { return t.lines }
 // At returns the last event that the Teller has covered. Once Work is done, a result below the until passed to New
 // means that the explanation is final: later events would add nothing.
 func (t *Teller) At() netsim.EventID {
-	if vt := t.tracer; vt != nil && vt.violation.Event > 0 {
+	if vt := t.tracer; vt != nil && vt.violation.Event > 0 && !vt.provisional {
 		return vt.violation.Event - 1
 	}
 	if t.idle {

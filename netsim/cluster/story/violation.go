@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftarium/internal/blame"
+	"raftarium/internal/violation"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -25,6 +26,7 @@ type violationTracer struct {
 
 	// Results of the finding pass.
 	violation       check.Violation
+	provisional     bool               // the rest of the scenario may give the number to another violation
 	checkpoints     []*cluster.Session // the start, and then one every causeWindow events
 	hasDisabledRule bool               // some rule is off for part of the run, not counting a seeded bug
 
@@ -68,13 +70,13 @@ func (vt *violationTracer) work(t *Teller, events int) (done bool) {
 	if vt.pass != concluded {
 		return false
 	}
-	*vt = violationTracer{pass: concluded, violation: vt.violation} // release the working memory
+	*vt = violationTracer{pass: concluded, violation: vt.violation, provisional: vt.provisional} // release the working memory
 	return true
 }
 
 func (vt *violationTracer) find(t *Teller) (next pass) {
-	found := violationSoFar(t.session, t.about)
-	if found == nil {
+	list := listIfSettled(t.session.Judge(), t.session.Events(), t.about)
+	if list == nil {
 		if r := t.step(); r != nil {
 			if _, off := r.Payload.(script.Without); off {
 				vt.hasDisabledRule = true
@@ -84,50 +86,51 @@ func (vt *violationTracer) find(t *Teller) (next pass) {
 			}
 			return finding
 		}
-		list := finalViolations(t.session)
-		if len(list) < t.about.Violation || t.about.Event != 0 {
-			return concluded // the run has no such violation
-		}
-		found = &list[t.about.Violation-1]
+		list, vt.provisional = lastList(t.session)
 	}
 
-	vt.violation = *found
+	i := violation.Find(list, t.about.Violation, t.about.Event)
+	if i < 0 {
+		return concluded // the run has no such violation
+	}
+	vt.violation = list[i]
 	vt.recent = make(eventRing, min(causeWindow, vt.violation.Event+1))
 	vt.rewind(t)
 	return collecting
 }
 
-// violationSoFar returns the violation that about names, or nil if s hasn't reached it or its number isn't settled.
-func violationSoFar(s *cluster.Session, about Subject) *check.Violation {
-	list := s.Judge().Violations()
-	if about.Event == 0 && len(list) >= about.Violation {
-		return &list[about.Violation-1]
+// listIfSettled returns the violations up to event now, or nil if the rest of the run may change which one about names.
+func listIfSettled(judge *check.Judge, now netsim.EventID, about Subject) []check.Violation {
+	if about.Event == 0 && judge.Settled() >= about.Violation {
+		return judge.Quick().Violations
 	}
-	if about.Event == 0 || s.Events() < about.Event {
+	if about.Event == 0 || now < about.Event || now > about.Event+1 {
 		return nil
 	}
 
-	list = slices.Concat(s.Judge().WrongResults(), list)
-	for i, v := range list {
-		// A stall is attributed to the event before the one that reveals it.
-		if v.Event == about.Event || (blame.IsStall(v.Property) && v.Event+1 == about.Event) {
-			return &list[i]
-		}
+	// Numbers only grow, so a number that isn't past the event's first violation will always select that one.
+	list := judge.Quick().Violations
+	first := violation.Find(list, 0, about.Event)
+	isFirst := first >= 0 && about.Violation <= first+1
+	isSettled := violation.Find(list, about.Violation, about.Event)+1 == about.Violation && about.Violation <= judge.Settled()
+	if isFirst || isSettled {
+		return list
 	}
 	return nil
 }
 
-// finalViolations returns all violations, including those that only the final check finds, or nil unless the session is
-// at the end of its scenario.
-func finalViolations(s *cluster.Session) []check.Violation {
+// lastList returns the violations of a session that the Teller may not step any further. At the end of the scenario,
+// they include those that only the final check finds.
+func lastList(s *cluster.Session) (list []check.Violation, endsLater bool) {
+	list = s.Judge().Quick().Violations
 	end := netsim.Time(s.Config().For)
 	if s.Now() > end {
-		return nil
+		return list, false
 	}
 	if reachedEnd := s.AdvanceWithin(end, 1); !reachedEnd {
-		return nil
+		return list, true
 	}
-	return s.Final().Violations
+	return s.Final().Violations, false
 }
 
 func (vt *violationTracer) rewind(t *Teller) { t.session = vt.checkpointBeforeCauses().Clone() }

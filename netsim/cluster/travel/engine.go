@@ -143,9 +143,9 @@ func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 	return untrusted
 }
 
-// countViolations returns the number of violations that a view of s shows.
-func countViolations(s *cluster.Session) int {
-	return len(s.Judge().Violations()) + len(s.Judge().WrongResults())
+// countViolations returns a value that changes whenever a view of s gains a violation.
+func countViolations(s *cluster.Session) [2]int {
+	return [2]int{len(s.Judge().Violations()), len(s.Judge().WrongResults())}
 }
 
 // forkAtCursor attaches the futures returned by dueForks at c's position.

@@ -343,13 +343,13 @@ func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	res.report = f.runReport(res, d)
 
 	shown := failedtest.Failure{Test: res.Name, Message: d.text, Advice: d.hint, Server: d.place.Server, Index: d.place.Index}
-	session, violation, err := f.openAtFailure(code)
+	session, violations, err := f.openAtFailure(code)
 	if err != nil {
 		return
 	}
 	shown.At = session.Now()
 	shown.Events = session.Events()
-	shown.Violation = violation
+	shown.Violation = f.numberIn(check.ByPriority(violations))
 	shown.State = "unknown"
 	_ = catchPanic(func() error { // a student's machines may report an impossible state
 		shown.State = failedtest.StateOf(viewOf(session))
@@ -359,41 +359,41 @@ func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	at := shown.At.Duration()
 	res.Scenario = shown.Annotate(text.String())
 	res.At = strings.Replace(at.String(), "µ", "u", 1)
-	res.Violation = violation
+	res.Violation = shown.IndexIn(violations) + 1
 	res.Link = failure.Link(link.Start{Scenario: res.Scenario, At: at, Events: uint64(shown.Events), Digest: failure.Digest(session)})
-	if violation > 0 {
-		res.Pictures, _ = failure.Draw(context.Background(), code, f.scenario, violation, at) // the figures are optional
+	if res.Violation > 0 {
+		res.Pictures, _ = failure.Draw(context.Background(), code, f.scenario, res.Violation, at) // the figures are optional
 	}
 }
 
 // openAtFailure replays the scenario up to the failure, just as the student's program would. It also returns the
-// violation's 1-based number, or 0 if that program would find none.
-func (f *failedTest) openAtFailure(code cluster.Code) (s *cluster.Session, violation int, err error) {
+// violations that this program would find by then, or nil if the test didn't fail on a violation.
+func (f *failedTest) openAtFailure(code cluster.Code) (s *cluster.Session, violations []check.Violation, err error) {
 	options := cluster.Options{Trace: -1, Memory: -1}
 	until := netsim.Time(f.at)
 	if f.violation != nil {
 		if s, err = cluster.Open(code, f.scenario, options); err != nil {
-			return nil, 0, err
+			return nil, nil, err
 		}
 		end := netsim.Time(f.scenario.Config.For)
 		for ended := false; !ended; {
 			ended = s.AdvanceTo(end) // returns early at each violation
-			if n := f.numberIn(s.Judge().Violations()); n > 0 {
-				return s, n, nil
+			if f.numberIn(s.Judge().Violations()) > 0 {
+				return s, s.Judge().Quick().Violations, nil
 			}
 		}
 		// Some violations are only found by Final. Calling it changes the digest, so we need a fresh session below.
-		if violation = f.numberIn(s.Final().Violations); violation > 0 {
+		if violations = s.Final().Violations; f.numberIn(violations) > 0 {
 			until = end
 		}
 	}
 
 	if s, err = cluster.Open(code, f.scenario, options); err != nil {
-		return nil, 0, err
+		return nil, nil, err
 	}
 	for !s.AdvanceTo(until) {
 	}
-	return s, violation, nil
+	return s, violations, nil
 }
 
 // numberIn returns the 1-based position in list of the first violation of the failed property, or 0.

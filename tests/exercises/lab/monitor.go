@@ -77,8 +77,8 @@ func (m *monitor) checkFinal(s *cluster.Session) error {
 	if err := m.check(s); err != nil {
 		return err
 	}
-	for i := range final.Violations {
-		if err := m.examine(s, &final.Violations[i]); err != nil {
+	for _, v := range check.ByPriority(final.Violations) {
+		if err := m.examine(s, &v); err != nil {
 			return err
 		}
 	}

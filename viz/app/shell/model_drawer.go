@@ -114,7 +114,7 @@ func (m *model) visitNote(n cluster.Note) {
 func (m *model) explainIn(future *travel.Future, about story.Subject) {
 	other := future != m.travel.Current()
 	m.switchFuture(future)
-	m.showExplanation(m.player.Pin(about))
+	m.showExplanation(about)
 	if other && about != (story.Subject{}) {
 		m.say("Switched to the other future, because this explanation belongs to it.")
 	}

@@ -45,5 +45,5 @@ func parseBreakpoint(o runOptions) (breakpoint, error) {
 
 // reachedViolation reports whether s has reached the violation that --until names.
 func (b breakpoint) reachedViolation(s *cluster.Session) bool {
-	return b.kind == breakAtViolation && len(s.Judge().Violations()) >= b.violation
+	return b.kind == breakAtViolation && s.Judge().Settled() >= b.violation
 }

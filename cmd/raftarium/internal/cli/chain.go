@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -32,16 +31,11 @@ func findLastChances(ctx context.Context, code cluster.Code, sc *script.Scenario
 		return nil, err
 	}
 
-	// Taken in event order, all violations can share one replay.
-	var order []int
+	// The violations are in time order, so they can all share one replay.
 	for i := range violations {
-		if !blame.IsStall(violations[i].Property) {
-			order = append(order, i)
+		if blame.IsStall(violations[i].Property) {
+			continue
 		}
-	}
-	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(violations[a].Event, violations[b].Event) })
-
-	for _, i := range order {
 		if blame.Approach(ctx, s, &violations[i]) != nil {
 			return nil, fmt.Errorf("interrupted at %s, during the search for the violations' causes", s.Now())
 		}

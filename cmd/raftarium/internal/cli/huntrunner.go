@@ -321,7 +321,7 @@ func (hr *huntRunner) clearProgress() {
 	}
 }
 
-// propertyList formats the properties that r violates, earliest first.
+// propertyList formats the properties that r violates, beginning with the failure that the hunt reports.
 func propertyList(r *hunt.Result) string {
 	var words []string
 	for _, p := range r.Properties() {

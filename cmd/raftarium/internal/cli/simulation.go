@@ -66,7 +66,9 @@ func (s *simulation) advance(ctx context.Context, mon *monitor, end netsim.Time)
 
 	memoryCheckedAt := s.session.Events()
 	events := netsim.EventID(chunkEvents)
-	if s.explain != explainNothing {
+	if s.breakpoint.kind == breakAtViolation {
+		events = 1 // a session doesn't stop at a wrong result
+	} else if s.explain != explainNothing {
 		events /= 20 // the world buffers only a few thousand notes
 	}
 	for done := false; !done && !s.breakpoint.reachedViolation(s.session); {
@@ -82,8 +84,9 @@ func (s *simulation) advance(ctx context.Context, mon *monitor, end netsim.Time)
 
 		next := min(s.session.Now().Add(chunkDuration), end)
 		reached := s.session.AdvanceWithin(next, events)
-		s.saveCauses(s.session.Judge().Violations())
-		s.saveCauses(s.session.Judge().WrongResults())
+		if s.explain != explainNothing {
+			s.causes.save(s.session, s.session.Judge().Quick().Violations)
+		}
 		done = reached && next == end
 		s.narrate()
 		mon.gc.restoreCollector()
@@ -97,15 +100,11 @@ func (s *simulation) advance(ctx context.Context, mon *monitor, end netsim.Time)
 // finalVerdict runs the final checks, which may add violations and notes.
 func (s *simulation) finalVerdict() check.Verdict {
 	verdict := s.session.Final()
-	s.saveCauses(verdict.Violations)
+	if s.explain != explainNothing {
+		s.causes.save(s.session, verdict.Violations)
+	}
 	s.narrate()
 	return verdict
-}
-
-func (s *simulation) saveCauses(violations []check.Violation) {
-	if s.explain != explainNothing {
-		s.causes.save(s.session, violations)
-	}
 }
 
 // narrate prints the notes added since the last call.

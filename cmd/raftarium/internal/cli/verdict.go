@@ -172,7 +172,7 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON
 	}
 	// Some violations appear only in the final verdict.
 	s.AdvanceTo(netsim.Time(sc.Config.For))
-	list := s.Final().Violations
+	list := check.ByPriority(s.Final().Violations)
 	if len(list) == 0 {
 		return nil, nil, errors.New("the run did not fail when it was replayed: the code is not deterministic")
 	}

@@ -1,9 +1,10 @@
-// Package stale provides random runs with stale reads, so that each package that shows a verdict is tested on the same
-// runs.
+// Package stale provides random runs with stale reads or lost writes, so that each package that shows a verdict is
+// tested on the same runs.
 package stale
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,24 +15,46 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Run is a run whose first violation is a stale read.
+// ThenRepeat is a run with a stale read in event 233, which doesn't stop a test, and two repeated writes in event 282,
+// which do.
+const ThenRepeat = settings + "without reads-through-log session-table\nseed 1\n"
+
+const settings = "servers 3\nclients 4\nkeys 3\nfor 3s\nloss 5%\nfaults partition,pause\n"
+
+// Run is a failing run.
 type Run struct {
 	Text     string
 	Scenario *script.Scenario
-	First    check.Violation // the earliest violation in the final verdict, which needn't list it first
+	All      []check.Violation // the violations in the final verdict
+	First    check.Violation
 }
 
-// Each calls test in a subtest for each of several runs.
+// Each calls test in a subtest for each of several runs whose first violation is a stale read.
 func Each(t *testing.T, code cluster.Code, test func(*testing.T, Run)) {
 	t.Helper()
-	const settings = "servers 3\nclients 4\nkeys 3\nfor 3s\nloss 5%\nfaults partition,pause\nwithout reads-through-log session-table\n"
-	for seed, found := 1, 0; found < slow.Count(3, 20); seed++ {
+	beginsStale := func(r Run) bool { return r.First.Property == check.Linearizability }
+	each(t, code, "reads-through-log session-table", slow.Count(3, 20), beginsStale, test)
+}
+
+// EachOvertaken calls test in a subtest for each of several runs in which a violation that doesn't stop a test comes
+// before one that does. The former is a stale read, or a lost write that only the end of the run reveals.
+func EachOvertaken(t *testing.T, code cluster.Code, test func(*testing.T, Run)) {
+	t.Helper()
+	isOvertaken := func(r Run) bool { return !slices.Equal(r.All, check.ByPriority(r.All)) }
+	for _, rules := range []string{"reads-through-log session-table", "answer-after-commit"} {
+		each(t, code, rules, slow.Count(1, 4), isOvertaken, test)
+	}
+}
+
+func each(t *testing.T, code cluster.Code, rulesOff string, runs int, suits func(Run) bool, test func(*testing.T, Run)) {
+	t.Helper()
+	for seed, found := 1, 0; found < runs; seed++ {
 		if seed > 2000 {
-			t.Fatalf("only %d of 2000 seeds begin with a stale read, want more", found)
+			t.Fatalf("without %s, only %d of 2000 seeds suit the test, want %d", rulesOff, found, runs)
 		}
-		if r := play(t, code, settings+fmt.Sprintf("seed %d\n", seed)); r.First.Property == check.Linearizability {
+		if r := play(t, code, fmt.Sprintf("%swithout %s\nseed %d\n", settings, rulesOff, seed)); suits(r) {
 			found++
-			t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { test(t, r) })
+			t.Run(fmt.Sprintf("%s seed %d", rulesOff, seed), func(t *testing.T) { test(t, r) })
 		}
 	}
 }
@@ -49,11 +72,9 @@ func play(t *testing.T, code cluster.Code, text string) Run {
 	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
 	}
 
-	r := Run{Text: text, Scenario: sc}
-	for i, v := range s.Final().Violations {
-		if i == 0 || v.Event < r.First.Event {
-			r.First = v
-		}
+	r := Run{Text: text, Scenario: sc, All: s.Final().Violations}
+	if len(r.All) > 0 {
+		r.First = r.All[0]
 	}
 	return r
 }

@@ -100,7 +100,7 @@ func (p *Panel) measure(f *scene.Frame, width float32) lineLayout {
 	lines := p.job.Lines
 	s := lineLayout{heights: make([]float32, len(lines)), total: scene.PlayheadHeight, subject: -1}
 	for i := range lines {
-		if lines[i].Event == p.job.About.Event {
+		if lines[i].Event == p.job.About.Event && p.job.About.Violation == 0 {
 			s.subject = s.total
 		}
 		s.heights[i] = f.StoryLineHeight(width, &lines[i])

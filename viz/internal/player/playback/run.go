@@ -143,16 +143,13 @@ func (r *Run) hideProperties() {
 	r.View.Verdict.Violations = hidden
 }
 
-// Pin makes a violation's number at the playhead valid for the whole run, in which a wrong result may get a different
-// number. It returns other subjects unchanged.
-func (r *Run) Pin(about story.Subject) story.Subject {
-	if about.Violation == 0 || about.Violation > len(r.NamedViolations) || about.Event != 0 {
-		return about
+// ViolationSubject names the violation with the given index in View, in a way that stays valid for the whole run.
+func (r *Run) ViolationSubject(index int) story.Subject {
+	index = min(index, len(r.NamedViolations)-1)
+	if index < 0 {
+		return story.Subject{}
 	}
-	if v := r.NamedViolations[about.Violation-1]; hasViolation(r.World.Judge().WrongResults(), v) {
-		about.Event = v.Event
-	}
-	return about
+	return story.Subject{Violation: index + 1, Event: r.NamedViolations[index].Event}
 }
 
 // Violation returns the violation that last paused the run, or nil.

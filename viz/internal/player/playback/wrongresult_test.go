@@ -22,7 +22,7 @@ func TestPlayPausesAtEachViolationAndExplainsThatOne(t *testing.T) {
 		var pauses []netsim.EventID
 		for ; p.View.Now < end; p.AdvanceTo(end, allEvents) {
 			expect.Equal(t, "the event of the violation on the card", p.Violation().Event, p.View.Events)
-			links = append(links, p.Pin(story.Subject{Violation: p.AlarmIndex + 1}).String())
+			links = append(links, p.ViolationSubject(p.AlarmIndex).String())
 			pauses = append(pauses, p.View.Events)
 		}
 
