@@ -3,9 +3,11 @@ package cli
 import (
 	"context"
 	"encoding/json"
+	"runtime"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"weak"
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
@@ -131,4 +133,37 @@ func TestFaultsThatCannotFitInMemoryAreRefusedBeforeTheRun(t *testing.T) {
 			r.wantStatus(StatusOK)
 		}
 	}
+}
+
+func TestAFailureReportHoldsOneSessionAtATime(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
+
+	// Each session has one client, which keeps a marker alive.
+	var markers []weak.Pointer[[64]byte]
+	mostAlive := 0
+	p := program()
+	newClient := p.Code.Client.New
+	p.Code.Client.New = func() kv.Client {
+		marker := new([64]byte)
+		markers = append(markers, weak.Make(marker))
+		return starting{newClient(), func() {
+			runtime.GC()
+			alive := 0
+			for _, m := range markers {
+				if m.Value() != nil {
+					alive++
+				}
+			}
+			mostAlive = max(mostAlive, alive)
+			runtime.KeepAlive(marker)
+		}}
+	}
+
+	const text = "clients 1\nwithout majority-to-win pre-vote\nfor 100ms\nat 0s timeout s1 s2\n"
+	status, _, stderr := command(t.Context(), p, text, false, "run", "-")
+	if status != StatusUnsafe || len(markers) < 3 {
+		t.Fatalf("setup: got status %v and %d sessions, want a violation and several replays: %s", namedStatus(status), len(markers), stderr)
+	}
+	expect.Equal(t, "the most sessions alive at once", mostAlive, 1)
 }
