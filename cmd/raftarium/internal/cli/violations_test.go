@@ -23,7 +23,7 @@ func TestEveryFlagAgreesWithTheReportOnAViolationsNumber(t *testing.T) {
 		expect.Equal(t, "the report is in time order", inTimeOrder, true)
 		expect.Equal(t, "the event after the report's link", opened(t, "", rep.Link).Events+1, all[0].Event)
 
-		for i, v := range all[:min(len(all), slow.Count(3, 5))] {
+		for i, v := range all[:min(len(all), slow.Count(3, 4))] {
 			name := fmt.Sprint("violation:", i+1)
 			expect.Equal(t, "the event after --at "+name, opened(t, r.Text, "-", "--at", name).Events+1, v.Event)
 

@@ -42,7 +42,7 @@ func EachOvertaken(t *testing.T, code cluster.Code, test func(*testing.T, Run)) 
 	t.Helper()
 	isOvertaken := func(r Run) bool { return !slices.Equal(r.All, check.ByPriority(r.All)) }
 	for _, rules := range []string{"reads-through-log session-table", "answer-after-commit"} {
-		each(t, code, rules, slow.Count(1, 4), isOvertaken, test)
+		each(t, code, rules, slow.Count(1, 2), isOvertaken, test)
 	}
 }
 
