@@ -53,7 +53,7 @@
 //	service.go         client operations (clients.go), a model of the store (model.go), and the
 //	                   history (historytable.go)
 //	internal/progress  the deadlines; it reads the other components through progressRun
-//	findings.go        the violations
+//	findings.go        the violations, which a Verdict lists in time order
 //
 // [History] and [KeyHistory] explain a run to the user, and don't affect the verdict. KeyHistory shares
 // ordering.go and proof.go with keysearch.go, and shrinks its counterexamples with reduction.go.
