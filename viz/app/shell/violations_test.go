@@ -1,18 +1,16 @@
 package shell
 
 import (
-	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/cmd/raftarium/failure"
-	"raftarium/internal/failedtest"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/testdata/stale"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
+	"raftarium/tests/exercises/lab"
 )
 
 // explainedViolation waits for the open explanation, and returns the text of the violation that it ends with.
@@ -44,8 +42,8 @@ func TestALinkExplainsTheViolationWithItsNumberInTheReport(t *testing.T) {
 	})
 }
 
-// untilRepeat returns the run stale.ThenRepeat at its first repeated write, which is its second violation.
-func untilRepeat(t *testing.T) (*script.Scenario, *cluster.Session, check.Violation) {
+// firstRepeat returns the scenario stale.ThenRepeat and its first repeated write, which is its second violation.
+func firstRepeat(t *testing.T) (*script.Scenario, check.Violation) {
 	t.Helper()
 	sc, err := script.Parse(strings.NewReader(stale.ThenRepeat), "")
 	if err != nil {
@@ -55,11 +53,11 @@ func untilRepeat(t *testing.T) (*script.Scenario, *cluster.Session, check.Violat
 	if err != nil {
 		t.Fatal(err)
 	}
-	return sc, s, s.Judge().Violations()[0]
+	return sc, s.Judge().Violations()[0]
 }
 
 func TestALinkFromBeforeTimeOrderExplainsTheViolationAtItsMoment(t *testing.T) {
-	sc, _, repeat := untilRepeat(t)
+	sc, repeat := firstRepeat(t)
 	start, err := failure.Before(t.Context(), code, sc, 1, repeat)
 	if err != nil {
 		t.Fatal(err)
@@ -70,11 +68,20 @@ func TestALinkFromBeforeTimeOrderExplainsTheViolationAtItsMoment(t *testing.T) {
 }
 
 func TestAFailedTestExplainsItsOwnViolationAfterAnEarlierOne(t *testing.T) {
-	_, s, repeat := untilRepeat(t)
-	var view cluster.View
-	s.View(&view)
-	f := failedtest.Failure{Test: "example", Message: "a repeat", At: s.Now(), Events: s.Events(), State: failedtest.StateOf(&view), Violation: 1}
-	r := follow(t, laptop, link.Start{Scenario: f.Annotate(stale.ThenRepeat)}.Encode())
+	steps := func(r *lab.T) {
+		for _, action := range []string{"timeout s1", "isolate s3", "put c1 x A", "get c2 x via s3", "lose reply c1", "append c1 y B"} {
+			r.Do("%s", action)
+			r.Wait(200 * time.Millisecond)
+		}
+		r.Wait(5 * time.Second)
+	}
+	config := lab.Settings("servers 3", "clients 2", "without reads-through-log session-table")
+	e := lab.Exercise{Number: 9, Judged: check.Properties(), Tests: []lab.Test{{Name: "example", Points: 1, Config: config, Play: lab.Steps(steps)}}}
+	res := e.Run(code, lab.Options{Whole: true}, nil, nil)[0] // a reduced run would lack the stale read
+	expect.Equal(t, "the repeated write's number, after the stale read", res.Violation, 2)
+	expect.Contains(t, "the saved run, whose number earlier releases wrote too", res.Scenario, " violation=1")
+
+	r := follow(t, laptop, res.Link)
 	r.click("failure/why")
-	expect.Equal(t, fmt.Sprint("the explanation of ", r.explanation.About()), r.explainedViolation(), repeat.Text)
+	expect.Contains(t, "the explanation", r.explainedViolation(), `append "y" "B" again`)
 }
