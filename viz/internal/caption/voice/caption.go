@@ -2,6 +2,7 @@ package voice
 
 import (
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
 )
@@ -32,6 +33,14 @@ type Caption struct {
 	Next Step
 	// Target is the server that Next applies to, if Text names one.
 	Target raft.ID
+}
+
+// News is a caption that reports an event during playback, without its proposed step.
+type News struct {
+	Text         string
+	At           netsim.Time // when the event happened
+	Server       raft.ID     // the server that it's about, or None
+	IsLeadership bool        // the event is an election, a win or a step-down
 }
 
 // Mark is a span of a caption that holds a server's name or an Append's letter.

@@ -110,7 +110,7 @@ var actionClaims = []claim{
 			a, ok := did[script.Fire](p)
 			return ok && a.N == m.number(1) && a.Key == m[2]
 		}},
-	{name: "fire while busy", pattern: `The clients get new Appends. A busy client finishes its current operation first`,
+	{name: "fire while busy", pattern: `The clients get new Appends. Busy clients queue them`,
 		holds: func(p *player, _ match) bool {
 			a, ok := did[script.Fire](p)
 			return ok && slices.Contains(p.action.busy[:a.N], true)

@@ -12,7 +12,10 @@ import (
 
 // isUnchallenged checks a winner and its term in the first two submatches.
 func isUnchallenged(p *player, m match) bool {
-	later := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Term > m.term(2) }
+	// A server in a minority can't depose the winner without a link to it.
+	later := func(s *cluster.ServerView) bool {
+		return s.Up && s.Raft.Term > m.term(2) && (p.sends(s.ID, m.server(1)) || p.hasQuorum(s))
+	}
 	return p.leads(m.server(1), m.term(2)) && p.count(later) == 0
 }
 
@@ -34,7 +37,71 @@ func (p *player) hasVotesInFlight(term raft.Term) bool {
 	})
 }
 
+// endOfLog returns the term and the index of a log's last entry.
+func endOfLog(s *cluster.ServerView) []uint64 {
+	term := s.Raft.Snapshot.Term
+	if len(s.Raft.Log) > 0 {
+		term = s.Raft.Log[len(s.Raft.Log)-1].Term
+	}
+	return []uint64{uint64(term), uint64(s.Raft.Last())}
+}
+
+// votersAhead returns the servers in a list whose logs are more up-to-date than the candidate's. An empty list stands
+// for all servers.
+func (p *player) votersAhead(candidate raft.ID, list string) (ids []raft.ID) {
+	for i := range p.view.Servers {
+		s := &p.view.Servers[i]
+		isListed := list == "" || slices.Contains(serversIn(list), s.ID)
+		if isListed && slices.Compare(endOfLog(s), endOfLog(p.server(candidate))) > 0 {
+			ids = append(ids, s.ID)
+		}
+	}
+	return ids
+}
+
+// voteMessages returns the vote requests from a candidate to a voter in a term, and the replies, that are in flight or
+// have recently arrived.
+func (p *player) voteMessages(candidate, voter raft.ID, term raft.Term) (requests, refusals, votes int) {
+	count := func(from, to raft.ID, payload any) {
+		request, isRequest := payload.(*raft.RequestVote)
+		reply, isReply := payload.(*raft.RequestVoteReply)
+		switch {
+		case isRequest && from == candidate && to == voter && request.Term == term:
+			requests++
+		case !isReply || from != voter || to != candidate || reply.Term != term:
+		case reply.Granted:
+			votes++
+		default:
+			refusals++
+		}
+	}
+	for _, m := range p.view.InFlight {
+		count(m.From.Server, m.To.Server, m.Payload)
+	}
+	for _, r := range p.records {
+		if r.Kind != netsim.Timer && p.isRecent(r) {
+			count(raft.ID(r.Peer), raft.ID(r.Node), r.Payload)
+		}
+	}
+	return requests, refusals, votes
+}
+
 var electionClaims = []claim{
+	{name: "lagging candidate", pattern: `S#'s log is behind, so (?:SERVERS|# servers) refuses? to vote for it`,
+		happened: func(p *player, m match) bool {
+			refused := 0
+			for _, voter := range p.votersAhead(m.server(1), m[2]) {
+				requests, refusals, votes := p.voteMessages(m.server(1), voter, p.sentence.About.Elected)
+				if votes > 0 || (m[2] != "" && requests+refusals == 0) {
+					return false
+				}
+				refused += refusals
+			}
+			return refused > 0
+		},
+		holds: func(p *player, m match) bool {
+			return len(p.votersAhead(m.server(1), m[2])) >= max(len(serversIn(m[2])), m.number(3))
+		}},
 	{name: "pre-vote", pattern: `S#'s timer runs out. To lead term #, it must win a pre-vote, and then the election`,
 		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
 		holds: func(p *player, m match) bool {

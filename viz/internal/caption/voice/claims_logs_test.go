@@ -77,6 +77,22 @@ var logClaims = []claim{
 			return p.isRecent(delivered(p, m.server(1), m.server(2), func(r *raft.AppendEntriesReply) bool { return !r.Success && m.index(3) <= r.Index }))
 		},
 		holds: func(p *player, m match) bool { return leading(p.server(m.server(2))) }},
+	{name: "catch-up", pattern: `S# lacked # entries, so S# went back to index #(?:. S# (is catching up|has them now))?`,
+		happened: func(p *player, m match) bool {
+			// A follower whose log is too short replies with its last index plus 1.
+			refusal := delivered(p, m.server(1), m.server(3), func(r *raft.AppendEntriesReply) bool {
+				return !r.Success && r.ConflictTerm == 0 && r.ConflictIndex == m.index(4)
+			})
+			isOnlyUpdated := m[6] == "has them now" && refusal.ID != 0
+			return p.isRecent(refusal) || isOnlyUpdated
+		},
+		holds: func(p *player, m match) bool {
+			leader, follower := p.server(m.server(3)), p.server(m.server(1))
+			lastMissing := m.index(4) + m.index(2) - 1
+			hasThem := follower.Raft.Last() >= lastMissing
+			isProgressTrue := m[6] == "" || (m[5] == m[1] && hasThem == (m[6] == "has them now"))
+			return leading(leader) && leader.Raft.Last() >= lastMissing && p.connected(leader.ID, follower) && isProgressTrue
+		}},
 	{name: "overwrite", pattern: `S# overwrites NOUN with the leader's entry(. The old entry was never committed)?`,
 		happened: func(p *player, m match) bool {
 			s, old := p.server(m.server(1)), p.subjectEntry(m[2])

@@ -55,6 +55,26 @@ func (p *player) hasExecutedAll(nouns string) bool {
 	return true
 }
 
+// othersWroteOnce checks the list after "as do": each operation in it has taken effect once, and its client has sent it
+// more than once or still waits for it. The list may be empty, or a count such as "12 others".
+func (p *player) othersWroteOnce(list string) bool {
+	isRetriedWrite := func(e *cluster.Execution) bool {
+		c := p.view.Client(e.Client)
+		needsRetry := (c.Seq == e.Seq && c.Busy) || delivered(p, 0, 0, func(r *kv.Request) bool {
+			return r.Client == e.Client && r.Seq == e.Seq && r.Try > 1
+		}).ID != 0
+		return e.Wrote() && needsRetry && p.wroteOnce(e)
+	}
+	if count, isCount := strings.CutSuffix(list, " others"); isCount {
+		retried := slices.DeleteFunc(slices.Clone(p.view.Service.Executions), func(e *cluster.Execution) bool { return !isRetriedWrite(e) })
+		return len(retried) > match{count}.number(0)
+	}
+	isWrong := func(noun string) bool {
+		return !slices.ContainsFunc(p.view.Service.Executions, func(e *cluster.Execution) bool { return names(noun, e.Client, e.Op) && isRetriedWrite(e) })
+	}
+	return list == "" || !slices.ContainsFunc(nounsOf(list), isWrong)
+}
+
 var operationClaims = []claim{
 	{name: "redirect", pattern: `S# is not the leader, so it tells C# to send NOUN to S#`, holds: doesNotLead,
 		happened: func(p *player, m match) bool {
@@ -118,23 +138,23 @@ var operationClaims = []claim{
 			}))
 		},
 		holds: func(p *player, m match) bool { return p.isWaiting(m.client(3), m[2]) }},
-	{name: "skipped copy", pattern: `The session table skips the second copy of NOUN, at index #(: .* takes effect once)?`,
+	{name: "skipped copy", pattern: `The session table skips the second copy of NOUN, at index #(: .* takes effect once)?OTHERS`,
 		happened: func(p *player, m match) bool {
 			i := slices.IndexFunc(p.view.Service.Executions, func(e *cluster.Execution) bool { return e.Index == m.index(2) })
 			if i < 0 {
 				return false
 			}
 			e := p.view.Service.Executions[i]
-			return e.Skipped && names(m[1], e.Client, e.Op) && (m[3] == "" || p.wroteOnce(e))
+			return e.Skipped && names(m[1], e.Client, e.Op) && (m[3] == "" || p.wroteOnce(e)) && p.othersWroteOnce(m[4])
 		}},
-	{name: "answered retry", pattern: `S# answers (the retry|a late copy) of NOUN from its session table, without a new entry(: .* takes effect once)?`,
+	{name: "answered retry", pattern: `S# answers (the retry|a late copy) of NOUN from its session table(?:, without a new entry)?(: .* takes effect once)?OTHERS`,
 		happened: func(p *player, m match) bool {
 			request := delivered(p, 0, m.server(1), func(r *kv.Request) bool {
 				return r.Try > 1 == (m[2] == "the retry") && names(m[3], r.Client, r.Op)
 			})
-			return p.isRecent(request) && (m[4] == "" || p.wroteOnce(p.lastExecution(m[3])))
+			return p.isRecent(request) && (m[4] == "" || p.wroteOnce(p.lastExecution(m[3]))) && p.othersWroteOnce(m[5])
 		}},
-	{name: "successful retry", pattern: `C# retried: NOUN takes effect once(?:, at index #)?`,
+	{name: "successful retry", pattern: `C# retried: NOUN takes effect once(?:, at index #)?OTHERS`,
 		happened: func(p *player, m match) bool {
 			i := slices.IndexFunc(p.view.Service.Executions, func(e *cluster.Execution) bool { return e.Index == p.sentence.Subject.Index })
 			if i < 0 {
@@ -142,7 +162,7 @@ var operationClaims = []claim{
 			}
 			e := p.view.Service.Executions[i]
 			retry := delivered(p, 0, 0, func(r *kv.Request) bool { return r.Client == e.Client && r.Seq == e.Seq && r.Try > 1 })
-			return e.Client == m.client(1) && names(m[2], e.Client, e.Op) && p.wroteOnce(e) && retry.ID != 0
+			return e.Client == m.client(1) && names(m[2], e.Client, e.Op) && p.wroteOnce(e) && retry.ID != 0 && p.othersWroteOnce(m[4])
 		}},
 	{name: "swap", pattern: `C# is told that its compare-and-swap has (succeeded|failed)`,
 		happened: func(p *player, m match) bool {

@@ -176,6 +176,9 @@ func namesEntry(noun string, e *raft.Entry) bool {
 	if e == nil {
 		return false
 	}
+	if noun == fmt.Sprint("entry ", e.Index) {
+		return true
+	}
 	if e.Kind == raft.EntryNoOp {
 		return strings.HasSuffix(noun, " no-op")
 	}
@@ -270,11 +273,12 @@ func (p *player) valueOf(key string) (value string) {
 	return value
 }
 
-// uncommitted returns the first entry after a server's commit index that a noun names, or nil.
+// uncommitted returns the first entry after a server's commit index that a noun names, or nil. It skips entries
+// that another leader has committed.
 func (p *player) uncommitted(id raft.ID, noun string) *raft.Entry {
 	st := &p.server(id).Raft
 	for i := st.Commit + 1; i <= st.Last(); i++ {
-		if namesEntry(noun, st.Entry(i)) {
+		if namesEntry(noun, st.Entry(i)) && p.view.Ledger.CommittedTerm(i) != st.Entry(i).Term {
 			return st.Entry(i)
 		}
 	}

@@ -11,8 +11,8 @@ import (
 // History records which kinds of action the user has tried. It's used to propose something new (see tour), and to find
 // the operations that the user is following. A "cut" is any action that cuts links.
 type History struct {
-	fired      bool // several clients have appended at once
-	firedInCut bool // the same, since the last cut
+	bursts     int  // how often several clients have appended at once
+	firedInCut bool // they have done so since the last cut
 	healed     bool // a cut was later healed
 	crashed    bool // a server was crashed
 	lostReply  bool // an action asked for a reply to be lost
@@ -55,7 +55,7 @@ func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
 func (h *History) addEarlier(a script.Action) {
 	switch a := a.(type) {
 	case script.Fire:
-		h.fired = true
+		h.bursts++
 	case script.Do:
 		h.singleOps = append(h.singleOps, a)
 	case script.Heal:
@@ -75,9 +75,9 @@ func (h *History) addEarlierFault(traits script.Traits) {
 		h.crashed = true
 	}
 	if traits.Cuts {
-		// The first cut we see is the run's last, and so far h.fired only covers the actions after it.
+		// The first cut we see is the run's last, and so far h.bursts only covers the actions after it.
 		if !h.hasFoundCut {
-			h.firedInCut = h.fired
+			h.firedInCut = h.bursts > 0
 		}
 		h.hasFoundCut = true
 		h.healed = h.healed || h.hasFoundHeal

@@ -54,7 +54,7 @@ func (r *newsReader) update(in *RunState, q *newsQueue, shown topic) (superseded
 func (r *newsReader) readNote(writer newsWriter, q *newsQueue, i int) {
 	n := &writer.notes[i]
 	// Once a split vote has been reported, further elections aren't news until someone wins.
-	repeatsElection := n.Kind == cluster.NoteElection && q.wasSeen(splitVoteTopic)
+	repeatsElection := n.Kind == cluster.NoteElection && q.wasSeen(splitVoteTopic) && writer.run.Leader() == nil
 	if writer.notes.isRecent(i, writer.run.Now) && !repeatsElection {
 		news := writer.tell(i, beforeNote{uncommitted: r.uncommitted[n.Server], committed: r.committed})
 		// If a term has several commits, playback reports the first and a jump reports the last.
@@ -69,6 +69,7 @@ func (r *newsReader) readNote(writer newsWriter, q *newsQueue, i int) {
 		r.committed = max(r.committed, n.Index)
 	case cluster.SaysWin:
 		q.forgetSeen(splitVoteTopic)
+		q.forgetSeen(laggingCandidateTopic)
 	}
 }
 
@@ -80,7 +81,7 @@ func (r *newsReader) readStates(in *RunState, q *newsQueue) {
 		return f.topic == splitVoteTopic && f.About.Elected != 0 && query.VotesArePending(run, f.About.Elected)
 	})
 
-	states := []fact{describeCannotCommit(run), describeSplitVote(run), describeViolation(run, in.OmitsOldEntries)}
+	states := []fact{describeCannotCommit(run), describeSplitVote(run), tellLaggingCandidate(run), describeViolation(run, in.OmitsOldEntries)}
 	if run.Stats.Appends > r.earlierAppends {
 		states = append(states, describeAppends(run))
 	}

@@ -35,6 +35,8 @@ func (w newsWriter) tell(i int, before beforeNote) (f fact) {
 		f = tellWaitAfterPartition(w.run)
 	case n.Kind == cluster.NoteAction:
 		f = tellAction(w.run, n, w.history.partitions)
+	case n.Says == cluster.SaysRedirect && w.isFirstBurst():
+		f = tellFirstRedirect(w.run, n)
 	case n.Client != 0:
 		f = tellOperation(w.run, w.notes, i, w.history.singleOps)
 		// Auto slows down for all major news, but workloads and recordings have too many operations for that. An
@@ -52,6 +54,11 @@ func (w newsWriter) tell(i int, before beforeNote) (f fact) {
 	}
 	f.at = n.At
 	return f
+}
+
+// isFirstBurst reports whether the only operations so far are those of the user's first "fire" action.
+func (w newsWriter) isFirstBurst() bool {
+	return w.inFreePlay && w.history.bursts == 1 && len(w.history.singleOps) == 0 && !w.run.HasWorkload()
 }
 
 // tellServerEvent handles election and log notes for a server that is in the view.

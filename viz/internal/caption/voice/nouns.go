@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/caption/voice/internal/query"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
@@ -44,6 +45,17 @@ func (n noun) phrase() phrase {
 func (n noun) possessive() noun {
 	if n.letter == "" {
 		n.name = "its " + n.kind
+	}
+	return n
+}
+
+// asShownInLogs renames a client's entry to "entry 46" under a workload, when most cells show only their terms. A
+// sentence that gives the index anyway doesn't need it.
+func (n noun) asShownInLogs(run *diagnosis.Run) noun {
+	if run.HasWorkload() && n.subject.Seq != 0 {
+		n.name = fmt.Sprint("entry ", n.index)
+		n.letter = ""
+		n.link = "Explain " + n.name
 	}
 	return n
 }

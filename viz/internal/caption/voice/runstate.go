@@ -28,6 +28,9 @@ type RunState struct {
 	LosesReply bool
 	// CaptionCovered means that a card covers the caption, so Auto needn't allow time to read it.
 	CaptionCovered bool
+	// AwaitsRetry means that this card is following a client whose reply was lost. FollowsRetry means that its retry is
+	// under way, so Auto must show each of its messages.
+	AwaitsRetry, FollowsRetry bool
 	// OmitsOldEntries suppresses the caption about entries from earlier terms waiting to commit (§5.4.2), a rule that a
 	// figure's reader may not know yet. Unlike the other fields, it must not change between calls to Arrive.
 	OmitsOldEntries bool

@@ -37,7 +37,7 @@ var stateSources = [...]stateSource{
 	fromRun(describeCutOffClient),
 	fromRun(describeCutOffCandidate),
 	func(in *RunState) fact { return describeOldEntries(&in.Run, in.OmitsOldEntries) },
-	fromRun(describeLastingSummary),
+	func(in *RunState) fact { return describeLastingSummary(&in.Run, in.History.firedInCut) },
 	fromRun(describeWorkingLeader),
 }
 

@@ -54,7 +54,7 @@ func (t tour) nextStep(run *diagnosis.Run, leader *cluster.ServerView) Step {
 // newExperiment returns the first step of an experiment that the user has yet to try, or else Fire.
 func (t tour) newExperiment(run *diagnosis.Run, leader *cluster.ServerView) Step {
 	tried := t.tried
-	if tried.fired && !tried.healed && len(run.Servers) > 1 {
+	if tried.bursts > 0 && !tried.healed && len(run.Servers) > 1 {
 		return Partition
 	}
 	if !tried.healed || !t.fullTour {

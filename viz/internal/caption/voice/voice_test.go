@@ -303,7 +303,7 @@ func TestTheCaptionDescribesTheActionJustTaken(t *testing.T) {
 		"partition s1 | s2 | s3":         "A partition cuts the network into 4 parts: S1; S2; S3; S4 and S5.",
 		"cut s1 s2; heal":                "The network heals.",
 		"append c1 x A; append c1 x B":   "C1 is busy, so its new operation waits.",
-		"append c1 x A; fire 2 x from B": "The clients get new Appends. A busy client finishes its current operation first.",
+		"append c1 x A; fire 2 x from B": "The clients get new Appends. Busy clients queue them.",
 	} {
 		t.Run(steps, func(t *testing.T) {
 			p := newPlayer(t, "")

@@ -106,7 +106,7 @@ func droppedSince(run *diagnosis.Run, at netsim.Time) bool {
 // action names no client.
 func tellConcurrentAppends(run *diagnosis.Run, n *cluster.Note, fallback fact) fact {
 	if n.Says == cluster.SaysOperationWaits {
-		return newsFact(rankMajor, actionTopic, compose("The clients get new Appends. A busy client finishes its current operation first."))
+		return newsFact(rankMajor, actionTopic, compose("The clients get new Appends. Busy clients queue them."))
 	}
 
 	key := keyText(n.Op.Key)

@@ -38,9 +38,17 @@ func tellElection(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView) fa
 		return fact{} // s can't request votes until it has saved its own
 	}
 
+	// tellLaggingCandidate reports this election one message later. A challenge to a leader can't wait that long,
+	// because the leader's step-down would come first.
+	challengesLeader := run.Leader() != nil
+	if query.LagsTooFarToWin(run, s) && !challengesLeader {
+		f := newsFact(rankSilent, topic{kind: topicElection, term: term}, electionWording(run, n, s, term))
+		return f.aboutServer(id).trueWhile(func(run *diagnosis.Run) bool { return isCampaigning(run, id, term) })
+	}
+
 	// The next two facts stay until someone wins. They also end if the cluster becomes blocked, or they would hide the
 	// blocker forever.
-	if n.Because == cluster.BecauseElectionFailed {
+	if n.Because == cluster.BecauseElectionFailed && !challengesLeader {
 		failed := term - 1
 		text := compose("%v did not win a majority in term %v, so it tries again after its random timeout.", id, failed)
 		if n.Says == cluster.SaysPreVote { // it stays in its term, so late votes still count
@@ -108,12 +116,13 @@ func tellDecisiveElection(run *diagnosis.Run, notes noteList) fact {
 
 	for i := range slices.Backward(notes) {
 		n := &notes[i]
-		if run.Now.Sub(n.At) > query.NewsLifetime { // this note and all earlier ones are too old to report
+		isOver := n.Says == cluster.SaysWin // earlier elections have been decided
+		if isOver || run.Now.Sub(n.At) > query.NewsLifetime {
 			break
 		}
 		s := run.Server(n.Server)
 		begins := n.Says == cluster.SaysPreVote || n.Says == cluster.SaysCandidacy
-		if !begins || s == nil || !s.Quorum {
+		if !begins || s == nil || !s.Quorum || query.LagsTooFarToWin(run, s) {
 			continue
 		}
 		if f := tellElection(run, n, s); f.Text != "" && f.holds(run) {
@@ -123,6 +132,77 @@ func tellDecisiveElection(run *diagnosis.Run, notes noteList) fact {
 		}
 	}
 	return fact{}
+}
+
+// tellLaggingCandidate announces that voters are refusing a candidate because of its log (§5.4.1). It appears with the
+// first such refusal, while that is still in flight, and stays until some server wins.
+func tellLaggingCandidate(run *diagnosis.Run) fact {
+	deposesLeader := func(m cluster.MessageView) bool {
+		request, ok := m.Payload.(*raft.RequestVote)
+		to := run.Server(m.To.Server)
+		return ok && facts.Leads(to) && request.Term > to.Raft.Term && !run.IsCut(m.From, m.To)
+	}
+	if slices.ContainsFunc(run.InFlight, deposesLeader) { // the step-down comes first
+		return fact{}
+	}
+
+	for i := range run.InFlight {
+		m := &run.InFlight[i]
+		reply, ok := m.Payload.(*raft.RequestVoteReply)
+		s := run.Server(m.To.Server)
+		if !ok || reply.Granted || s == nil || reply.Term != s.Raft.Term || !query.LagsTooFarToWin(run, s) {
+			continue
+		}
+		if refusing := votersRefusingLog(run, s); slices.Contains(refusing, m.From.Server) {
+			return tellRefusedLog(s, refusing)
+		}
+	}
+	return fact{}
+}
+
+// votersRefusingLog returns the voters that have refused candidate s, or are about to, for no other reason than their
+// more up-to-date logs.
+func votersRefusingLog(run *diagnosis.Run, s *cluster.ServerView) (ids []raft.ID) {
+	term := s.Raft.Term
+	for _, id := range run.Voters(s) {
+		voter := run.Server(id)
+		if !run.Connected(s, voter) || voter.Raft.Sticky || facts.CompareLogs(voter, s) <= 0 {
+			continue
+		}
+		hasVoteLeft := voter.Raft.Term < term || (voter.Raft.Term == term && voter.Raft.Vote == raft.None)
+		isAsked := slices.ContainsFunc(run.InFlight, func(m cluster.MessageView) bool {
+			switch p := m.Payload.(type) {
+			case *raft.RequestVote:
+				return p.Term == term && m.From.Server == s.ID && m.To.Server == id
+			case *raft.RequestVoteReply:
+				return p.Term == term && m.From.Server == id && m.To.Server == s.ID
+			}
+			return false
+		})
+		if hasVoteLeft && isAsked {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// tellRefusedLog builds tellLaggingCandidate's fact.
+func tellRefusedLog(candidate *cluster.ServerView, voters []raft.ID) fact {
+	id, term := candidate.ID, candidate.Raft.Term
+	refuse := compose("%v refuse", list(voters))
+	if len(voters) == 1 {
+		refuse = compose("%v refuses", voters[0])
+	}
+	const wording = "%v's log is behind, so %v to vote for it."
+	f := newsFact(rankMajor, laggingCandidateTopic, compose(wording, id, refuse), compose(wording, id, compose("%v servers refuse", len(voters))))
+	return f.aboutServer(id).withDisplay(displayUntilFalse).aboutTerm(term).trueWhile(func(run *diagnosis.Run) bool {
+		s := run.Server(id)
+		isAhead := func(voter raft.ID) bool {
+			return run.Server(voter) != nil && facts.CompareLogs(run.Server(voter), s) > 0
+		}
+		isBehind := s != nil && facts.Count(voters, isAhead) == len(voters)
+		return isBehind && !query.HasLeaderSince(run, term) && !run.IsBlocked()
+	})
 }
 
 // describeSplitVote describes an election in which the votes are split so that nobody can win. It appears once all the
@@ -272,7 +352,9 @@ func leadsUnchallenged(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 		other := &run.Servers[i]
 		// A pre-vote does not raise the term yet, but it can succeed if its server reaches a majority.
 		challenges := other.Quorum && other.Raft.Term == term && len(other.Raft.PreVotes) > 0
-		if other.Up && (other.Raft.Term > term || challenges) {
+		// A later term is harmless as long as its server is cut off.
+		spreadsLaterTerm := other.Raft.Term > term && (other.Quorum || run.LinkWorks(other.ID, id))
+		if other.Up && (spreadsLaterTerm || challenges) {
 			return false
 		}
 	}

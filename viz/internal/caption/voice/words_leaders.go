@@ -84,11 +84,11 @@ func describeNoLeader(run *diagnosis.Run) fact {
 	return stateFact(compose("No server leads. A server starts an election if its timer runs out before a heartbeat arrives."))
 }
 
-// onlyCandidate returns the candidate that reaches a majority, or nil if there are none or several.
+// onlyCandidate returns the candidate that could win a majority, or nil if there are none or several.
 func onlyCandidate(run *diagnosis.Run) (only *cluster.ServerView) {
 	for i := range run.Servers {
 		s := &run.Servers[i]
-		if !s.Quorum || s.Raft.Role != raft.Candidate {
+		if !s.Quorum || s.Raft.Role != raft.Candidate || query.LagsTooFarToWin(run, s) {
 			continue
 		}
 		if only != nil {

@@ -32,7 +32,7 @@ func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single s
 	if n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && diagnosis.IsMajority(confirmed, len(voters)) {
 		c.confirmed = confirmed
 	}
-	c.olderCommands = committedWith(e, s, before)
+	c.olderCommands = committedWith(run, e, s, before)
 
 	// c.fact only supplies the wording, so add a rank and topic.
 	f := c.fact(run)
@@ -59,7 +59,7 @@ func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single s
 
 // committedWith returns a sentence about the entries that commit along with e, if they include a command from an
 // earlier term. It names either all of them or none.
-func committedWith(e *raft.Entry, leader *cluster.ServerView, before beforeNote) phrase {
+func committedWith(run *diagnosis.Run, e *raft.Entry, leader *cluster.ServerView, before beforeNote) phrase {
 	var commands []noun
 	for _, older := range before.uncommitted {
 		isNewlyCommitted := older.Index > before.committed && facts.Stores(leader, &older)
@@ -84,7 +84,7 @@ func committedWith(e *raft.Entry, leader *cluster.ServerView, before beforeNote)
 	// e.Index-before.committed is the number of entries in this commit. To be listed, each needs a distinct name, and
 	// half the caption must be left for the commit itself.
 	namesAll := len(names) == int(e.Index-before.committed)
-	if !namesAll || named.length() > MaxCaptionLength/2 {
+	if !namesAll || run.HasWorkload() || named.length() > MaxCaptionLength/2 {
 		return compose("All earlier entries are now committed too.")
 	}
 	return named
@@ -111,11 +111,12 @@ func (c commitEvent) fact(run *diagnosis.Run) fact {
 	if c.entry.Kind == raft.EntryNoOp && c.entry.Term == c.term {
 		entry.name = "its no-op"
 	}
-	commits := compose("%v committed %v", c.leader, entry)
 	if c.confirmed == 0 {
-		return stateFact(compose("%v at index %v.", commits, entry.index)).aboutServer(c.leader).about(entry)
+		return stateFact(compose("%v committed %v at index %v.", c.leader, entry, entry.index)).aboutServer(c.leader).about(entry)
 	}
 
+	entry = entry.asShownInLogs(run)
+	commits := compose("%v committed %v", c.leader, entry)
 	when := compose("%v when %v of %v", commits, c.confirmed, voterTotal(run.Group(c.voters)))
 	brief := compose("%v had confirmed it.", when)
 	wordings := []phrase{compose("%v, a majority, had confirmed it.", when), brief}
@@ -137,6 +138,9 @@ func (c commitEvent) fact(run *diagnosis.Run) fact {
 // tellRefusedEntries announces that a follower rejected an AppendEntries. n.Server is the leader and n.Peer is the
 // follower. It uses the past tense because the leader repairs the follower's log within a round trip.
 func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
+	if f := tellCatchUp(run, n); f.Text != "" {
+		return f
+	}
 	leader := n.Server
 	importance := rankMinor
 	if run.HasBusyClient() && !run.HasWorkload() { // the clients' commits matter more
@@ -145,6 +149,45 @@ func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 	text := compose("%v refused an AppendEntries, so %v went back to index %v to retry.", n.Peer, leader, n.Index)
 	return newsFact(importance, topic{kind: topicAppendRefused}, text).aboutServer(n.Peer).inColumn(noun{index: n.Index}).
 		trueWhile(func(run *diagnosis.Run) bool { return facts.Leads(run.Server(leader)) })
+}
+
+// tellCatchUp is like tellRefusedEntries, for a follower whose log is correct but much too short. The second sentence
+// updates when the entries arrive.
+func tellCatchUp(run *diagnosis.Run, n *cluster.Note) fact {
+	leaderID, id := n.Server, n.Peer
+	term := n.Term
+	index := n.Index
+	canCatchUp := func(run *diagnosis.Run) bool {
+		leader, s := run.Server(leaderID), run.Server(id)
+		return diagnosis.LeadsTerm(leader, term) && run.Connected(leader, s) && s.Raft.Term == term && !s.DiskFull
+	}
+	if !run.FollowsFigure2() || !canCatchUp(run) || !query.NeedsCatchUp(run, run.Server(id)) {
+		return fact{}
+	}
+	leader, s := run.Server(leaderID), run.Server(id)
+	previous := leader.Raft.Entry(index - 1)
+	isPrefix := s.Raft.Last() == index-1 && (index == 1 || (previous != nil && facts.Stores(s, previous)))
+	if !isPrefix || leader.Raft.Entry(index) == nil { // it needs an overwrite or a snapshot
+		return fact{}
+	}
+
+	last := leader.Raft.Last()
+	wentBack := compose("%v lacked %v entries, so %v went back to index %v.", id, last-s.Raft.Last(), leaderID, index)
+	importance := rankMajor
+	if run.HasBusyClient() { // the clients' commits matter more
+		importance = rankMinor
+	}
+	tell := func(run *diagnosis.Run) fact {
+		progress := compose("%v is catching up.", id)
+		if run.Server(id).Raft.Last() >= last {
+			progress = compose("%v has them now.", id)
+		}
+		f := newsFact(importance, topic{kind: topicCatchUp, term: term}, compose("%v %v", wentBack, progress), wentBack)
+		return f.aboutServer(id).inColumn(noun{index: index})
+	}
+	f := tell(run)
+	f.rebuild = tell
+	return f.trueWhile(canCatchUp)
 }
 
 // tellOverwrite announces that follower s has removed entries. before holds its uncommitted entries from before the
@@ -177,7 +220,7 @@ func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, b
 		return newsFact(rankMajor, t, text).aboutServer(s.ID).inColumn(noun{index: n.Index}).withTone(Warning)
 	}
 
-	old := entryNoun(&before[i])
+	old := entryNoun(&before[i]).asShownInLogs(run)
 	if isSeveral {
 		text := compose("%v removes %v entries, including %v, to match the leader's log.", s.ID, count, old)
 		return tellRemovedEntries(run, t, text, &row[0]).aboutServer(s.ID).about(old)

@@ -22,7 +22,7 @@ func describeCannotCommit(run *diagnosis.Run) fact {
 		if !facts.Leads(s) {
 			continue
 		}
-		e := query.FirstUncommittedCommand(s)
+		e := firstStuckCommand(run, s)
 		if e == nil || !lacksMajority(run, s, e) || isReplicating(run, s, e) {
 			continue
 		}
@@ -31,11 +31,23 @@ func describeCannotCommit(run *diagnosis.Run) fact {
 	return fact{}
 }
 
-// describeStuckEntry builds describeCannotCommit's fact. e is leader's first uncommitted command.
+// firstStuckCommand returns the first command in leader's log that no leader has committed, or nil. A later leader may
+// have committed some of its entries, and "cannot commit" would contradict the ticks above them.
+func firstStuckCommand(run *diagnosis.Run, leader *cluster.ServerView) *raft.Entry {
+	entries := query.Uncommitted(leader)
+	for i := range entries {
+		if e := &entries[i]; e.Kind == raft.EntryCommand && facts.CommittedTerm(run.View, e.Index) != e.Term {
+			return e
+		}
+	}
+	return nil
+}
+
+// describeStuckEntry builds describeCannotCommit's fact. e is the result of firstStuckCommand.
 func describeStuckEntry(run *diagnosis.Run, leader *cluster.ServerView, e *raft.Entry) fact {
 	id := leader.ID
 	held := *e // copied because the closure below outlives the view
-	entry := entryNoun(e)
+	entry := entryNoun(e).asShownInLogs(run)
 	reach := run.Reach(leader)
 	copies := countCopies(run, leader, e)
 
@@ -58,7 +70,7 @@ func describeStuckEntry(run *diagnosis.Run, leader *cluster.ServerView, e *raft.
 	}
 	return f.aboutMinority(id).withTone(Warning).about(entry).dependsOn(id, e.Index).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
-		pending := facts.Leads(s) && facts.Stores(s, &held) && s.Raft.Commit < held.Index
+		pending := facts.Leads(s) && facts.Stores(s, &held) && s.Raft.Commit < held.Index && facts.CommittedTerm(run.View, held.Index) != held.Term
 		sameCounts := pending && run.Reach(s) == reach && countCopies(run, s, &held) == copies
 		return sameCounts && certain == run.FollowsRaft() && lacksMajority(run, s, &held)
 	})

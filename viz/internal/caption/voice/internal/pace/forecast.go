@@ -14,33 +14,53 @@ import (
 )
 
 // This file predicts upcoming news, so that Auto can slow down until the previous caption has been read. It covers
-// elections, and the "repair" after a partition heals: the old leader steps down, its entry is overwritten, and the
-// retried operation succeeds. These events are only a few messages apart.
+// elections, and the "repair" after a partition heals: the old leader steps down, its entry is overwritten, a
+// follower catches up, and the retried operation succeeds. These events are only a few messages apart.
 
 // untilElectionNews returns the minimum virtual time until the current election ends, or else until the next one
 // starts. ok is false if no winnable election is coming.
 func untilElectionNews(run *diagnosis.Run) (left time.Duration, ok bool) {
-	keepShortest := func(d time.Duration) {
-		if !ok || d < left {
-			left, ok = d, true
-		}
-	}
 	for i := range run.InFlight {
 		m := &run.InFlight[i]
-		if hops, leadsToVote := hopsToVote(m); leadsToVote && trafficOf(run, m) != noTraffic {
-			keepShortest(m.Due.Sub(run.Now) + time.Duration(hops)*run.Network.Latency.Min)
+		hops, leadsToVote := hopsToVote(m)
+		if !leadsToVote || trafficOf(run, m) == noTraffic || hasLost(run, candidateOf(run, m)) {
+			continue
+		}
+		if until := m.Due.Sub(run.Now) + time.Duration(hops)*run.Network.Latency.Min; !ok || until < left {
+			left, ok = until, true
 		}
 	}
 	if ok {
 		return left, true
 	}
+	return untilElectionTimeout(run)
+}
 
+// untilElectionTimeout returns the virtual time until a server that reaches a majority starts an election. ok is false
+// if heartbeats are keeping all such servers from timing out.
+func untilElectionTimeout(run *diagnosis.Run) (left time.Duration, ok bool) {
 	for i := range run.Servers {
-		if s := &run.Servers[i]; query.AwaitsElection(run, s) {
-			keepShortest(s.Election.Left)
+		s := &run.Servers[i]
+		if query.AwaitsElection(run, s) && (!ok || s.Election.Left < left) {
+			left, ok = s.Election.Left, true
 		}
 	}
 	return left, ok
+}
+
+// hasLost reports whether s can no longer win the election that it has started.
+func hasLost(run *diagnosis.Run, s *cluster.ServerView) bool {
+	hasWinner := query.HasLeaderSince(run, s.Raft.Term) && !facts.InPreVote(s)
+	return hasWinner || query.LagsTooFarToWin(run, s)
+}
+
+// candidateOf returns the server that is asking for the vote or pre-vote in m.
+func candidateOf(run *diagnosis.Run, m *cluster.MessageView) *cluster.ServerView {
+	switch m.Payload.(type) {
+	case *raft.PreVoteReply, *raft.RequestVoteReply:
+		return run.Server(m.To.Server)
+	}
+	return run.Server(m.From.Server)
 }
 
 // hopsToVote returns how many more hops it takes, after m arrives, for a vote to reach the candidate. ok is false if m
@@ -75,6 +95,9 @@ func untilRepairNews(run *diagnosis.Run, reading Reading) (left time.Duration, o
 	if !reading.IsOverwrite { // one caption covers the overwrites on all servers
 		counters = append(counters, hopsToOverwrite)
 	}
+	if !reading.IsCatchUp && !run.HasBusyClient() { // likewise; while clients wait, a catch-up isn't major news
+		counters = append(counters, hopsToCatchUp)
+	}
 
 	for i := range run.InFlight {
 		m := &run.InFlight[i]
@@ -103,6 +126,8 @@ func hopsToStepDown(run *diagnosis.Run, m *cluster.MessageView) (hops int, ok bo
 		return 0, p.Term > to.Raft.Term
 	case *raft.AppendEntriesReply:
 		return 0, p.Term > to.Raft.Term
+	case *raft.RequestVote:
+		return 0, p.Term > to.Raft.Term && !to.Raft.Sticky
 	}
 	return 0, false
 }
@@ -120,6 +145,18 @@ func hopsToOverwrite(run *diagnosis.Run, m *cluster.MessageView) (hops int, ok b
 		return 0, len(p.Entries) > 0 && hasConflict(m.To.Server, p.Entries[0].Index)
 	case *raft.AppendEntriesReply: // after a refusal, the leader sends earlier entries
 		return 1, !p.Success && hasConflict(m.From.Server, 0)
+	}
+	return 0, false
+}
+
+// hopsToCatchUp is the hopCounter for a leader that learns how far a follower lags.
+func hopsToCatchUp(run *diagnosis.Run, m *cluster.MessageView) (hops int, ok bool) {
+	switch p := m.Payload.(type) {
+	case *raft.AppendEntries:
+		to := run.Server(m.To.Server)
+		return 1, facts.IsRunning(to) && query.NeedsCatchUp(run, to) && p.Term >= to.Raft.Term && p.PrevIndex > to.Raft.Last()
+	case *raft.AppendEntriesReply:
+		return 0, !p.Success && !p.RefusesTerm() && query.NeedsCatchUp(run, run.Server(m.From.Server))
 	}
 	return 0, false
 }

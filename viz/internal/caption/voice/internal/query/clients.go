@@ -65,6 +65,14 @@ func IsOutstanding(run *diagnosis.Run, client kv.ClientID, seq uint64) bool {
 	return ok
 }
 
+// ResultIsInFlight reports whether a reply with the result of c's current operation is on its way to c.
+func ResultIsInFlight(run *diagnosis.Run, c *cluster.ClientView) bool {
+	return slices.ContainsFunc(run.InFlight, func(m cluster.MessageView) bool {
+		reply, ok := m.Payload.(*kv.Reply)
+		return ok && reply.Client == c.ID && reply.Seq == c.Seq && reply.Status == kv.OK && !run.IsCut(m.From, m.To)
+	})
+}
+
 // KeptExactlyOnce reports whether the checkers confirm that no operation was executed twice.
 func KeptExactlyOnce(run *diagnosis.Run) bool {
 	return run.Verdict.ExactlyOnce && run.Verdict.Judges(check.ExactlyOnce)

@@ -84,6 +84,13 @@ func LacksCommands(run *diagnosis.Run, s cluster.ServerView) bool {
 	return s.Up && len(applied) > 0 && s.KV.Applied < applied[len(applied)-1].Index
 }
 
+// NeedsCatchUp reports whether s has missed several committed entries, so that bringing it up to date is worth watching.
+// It's false under a workload, where some follower always lags. s may be nil.
+func NeedsCatchUp(run *diagnosis.Run, s *cluster.ServerView) bool {
+	const minEntries = 3
+	return s != nil && s.Raft.Last()+minEntries <= run.Stats.Committed && !run.HasWorkload()
+}
+
 // FollowersCatchUp reports whether the leader is about to bring a follower's values up to date. A follower learns of a
 // commit only with the next AppendEntries, which is usually a heartbeat. It's false under a workload.
 func FollowersCatchUp(run *diagnosis.Run) bool {
