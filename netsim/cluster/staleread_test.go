@@ -46,6 +46,24 @@ func TestAStaleReadAfterBurstsIsProvedWithEachKindOfReads(t *testing.T) {
 	}
 }
 
+// A leader that replies before it commits leaves no record of the log order, so the Get's long result is unknown.
+func TestAReadThatMissesALostWriteAfterBurstsIsProved(t *testing.T) {
+	for _, bursts := range []int{3, 50} {
+		var b strings.Builder
+		b.WriteString("servers 3\nclients 5\nfor 8s\nwithout answer-after-commit check-quorum\nat 10ms timeout s1\n")
+		for i := range bursts {
+			fmt.Fprintf(&b, "at %dms fire 5 x\n", 300+100*i)
+		}
+		b.WriteString("at 6s partition s1 c1 | s2 s3 c2\nat 6.1s append c1 x lost\nat 7s get c2 x\n")
+		s := openIdle(t, ours(), b.String())
+
+		for !s.AdvanceTo(ms(8000)) {
+		}
+
+		expect.Equal(t, fmt.Sprintf("linearizable after %d bursts", bursts), s.Final().Linearizable, check.No)
+	}
+}
+
 func TestPlainSearchReachesTheCheckers(t *testing.T) {
 	code := ours()
 	code.PlainSearch = true

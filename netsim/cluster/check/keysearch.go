@@ -24,6 +24,9 @@ type keySearch struct {
 // suspects is the range of ticks in which a return makes a history non-linearizable. It's usually a single tick.
 type suspects struct{ first, last uint64 }
 
+// anyReturn holds the suspects of a search that doesn't say where it failed.
+var anyReturn = suspects{first: 0, last: noReturn}
+
 // suspectsFor returns the suspects if no order explains calls[failed]. See lastRelevant.
 func suspectsFor(calls []Call, failed int) suspects {
 	return suspects{first: calls[failed].r.ret, last: calls[lastRelevant(calls, failed)].r.ret}
@@ -43,7 +46,7 @@ func newSearchBudget(steps int) *searchBudget {
 // decide searches the whole history, and deducts its steps from budget. accepted says whether the witness accepted the
 // key.
 func (s *keySearch) decide(accepted bool, budget *searchBudget) porcupine.CheckResult {
-	s.suspects = suspects{first: 0, last: noReturn}
+	s.suspects = anyReturn
 	if !accepted && !s.plain {
 		answer, found := searchOrders(s.key, s.ops, &budget.ordering)
 		isWholeHistory := s.key.cutoff == noCutoff
@@ -91,14 +94,26 @@ func (s *keySearch) refutesUpTo(n int) bool {
 // searchOrders runs an orderSearch of a key's operations, and deducts its steps from budget. It returns
 // suspects only with the answer No.
 func searchOrders(key *keyState, ops []*historyOp, budget *int) (answer Answer, found suspects) {
+	amended := make([]*historyOp, len(ops))
 	calls := make([]Call, len(ops))
 	for i, r := range ops {
-		calls[i].r = key.amend(r)
+		amended[i] = key.amend(r)
+		calls[i].r = amended[i]
 	}
 	slices.SortFunc(calls, func(a, b Call) int { return cmp.Compare(a.r.call, b.r.call) })
 
 	pr := prover{calls, key.rejectedResults, recoverResults(calls)}
-	search := newOrderSearch(calls, observedBy(pr))
+	observed := observedBy(pr)
+	if observed == nil { // see lengths.go
+		steps := min(*budget/orderingStepsPerStep/2, maxSteps(ops)) // leave half for the orderSearch
+		refuted, used := refuteByLengths(amended, steps)
+		*budget -= used * orderingStepsPerStep
+		if refuted {
+			return No, anyReturn
+		}
+	}
+
+	search := newOrderSearch(calls, observed)
 	for answer == undecided && *budget > 0 {
 		var cost int
 		answer, _, cost = search.stepOrProve(pr)

@@ -106,6 +106,9 @@ func TestOrderSearchAgreesWithPorcupine(t *testing.T) {
 		want := answers[result]
 		counts[want]++
 
+		if refuted, _ := refuteByLengths(search.ops, finalSteps); refuted && want == Yes {
+			t.Fatalf("seed %d: the lengths refute a history that Porcupine accepts", seed)
+		}
 		got, _ := searchOrders(search.key, search.ops, new(finalSteps))
 		if got != want {
 			t.Fatalf("seed %d: the orderSearch answers %q, want Porcupine's %q", seed, got, want)
