@@ -79,15 +79,15 @@ func (me *Identity) checkSettings(peer *Identity) error {
 // error suggests a removal only if this server is at the member's address.
 func (me *Identity) wrongDiskError(peer *Identity, addresses map[raft.ID]string) error {
 	peerAddress := addresses[peer.Server]
-	refusal := fmt.Sprintf("%v at %s refused this server: %v joined the cluster with a different data folder", peer.Server, peerAddress, me.Server)
+	refusal := fmt.Sprintf("%v at %s refused this server", peer.Server, peerAddress)
 
 	if known := peer.Members[me.Server].Address; known != addresses[me.Server] {
-		return fmt.Errorf("%s, and %v knows it at another address, %s. "+
-			"So first check for a second cluster: run `raftarium kv status --cluster %s`. If it shows another cluster's servers, correct this server's --cluster. "+
-			"Otherwise use the original folder, or see \"Replace a server\" in the manual", refusal, peer.Server, known, peerAddress)
+		return fmt.Errorf("%s, because its cluster already has an %v at another address, %s. "+
+			"So first check for a second cluster: run `raftarium kv status --cluster %s`. If it shows another cluster's servers, correct --cluster, here and in your clients. "+
+			"Otherwise use %[2]v's original data folder, or see \"Replace a server\" in the manual", refusal, me.Server, known, peerAddress)
 	}
-	return fmt.Errorf("%s, and a server that has forgotten its votes and entries must not vote. "+
-		"Use the original folder, or replace the server: run `raftarium kv member remove %d --cluster %s`, and add a server with a new ID", refusal, me.Server, peerAddress)
+	return fmt.Errorf("%s: %v joined the cluster with a different data folder, and a server that has forgotten its votes and entries must not vote. "+
+		"Use the original folder, or replace the server: run `raftarium kv member remove %d --cluster %s`, and add a server with a new ID", refusal, me.Server, me.Server, peerAddress)
 }
 
 // CheckFolder returns an error if the data folder is outdated.
