@@ -138,7 +138,7 @@ func TestEachCaptionStaysUntilItIsRead(t *testing.T) {
 	}
 }
 
-func TestACasesFilmShowsTheEvidenceButNoCaptionBeforeItsQuestions(t *testing.T) {
+func TestACaseNumbersItsStepsAndShowsTheEvidenceButNoCaptionBeforeItsQuestions(t *testing.T) {
 	file := cases.Find("case-9")
 	sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 	if err != nil {
@@ -153,6 +153,8 @@ func TestACasesFilmShowsTheEvidenceButNoCaptionBeforeItsQuestions(t *testing.T) 
 		t.Fatalf("drawing %s: %v", file.Name, err)
 	}
 
+	expect.Equal(t, "the first stop's heading", drawn.Stops[0].CaseHeading, cases.ReportHeading)
+	expect.Equal(t, "the heading of the stop with two votes", drawn.Stops[twoVotes-1].CaseHeading, "Step 1 of 5")
 	for _, label := range []string{">term 2: yes<", ">term 3: yes<"} {
 		expect.Equal(t, "the wide figure of step 1 has "+label, strings.Contains(drawn.Figures[0].Wide.Light, label), true)
 		expect.Equal(t, "the narrow figure of step 1 has "+label, strings.Contains(drawn.Figures[0].Narrow.Light, label), true)

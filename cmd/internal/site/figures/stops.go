@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -51,7 +53,21 @@ func readStops(ctx context.Context, code cluster.Code, sc *script.Scenario) (tex
 		texts = append(texts, text)
 		stops = append(stops, stop{Stop: m.Stop, options: m.Options, servers: serversOf(m.View), hasClients: len(m.View.Clients) > 0})
 	})
+	if file := scenarios.New(sc.Source.Name, sc.Source.Text); cases.Is(&file) {
+		addCaseHeadings(texts)
+	}
 	return texts, stops, err
+}
+
+// addCaseHeadings sets CaseHeading in the stops of a case.
+func addCaseHeadings(stops []article.Stop) {
+	var outline []cases.Stop
+	for _, stop := range stops {
+		outline = append(outline, cases.Stop{Choices: len(stop.Choices), Rewinds: stop.Rewinds})
+	}
+	for i, heading := range cases.Headings(outline) {
+		stops[i].CaseHeading = heading
+	}
 }
 
 func choicesOf(ask *script.Ask) (choices []article.Choice) {

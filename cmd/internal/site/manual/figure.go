@@ -18,7 +18,6 @@ type stop struct {
 	Section     *section // the section that this stop starts, or nil
 	Anchor      string   // for a question that doesn't start a section
 	Number      int      // 1-based question number in a teacher's lesson
-	CaseHeading string   // the note's part in a case, such as "Step 2 of 5", or ""
 	Spoils      int      // the question number whose answer the figure may reveal, or 0
 	Explanation []*stop  // the notes that follow a question, collapsed below it
 }

@@ -8,7 +8,6 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
 	"raftarium/web/link"
 )
 
@@ -58,10 +57,9 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	sections := []*section{current}
 
 	used := anchors{}
-	headings := caseHeadings(s, stops)
 	for i := range stops {
 		start.Step = i + 1
-		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step], CaseHeading: headings[i]}
+		st := &stop{Stop: stops[i], Address: visualizerURL(start), Figure: figures[start.Step]}
 		heading := ""
 		if st.Choices != nil {
 			l.Questions = append(l.Questions, st)
@@ -88,21 +86,9 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 	return l, sections
 }
 
-// caseHeadings returns each stop's heading, such as "Step 2 of 5". They're all "" unless s is a case.
-func caseHeadings(s scenarios.Scenario, stops []article.Stop) []string {
-	if !cases.Is(&s) {
-		return make([]string, len(stops))
-	}
-	var outline []cases.Stop
-	for _, stop := range stops {
-		outline = append(outline, cases.Stop{Choices: len(stop.Choices), Rewinds: stop.Rewinds})
-	}
-	return cases.Headings(outline)
-}
-
 // describeLesson returns the text for link previews of a lesson's page.
 func describeLesson(s scenarios.Scenario, stops []article.Stop) string {
-	if cases.Is(&s) { // what it teaches is its answer
+	if isCase := stops[0].CaseHeading != ""; isCase { // what it teaches is its answer
 		return cmp.Or(s.Summary(), stops[0].Text)
 	}
 	return cmp.Or(s.Summary(), s.Teaches(), stops[0].Text)
