@@ -185,6 +185,13 @@ func TestThePageInABrowser(t *testing.T) {
 			t.Error("after Tab on the last control, the canvas has the focus, want it to leave")
 		}
 	})
+	t.Run("a mirror update touches only the nodes that have changed", func(t *testing.T) {
+		script, err := os.ReadFile("testdata/mirror.js")
+		if err != nil {
+			t.Fatalf("reading the script: %v", err)
+		}
+		expect.Equal(t, "the fault that testdata/mirror.js found", eval[string](t, ctx, string(script)), "")
+	})
 	t.Run("the body scales with the pixel ratio", func(t *testing.T) {
 		if err := chromedp.Do(ctx, chromedp.EmulateViewport(400, 300, chromedp.EmulateScale(2.5))); err != nil {
 			t.Fatalf("setting the viewport to 400 x 300 at scale 2.5: %v", err)

@@ -32,9 +32,11 @@ func outlineOf(nodes []Node) outline {
 	o := outline{parent: make([]int, n), order: make([]int, 0, n)}
 	children := make([][]int, n+1) // children[n] holds the top-level nodes
 	var containers []int           // containers seen so far
+	keys := make([]float32, n)     // each node's sortKey
 	for i := range nodes {
 		p := parentOf(nodes, containers, i)
 		o.parent[i] = p
+		keys[i] = sortKey(nodes, p, i)
 		if p < 0 {
 			p = n
 		}
@@ -45,11 +47,12 @@ func outlineOf(nodes []Node) outline {
 	}
 
 	// Walk depth first from the top level.
+	byKey := func(a, b int) int { return cmp.Compare(keys[a], keys[b]) }
 	var visit func(i int)
 	visit = func(i int) {
-		slices.SortStableFunc(children[i], func(a, b int) int {
-			return cmp.Compare(sortKey(nodes, o.parent[a], a), sortKey(nodes, o.parent[b], b))
-		})
+		if len(children[i]) > 1 {
+			slices.SortStableFunc(children[i], byKey)
+		}
 		for _, c := range children[i] {
 			o.order = append(o.order, c)
 			visit(c)

@@ -5,6 +5,8 @@ package browser
 import (
 	"math"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 // virtualClock replaces the clock of the page, from which Go reads its time. The clock then moves
@@ -60,4 +62,35 @@ func TestSlowFramesKeepThePaceAndAHiddenPagePauses(t *testing.T) {
 			t.Errorf("%s: the run advanced by %.2f s of playback, want %v ± %v s; the script, with play(frames, ms each): %s", c.name, got, c.seconds, tolerance, c.script)
 		}
 	}
+	r.part("the mirror keeps up with a playing run", mirrorKeepsUp)
+}
+
+// mirrorKeepsUp checks that announcements, the focus and an action's result reach screen readers within a quarter of a
+// second. It never calls raftarium.mirror, which would hide a delay.
+func mirrorKeepsUp(t *testing.T, r *rig) {
+	const (
+		status     = `document.getElementById('status').textContent`
+		focus      = `document.querySelector('canvas').getAttribute('aria-activedescendant')`
+		hasDetails = `!!document.querySelector('[data-id="narration"]')`
+	)
+	pressDetails := func() { r.js(`document.querySelector('[data-id="button/details"]').click()`) }
+	for _, c := range []struct {
+		name, read string
+		act        func()
+	}{
+		{"the announcement after a crash", status, func() { r.ok(r.Call("do", "crash s1")) }},
+		// A playing run may skip every other update, so try an action without an announcement twice.
+		{"the event log's presence after opening Details", hasDetails, pressDetails},
+		{"the event log's presence after closing Details", hasDetails, pressDetails},
+		{"the focus after Tab", focus, func() { r.ok(r.Key(kb.Tab)) }},
+	} {
+		before := r.js(c.read)
+		c.act()
+		_, err := Eval[float64](r.Page, `play(4, 67)`) // 16 ticks
+		r.ok(err)
+		if r.js(c.read) == before {
+			t.Errorf("%s is still %q after 268 ms, want it updated", c.name, before)
+		}
+	}
+	r.state("the run is still playing", func(s State) bool { return s.Playing })
 }
