@@ -82,7 +82,7 @@ func openPainted(t *testing.T, v View, fragment string) *rig {
 }
 
 // needBrowser skips the test on a machine without Chromium.
-func needBrowser(t *testing.T) {
+func needBrowser(t testing.TB) {
 	t.Helper()
 	required := os.Getenv("RAFTARIUM_REQUIRE_BROWSER") == "1"
 	if err := Find(); err != nil {
