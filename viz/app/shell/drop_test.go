@@ -116,6 +116,22 @@ func TestADropOffTheIslandsMakesAnotherSide(t *testing.T) {
 	}
 }
 
+// A phone puts the first two islands side by side, and the third shares the right-hand part.
+func TestAThirdIslandOnAPhoneFormsWhereItsServerIsDropped(t *testing.T) {
+	r := open(t, handset).lead().withoutOffer()
+	area := r.areas.Stage
+	r.dropAt(4, draw.Point{X: area.X + 20, Y: area.Y + area.H - 20})
+
+	r.dropAt(1, draw.Point{X: area.Center().X, Y: area.Y - 10})
+
+	own := r.island(1)
+	for _, id := range []int{2, 4} {
+		if other := r.island(id); other.Y < own.Y {
+			t.Errorf("S%d's island %+v is above S1's %+v, want S1's on top", id, other, own)
+		}
+	}
+}
+
 func TestADropThatChangesNoSideHasNoEffect(t *testing.T) {
 	const first = "partition s5 | s1 s2 s3 s4"
 	r := openWith(t, laptop, Options{}).lead().withoutOffer()

@@ -49,16 +49,6 @@ func findSides(buf []serverSet, v *cluster.View, cuts *facts.CutTable, previous 
 	return sides
 }
 
-// moveToEnd moves side, which must be in sides, to the front or the back. It modifies sides and returns it.
-func moveToEnd(sides []serverSet, side serverSet, front bool) []serverSet {
-	i := slices.Index(sides, side)
-	others := slices.Delete(sides, i, i+1)
-	if front {
-		return slices.Insert(others, 0, side)
-	}
-	return append(others, side)
-}
-
 // withConnected returns side plus server id and everything connected to it.
 func withConnected(side serverSet, id raft.ID, v *cluster.View, cuts *facts.CutTable) serverSet {
 	side |= setOf(id)
