@@ -58,7 +58,7 @@ func (c *foldChooser) choose() columnMap {
 	for _, conflict := range conflicts {
 		c.showAll(conflict)
 	}
-	c.showAll(c.olderOverwrite)
+	c.show(c.olderOverwrite.from) // one column is enough to keep its row
 	for _, end := range ends {
 		c.showBefore(end.to)
 	}
