@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -235,12 +236,20 @@ func TestAnOfferRelaysTheElectionAndTheCatchUp(t *testing.T) {
 			r.perform("isolate s1 s2", "fire 5 x", "1s", "heal")
 			r.player.Playing = true
 			const offer = "^A returning server made"
-			for _, pattern := range []string{offer, "log is behind", "timer runs out", "wins term", "is catching up", "has them now", offer} {
+			var closer draw.Rect // the buttons stand next to it
+			for _, pattern := range []string{offer, "log is behind", "timer runs out", "wins term", `S\d lacked .* S\d lacked`, "Both have them now", offer} {
 				l.untilHeadline(pattern)
 				r.Layout()
-				r.find("tip/text", "A returning server made")
+				if pattern == offer {
+					r.find("tip/text", "A returning server made")
+				} else {
+					r.find("tip/text", "Earlier, a returning server made")
+					r.find("tip/text", "The extensions prevent that.")
+				}
 				r.find("tip/next", "Replay with the extensions")
 				r.checkCardTextFits("tip")
+				closer = cmp.Or(closer, r.node("tip/close").Rect)
+				expect.Equal(t, "at "+pattern+": the place of the close button", r.node("tip/close").Rect, closer)
 			}
 		})
 	}

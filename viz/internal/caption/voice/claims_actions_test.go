@@ -34,7 +34,23 @@ var actionClaims = []claim{
 	{name: "restart with the commit index", pattern: `S# restarted with its log from disk. It now knows how much is committed`,
 		holds: func(p *player, m match) bool {
 			told := delivered(p, 0, m.server(1), func(a *raft.AppendEntries) bool { return a.Commit > 0 })
-			return hasRestarted(p, m) && told.At >= p.action.at && p.server(m.server(1)).Raft.Commit > 0
+			return hasRestarted(p, m) && told.At >= p.action.at && p.server(m.server(1)).Raft.Commit > 0 && p.knowsEveryCommit(m.server(1))
+		}},
+	{name: "restart with missing entries", pattern: `S# restarted with its log from disk. It lacks # committed entr(?:y|ies)`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			lacking := 0
+			for index := range p.committedIn {
+				if index > s.Raft.Snapshot.Index && !has(s, &raft.Entry{Index: index, Term: p.view.Ledger.CommittedTerm(index)}) {
+					lacking++
+				}
+			}
+			return hasRestarted(p, m) && lacking == m.number(2)
+		}},
+	{name: "restart and catch-up", pattern: `S# restarted with its log from disk. It has caught up`,
+		holds: func(p *player, m match) bool {
+			hasGrown := p.server(m.server(1)).Raft.Last() > p.action.before[m.server(1)].Stored
+			return hasRestarted(p, m) && hasGrown && p.knowsEveryCommit(m.server(1))
 		}},
 	{name: "restart of several", pattern: `(?:SERVERS|COUNT servers) restarted with their logs from disk(. They do not know yet how much is committed)?`,
 		holds: func(p *player, m match) bool {
@@ -85,6 +101,25 @@ var actionClaims = []claim{
 		holds: func(p *player, _ match) bool {
 			_, ok := did[script.Partition](p)
 			return ok && len(p.view.Network.Cuts) > 0
+		}},
+	{name: "several sides", pattern: `A partition leaves (.+) together(?:. SERVERS (?:is|are each) alone)?`,
+		holds: func(p *player, m match) bool {
+			var sides [][]raft.ID
+			for side := range strings.SplitSeq(m[1], " together") {
+				sides = append(sides, serversIn(side))
+			}
+			for _, id := range serversIn(m[2]) {
+				sides = append(sides, []raft.ID{id})
+			}
+			return p.hasSides(sides)
+		}},
+	{name: "no two together", pattern: `A partition leaves every server alone`,
+		holds: func(p *player, _ match) bool {
+			var sides [][]raft.ID
+			for _, s := range p.view.Servers {
+				sides = append(sides, []raft.ID{s.ID})
+			}
+			return p.hasSides(sides)
 		}},
 	{name: "heal", pattern: `The network heals`,
 		holds: func(p *player, _ match) bool {
@@ -143,6 +178,24 @@ func hasRestarted(p *player, m match) bool {
 func (p *player) knowsNoCommit(id raft.ID) bool {
 	s := &p.server(id).Raft
 	return s.Commit <= s.Snapshot.Index && s.Last() > s.Commit && p.committedIn[s.Commit+1] != 0
+}
+
+// knowsEveryCommit reports whether no leader has committed an entry after a server's commit index.
+func (p *player) knowsEveryCommit(id raft.ID) bool {
+	return p.committedIn[p.server(id).Raft.Commit+1] == 0
+}
+
+// hasSides reports whether every server is on one of the sides, and has links to exactly the servers on its side.
+func (p *player) hasSides(sides [][]raft.ID) bool {
+	for _, side := range sides {
+		for _, id := range side {
+			isWrong := func(s cluster.ServerView) bool { return p.sends(id, s.ID) != slices.Contains(side, s.ID) }
+			if slices.ContainsFunc(p.view.Servers, isWrong) {
+				return false
+			}
+		}
+	}
+	return len(slices.Concat(sides...)) == len(p.view.Servers)
 }
 
 // fitsTheOtherSide checks the submatches of otherSide for a leader that reaches some servers.

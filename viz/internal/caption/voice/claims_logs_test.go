@@ -46,6 +46,16 @@ func confirms(r *netsim.Record, follower, leader raft.ID, e *raft.Entry) bool {
 	return ok && arrives && reply.Success && reply.Term == e.Term && reply.Index >= e.Index
 }
 
+// lastConfirmed returns the last index that a follower had confirmed by the end of an event.
+func (p *player) lastConfirmed(id raft.ID, event netsim.EventID) (last raft.Index) {
+	for _, r := range p.records {
+		if reply, ok := r.Payload.(*raft.AppendEntriesReply); ok && reply.Success && r.Peer == netsim.NodeID(id) && r.ID <= event {
+			last = reply.Index
+		}
+	}
+	return last
+}
+
 var logClaims = []claim{
 	{name: "commit", pattern: `S# committed NOUN when # of # UNIT(?:, a majority,)? had confirmed it(?:. ` + olderEntries + `)?`, count: 3,
 		happened: func(p *player, m match) bool {
@@ -92,6 +102,23 @@ var logClaims = []claim{
 			hasThem := follower.Raft.Last() >= lastMissing
 			isProgressTrue := m[6] == "" || (m[5] == m[1] && hasThem == (m[6] == "has them now"))
 			return leading(leader) && leader.Raft.Last() >= lastMissing && p.connected(leader.ID, follower) && isProgressTrue
+		}},
+	{name: "catch-up of two", pattern: `S# lacked # entries, so S# went back to index #. S# lacked #(. Both have them now)?`,
+		happened: func(p *player, m match) bool {
+			refusal := delivered(p, m.server(1), m.server(3), func(r *raft.AppendEntriesReply) bool {
+				return !r.Success && r.ConflictTerm == 0 && r.ConflictIndex == m.index(4)
+			})
+			lastMissing := m.index(4) + m.index(2) - 1
+			otherLacked := p.lastConfirmed(m.server(5), refusal.ID) <= lastMissing-m.index(6)
+			isOnlyUpdated := m[7] != "" && refusal.ID != 0
+			return m[5] != m[1] && otherLacked && (p.isRecent(refusal) || isOnlyUpdated)
+		},
+		holds: func(p *player, m match) bool {
+			leader, first, second := p.server(m.server(3)), p.server(m.server(1)), p.server(m.server(5))
+			lastMissing := m.index(4) + m.index(2) - 1
+			haveThem := min(first.Raft.Last(), second.Raft.Last()) >= lastMissing
+			lackedNoMore := second.Raft.Last() >= lastMissing-m.index(6)
+			return leading(leader) && leader.Raft.Last() >= lastMissing && lackedNoMore && haveThem == (m[7] != "")
 		}},
 	{name: "overwrite", pattern: `S# overwrites NOUN with the leader's entry(. The old entry was never committed)?`,
 		happened: func(p *player, m match) bool {

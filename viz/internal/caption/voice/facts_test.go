@@ -274,15 +274,22 @@ func (p *player) valueOf(key string) (value string) {
 }
 
 // uncommitted returns the first entry after a server's commit index that a noun names, or nil. It skips entries
-// that another leader has committed.
+// that another leader has committed, and those whose operation has been executed at another index.
 func (p *player) uncommitted(id raft.ID, noun string) *raft.Entry {
 	st := &p.server(id).Raft
 	for i := st.Commit + 1; i <= st.Last(); i++ {
-		if namesEntry(noun, st.Entry(i)) && p.view.Ledger.CommittedTerm(i) != st.Entry(i).Term {
+		if namesEntry(noun, st.Entry(i)) && p.view.Ledger.CommittedTerm(i) != st.Entry(i).Term && !p.wasExecuted(st.Entry(i)) {
 			return st.Entry(i)
 		}
 	}
 	return nil
+}
+
+// wasExecuted reports whether some server has executed the operation in an entry.
+func (p *player) wasExecuted(e *raft.Entry) bool {
+	c, err := kv.DecodeCommand(e.Data)
+	isSame := func(done *cluster.Execution) bool { return done.Client == c.Client && done.Seq == c.Seq }
+	return err == nil && c.Seq != 0 && slices.ContainsFunc(p.view.Service.Executions, isSame)
 }
 
 // isSuperseded reports whether another entry is committed at the index of one, which may be nil.

@@ -57,9 +57,10 @@ func (r *newsReader) readNote(writer newsWriter, q *newsQueue, i int) {
 	repeatsElection := n.Kind == cluster.NoteElection && q.wasSeen(splitVoteTopic) && writer.run.Leader() == nil
 	if writer.notes.isRecent(i, writer.run.Now) && !repeatsElection {
 		news := writer.tell(i, beforeNote{uncommitted: r.uncommitted[n.Server], committed: r.committed})
-		// If a term has several commits, playback reports the first and a jump reports the last.
-		isFurtherCommit := news.topic.kind == topicCommit && news.rank == rankMajor && q.has(news.topic)
-		if !isFurtherCommit || !r.isPlaying() {
+		// If a term has several commits or catch-ups, playback reports the first and a jump reports the last.
+		isCommitOrCatchUp := news.topic.kind == topicCommit || news.topic.kind == topicCatchUp
+		isFurther := isCommitOrCatchUp && news.rank == rankMajor && q.has(news.topic)
+		if !isFurther || !r.isPlaying() {
 			q.replace(news)
 		}
 	}

@@ -56,8 +56,69 @@ func TestALaggingCandidateIsRefusedAndThenCatchesUp(t *testing.T) {
 			p.do("timeout s3; 200ms; fire 5 x from A; 200ms; isolate s1 s2")
 			p.do("fire 5 x from F; 300ms; fire 5 x from K; 300ms; fire 5 x from P; 300ms; heal; timeout s1")
 			p.play(2*time.Second, 0)
-			p.expectSaidInOrder("S3 hears of term", "S[12]'s log is behind", "wins term", `lacked 1\d entries.* is catching up`, "has them now")
+			p.expectSaidInOrder("S3 hears of term", "S[12]'s log is behind", "wins term", `S[12] lacked 1\d entries.* S[12] lacked 1\d\.$`, "Both have them now")
 			expect.Equal(t, "the number of captions about lagging candidates", p.used["lagging candidate"], 1)
+		})
+	}
+}
+
+func TestASingleFollowersCatchUpIsReported(t *testing.T) {
+	p := newPlayer(t, "clients 5\n"+figure2)
+	p.do("timeout s3; 200ms; isolate s1; fire 5 x from A; 400ms; heal; timeout s2")
+	p.play(2*time.Second, 0)
+	p.expectSaidInOrder(`S1 lacked \d entries.* S1 is catching up`, "S1 has them now")
+}
+
+// S1 misses S2's no-op and some Appends. The claims check each sentence against the commit index.
+func TestARestartedServerIsBehindUntilItHasCaughtUp(t *testing.T) {
+	for seed := range slow.Count(2, 20) {
+		for _, missed := range []int{1, 5} {
+			t.Run(fmt.Sprint("seed ", seed, ", missed ", missed), func(t *testing.T) {
+				p := newPlayer(t, fmt.Sprintf("seed %d\nclients 5\n%s", seed, figure2))
+				p.do(fmt.Sprintf("timeout s1; 200ms; crash s1; timeout s2; 200ms; fire %d x from A; 600ms; restart s1", missed))
+				p.play(200*time.Millisecond, 0)
+				if missed == 5 {
+					p.expectSaidInOrder("It lacks 6 committed entries", "It has caught up")
+				} else {
+					p.expectSaidInOrder("The leader will tell it", "It now knows")
+				}
+			})
+		}
+	}
+}
+
+func TestANewBurstDoesNotRepeatThatALeaderCannotCommit(t *testing.T) {
+	for name, cut := range map[string]string{
+		"its clients retry elsewhere": "isolate s1",
+		"its client is cut off too":   "partition s1 c1 | s2 s3 s4 s5",
+	} {
+		for seed := range slow.Count(1, 12) {
+			t.Run(fmt.Sprint(name, ", seed ", seed), func(t *testing.T) {
+				p := newPlayer(t, fmt.Sprintf("seed %d\nclients 5\n%s", seed, figure2))
+				p.do("timeout s1; 200ms; fire 5 x from A; 200ms; " + cut + "; fire 5 x from F")
+				p.play(900*time.Millisecond, 0)
+				p.expectClaim("cannot commit")
+
+				clear(p.used)
+				p.do("fire 5 x from K")
+				p.play(100*time.Millisecond, 0)
+				expect.Equal(t, "the number of captions that say \"cannot commit\" after the next burst", p.used["cannot commit"], 0)
+			})
+		}
+	}
+}
+
+func TestANewBurstDoesNotRepeatTheCaptionAboutSeveralRetries(t *testing.T) {
+	for seed := range slow.Count(2, 20) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			p := newPlayer(t, fmt.Sprintf("seed %d\nclients 5\nlatency 8ms..16ms\n%s", seed, figure2))
+			p.do("timeout s1; 200ms; fire 5 x from A; 200ms; isolate s1; fire 5 x from F")
+			for end := p.view.Now.Add(2 * time.Second); !p.said("takes effect once") && p.view.Now < end; {
+				p.play(time.Millisecond, 0)
+			}
+			p.do("fire 5 x from K")
+			p.play(200*time.Millisecond, 0)
+			expect.Equal(t, "the number of captions about the retries", p.used["successful retry"], 1)
 		})
 	}
 }
@@ -90,6 +151,18 @@ func TestOneCaptionReportsSeveralRetries(t *testing.T) {
 				expect.Equal(t, "the number of captions of this kind", p.used[claim], 1)
 			})
 		}
+	}
+}
+
+func TestAMinorityCandidatesCaptionOutlastsItsTerm(t *testing.T) {
+	p := newPlayer(t, figure2)
+	p.do("timeout s1; 200ms; isolate s2")
+	for end := p.view.Now.Add(time.Second); !p.said("S2 tries to become leader") && p.view.Now < end; {
+		p.play(time.Millisecond, time.Millisecond)
+	}
+	p.play(p.server(2).Election.Left+time.Millisecond, time.Second) // one tick, in which nobody can read it
+	if !strings.HasPrefix(p.statement, "S2 tries to become leader") {
+		p.fail("S2 has started its next election, want the unread caption about its attempts to stay")
 	}
 }
 

@@ -98,7 +98,7 @@ func (p *player) hasOnlyKnownFaults() bool {
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason", "commit of an older entry", "two leaders of one term"}
+var rareClaims = []string{"several sides", "no two together", "win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason", "commit of an older entry", "two leaders of one term"}
 
 func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
@@ -300,7 +300,9 @@ func TestTheCaptionDescribesTheActionJustTaken(t *testing.T) {
 		"fire 3 x from A":                "Three clients append A, B and C to x.",
 		"fire 1 x from A":                "One client appends A to x.",
 		"heal":                           "No link is cut.",
-		"partition s1 | s2 | s3":         "A partition cuts the network into 4 parts: S1; S2; S3; S4 and S5.",
+		"partition s1 | s2 | s3":         "A partition leaves S4 and S5 together. S1, S2 and S3 are each alone.",
+		"partition s1 s2 | s3 | s4 s5":   "A partition leaves S1 and S2 together, and S4 and S5 together. S3 is alone.",
+		"partition s1 | s2 | s3 | s4":    "A partition leaves every server alone.",
 		"cut s1 s2; heal":                "The network heals.",
 		"append c1 x A; append c1 x B":   "C1 is busy, so its new operation waits.",
 		"append c1 x A; fire 2 x from B": "The clients get new Appends. Busy clients queue them.",

@@ -52,6 +52,9 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 		if leader := run.Leader(); query.IsCutOff(run, leader) && !run.IsBlocked() {
 			return tellCutOffLeader(run, leader)
 		}
+		if n.Action == (script.Partition{}).Verb() {
+			return tellSides(run, fallback)
+		}
 	case script.Crash{}.Verb():
 		if single && run.FollowsRaft() { // otherwise the claim about its disk may be false
 			crashes := compose("%v crashes.", servers[0])

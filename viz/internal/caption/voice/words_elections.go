@@ -84,7 +84,10 @@ func tellElectionInMinority(run *diagnosis.Run, s *cluster.ServerView, term raft
 	id := s.ID
 	text := compose("%v tries to become leader, but %v.", id, reachesOnly(reach))
 	return newsFact(importance, topic{kind: topicMinority}, text).aboutMinority(id).trueWhile(func(run *diagnosis.Run) bool {
-		return isCampaigning(run, id, term) && run.Reach(run.Server(id)) == reach && !run.LosesEverything()
+		s := run.Server(id)
+		// The sentence names no term, so it also covers the server's next attempts.
+		stillTries := s != nil && (isCampaigning(run, id, term) || isCampaigning(run, id, s.Raft.Term))
+		return stillTries && run.Reach(s) == reach && !run.LosesEverything()
 	})
 }
 

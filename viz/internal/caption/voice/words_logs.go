@@ -151,8 +151,8 @@ func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 		trueWhile(func(run *diagnosis.Run) bool { return facts.Leads(run.Server(leader)) })
 }
 
-// tellCatchUp is like tellRefusedEntries, for a follower whose log is correct but much too short. The second sentence
-// updates when the entries arrive.
+// tellCatchUp is like tellRefusedEntries, for a follower whose log is correct but much too short. If others lag too, it
+// also names the one that lacks most. The last sentence updates when the entries arrive.
 func tellCatchUp(run *diagnosis.Run, n *cluster.Note) fact {
 	leaderID, id := n.Server, n.Peer
 	term := n.Term
@@ -165,22 +165,29 @@ func tellCatchUp(run *diagnosis.Run, n *cluster.Note) fact {
 		return fact{}
 	}
 	leader, s := run.Server(leaderID), run.Server(id)
-	previous := leader.Raft.Entry(index - 1)
-	isPrefix := s.Raft.Last() == index-1 && (index == 1 || (previous != nil && facts.Stores(s, previous)))
-	if !isPrefix || leader.Raft.Entry(index) == nil { // it needs an overwrite or a snapshot
+	if s.Raft.Last() != index-1 || !onlyLacksEntries(s, leader) {
 		return fact{}
 	}
 
 	last := leader.Raft.Last()
 	wentBack := compose("%v lacked %v entries, so %v went back to index %v.", id, last-s.Raft.Last(), leaderID, index)
+	pending := compose("%v is catching up.", id)
+	done := compose("%v has them now.", id)
+	named := []raft.ID{id}
+	if other := furthestBehind(run, leader, id); other != nil {
+		pending = compose("%v lacked %v.", other.ID, last-other.Raft.Last())
+		done = compose("%v Both have them now.", pending)
+		named = append(named, other.ID)
+	}
+
 	importance := rankMajor
 	if run.HasBusyClient() { // the clients' commits matter more
 		importance = rankMinor
 	}
 	tell := func(run *diagnosis.Run) fact {
-		progress := compose("%v is catching up.", id)
-		if run.Server(id).Raft.Last() >= last {
-			progress = compose("%v has them now.", id)
+		progress := done
+		if slices.ContainsFunc(named, func(id raft.ID) bool { return !reachesIndex(run.Server(id), last) }) {
+			progress = pending
 		}
 		f := newsFact(importance, topic{kind: topicCatchUp, term: term}, compose("%v %v", wentBack, progress), wentBack)
 		return f.aboutServer(id).inColumn(noun{index: index})
@@ -188,6 +195,36 @@ func tellCatchUp(run *diagnosis.Run, n *cluster.Note) fact {
 	f := tell(run)
 	f.rebuild = tell
 	return f.trueWhile(canCatchUp)
+}
+
+// reachesIndex reports whether s's log ends at or after index. s may be nil.
+func reachesIndex(s *cluster.ServerView, index raft.Index) bool {
+	return s != nil && s.Raft.Last() >= index
+}
+
+// onlyLacksEntries reports whether s's log is shorter than leader's, and needs neither an overwrite nor a snapshot.
+func onlyLacksEntries(s, leader *cluster.ServerView) bool {
+	last := s.Raft.Last()
+	shared := leader.Raft.Entry(last)
+	isPrefix := last == 0 || (shared != nil && facts.Stores(s, shared))
+	return isPrefix && leader.Raft.Entry(last+1) != nil
+}
+
+// furthestBehind returns the follower with the shortest log among those that leader is about to catch up, or nil. It
+// ignores the server named except.
+func furthestBehind(run *diagnosis.Run, leader *cluster.ServerView, except raft.ID) (furthest *cluster.ServerView) {
+	if run.BrokenAssumptions { // a leader may never resend the entries that a damaged disk has lost
+		return nil
+	}
+	for i := range run.Servers {
+		s := &run.Servers[i]
+		follows := facts.Peer(leader, s.ID) != nil && run.Connected(leader, s) && s.Raft.Term <= leader.Raft.Term && !s.DiskFull
+		catchesUp := follows && query.NeedsCatchUp(run, s) && onlyLacksEntries(s, leader)
+		if s.ID != except && catchesUp && (furthest == nil || s.Raft.Last() < furthest.Raft.Last()) {
+			furthest = s
+		}
+	}
+	return furthest
 }
 
 // tellOverwrite announces that follower s has removed entries. before holds its uncommitted entries from before the

@@ -12,8 +12,9 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file holds the captions for partitions that cut off the leader, or that only move clients. If the user drags a
-// client across, the caption says "C1 is now on the side of S1 and S2" instead of describing the whole partition again.
+// This file holds the captions for partitions that cut off the leader, make three or more sides, or only move clients.
+// If the user drags a client across, the caption says "C1 is now on the side of S1 and S2" instead of describing the
+// whole partition again.
 //
 // A "side" is one group in a partition. A client's side is the set of servers that it can reach.
 
@@ -84,6 +85,60 @@ func reachedVotersPhrase(run *diagnosis.Run, r diagnosis.Reach, others []raft.ID
 		return compose("no other server")
 	}
 	return compose("only %v", list(others))
+}
+
+// tellSides announces a partition that puts the servers on three or more sides: "A partition leaves S1, S4 and S5
+// together. S2 and S3 are each alone." It returns fallback if there are fewer sides, or if the caption would be too long.
+func tellSides(run *diagnosis.Run, fallback fact) fact {
+	sides := serverSides(run)
+	if len(sides) < 3 {
+		return fallback
+	}
+
+	var together phrase
+	var alone []raft.ID
+	for _, side := range sides {
+		switch {
+		case len(side) == 1:
+			alone = append(alone, side[0])
+		case together.text == "":
+			together = compose("%v together", list(side))
+		default:
+			together = compose("%v, and %v together", together, list(side))
+		}
+	}
+
+	text := compose("A partition leaves %v.", together)
+	switch {
+	case together.text == "":
+		text = compose("A partition leaves every server alone.")
+	case len(alone) == 1:
+		text = compose("%v %v is alone.", text, alone[0])
+	case len(alone) > 1:
+		text = compose("%v %v are each alone.", text, list(alone))
+	}
+	if text.length() > MaxCaptionLength {
+		return fallback
+	}
+	return newsFact(rankMajor, actionTopic, text).trueWhile(func(run *diagnosis.Run) bool {
+		return slices.EqualFunc(serverSides(run), sides, slices.Equal)
+	})
+}
+
+// serverSides groups the servers by their side of a partition.
+func serverSides(run *diagnosis.Run) (sides [][]raft.ID) {
+	for i := range run.Servers {
+		id := run.Servers[i].ID
+		k := slices.IndexFunc(sides, func(side []raft.ID) bool {
+			return !run.IsCut(script.Endpoint{Server: side[0]}, script.Endpoint{Server: id})
+		})
+		if k < 0 {
+			sides = append(sides, []raft.ID{id})
+		} else {
+			sides[k] = append(sides[k], id)
+		}
+	}
+	return sides
 }
 
 // tellWaitAfterPartition announces that Auto has paused so that the user can send a request.

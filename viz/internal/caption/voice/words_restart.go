@@ -3,6 +3,7 @@ package voice
 import (
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
@@ -26,8 +27,9 @@ func tellRestart(run *diagnosis.Run, n *cluster.Note) fact {
 	if hasEmptyDisk(n) {
 		return newsFact(rankMajor, actionTopic, compose("%v restarted. Its disk was empty, so it had no term, no vote and no log.", id)).aboutServer(id)
 	}
-	f := tellRestartOfOne(run, id)
-	f.rebuild = func(run *diagnosis.Run) fact { return tellRestartOfOne(run, id) }
+	wasBehind := query.NeedsCatchUp(run, run.Server(id))
+	f := tellRestartOfOne(run, id, wasBehind)
+	f.rebuild = func(run *diagnosis.Run) fact { return tellRestartOfOne(run, id, wasBehind) }
 	return f
 }
 
@@ -43,27 +45,40 @@ func restartedWithLogs(servers []raft.ID) phrase {
 	return compose("%v restarted with their logs from disk.", list(servers))
 }
 
-// tellRestartOfOne says whether a restarted server knows what is committed yet.
-func tellRestartOfOne(run *diagnosis.Run, id raft.ID) fact {
+// tellRestartOfOne says whether a restarted server knows what is committed yet. If it had missed several
+// entries (wasBehind), the caption follows those instead.
+func tellRestartOfOne(run *diagnosis.Run, id raft.ID, wasBehind bool) fact {
 	restarted := restartedWithLogs([]raft.ID{id})
 	s := run.Server(id)
 	leader := run.Leader()
 	// The server can only learn the commit index if heartbeats reach it, their term isn't stale, and its disk isn't
 	// full. followsLeader implies that leader is non-nil.
 	followsLeader := s != nil && sendsHeartbeatsTo(run, leader, id) && s.Raft.Term <= leader.Raft.Term && !s.DiskFull
+	awaitsCommits := followsLeader && leader.Raft.Commit > s.Raft.Commit
+	// While clients are busy, every follower falls behind and catches up again with each commit.
+	isQuiet := followsLeader && !run.HasBusyClient() && !run.HasWorkload()
+	isCurrent := isQuiet && s.Raft.Term == leader.Raft.Term && s.Raft.Commit >= run.Stats.Committed
 
 	text := restarted
 	switch {
-	case hasForgottenCommits(run, id) && followsLeader && leader.Raft.Commit > s.Raft.Commit:
-		// The caption stays as long as the cells are dashed. After that, rebuild resets its display policy.
+	case isQuiet && wasBehind && query.MissingCommits(run, s) > 0:
+		text = compose("%v It lacks %v.", restarted, words.Plural(query.MissingCommits(run, s), "committed entry", "committed entries"))
+	case hasForgottenCommits(run, id) && awaitsCommits:
 		text = compose("%v The leader will tell it how much is committed.", restarted)
-		return newsFact(rankMajor, actionTopic, text, restarted).aboutServer(id).withDisplay(displayUntilFalse)
 	case hasForgottenCommits(run, id):
 		text = compose("%v It does not know yet how much is committed.", restarted)
-	case followsLeader && s.Raft.Term == leader.Raft.Term && s.Raft.Commit > s.Raft.Snapshot.Index:
+	case isCurrent && wasBehind:
+		text = compose("%v It has caught up.", restarted)
+	case isCurrent && s.Raft.Commit > s.Raft.Snapshot.Index:
 		text = compose("%v It now knows how much is committed.", restarted)
 	}
-	return newsFact(rankMajor, actionTopic, text, restarted).aboutServer(id)
+
+	f := newsFact(rankMajor, actionTopic, text, restarted).aboutServer(id)
+	if awaitsCommits && (isQuiet || hasForgottenCommits(run, id)) {
+		// The caption stays as long as cells are dashed or missing. After that, rebuild resets its display policy.
+		f = f.withDisplay(displayUntilFalse)
+	}
+	return f
 }
 
 func tellRestartOfSeveral(run *diagnosis.Run, servers []raft.ID) fact {

@@ -32,11 +32,11 @@ func describeCannotCommit(run *diagnosis.Run) fact {
 }
 
 // firstStuckCommand returns the first command in leader's log that no leader has committed, or nil. A later leader may
-// have committed some of its entries, and "cannot commit" would contradict the ticks above them.
+// have committed some of its entries or their retries, and "cannot commit" would contradict the ticks above them.
 func firstStuckCommand(run *diagnosis.Run, leader *cluster.ServerView) *raft.Entry {
 	entries := query.Uncommitted(leader)
 	for i := range entries {
-		if e := &entries[i]; e.Kind == raft.EntryCommand && facts.CommittedTerm(run.View, e.Index) != e.Term {
+		if e := &entries[i]; e.Kind == raft.EntryCommand && !query.IsCommittedAnywhere(run, e) {
 			return e
 		}
 	}
@@ -70,7 +70,7 @@ func describeStuckEntry(run *diagnosis.Run, leader *cluster.ServerView, e *raft.
 	}
 	return f.aboutMinority(id).withTone(Warning).about(entry).dependsOn(id, e.Index).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
-		pending := facts.Leads(s) && facts.Stores(s, &held) && s.Raft.Commit < held.Index && facts.CommittedTerm(run.View, held.Index) != held.Term
+		pending := facts.Leads(s) && facts.Stores(s, &held) && s.Raft.Commit < held.Index && !query.IsCommittedAnywhere(run, &held)
 		sameCounts := pending && run.Reach(s) == reach && countCopies(run, s, &held) == copies
 		return sameCounts && certain == run.FollowsRaft() && lacksMajority(run, s, &held)
 	})

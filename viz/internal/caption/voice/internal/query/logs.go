@@ -91,6 +91,21 @@ func NeedsCatchUp(run *diagnosis.Run, s *cluster.ServerView) bool {
 	return s != nil && s.Raft.Last()+minEntries <= run.Stats.Committed && !run.HasWorkload()
 }
 
+// MissingCommits returns how many committed entries s has neither in its log nor in its snapshot.
+func MissingCommits(run *diagnosis.Run, s *cluster.ServerView) raft.Index {
+	stored := min(s.Raft.Last(), run.Stats.Committed)
+	for stored > s.Raft.Snapshot.Index && Conflicts(run, s.Raft.Entry(stored)) {
+		stored--
+	}
+	return run.Stats.Committed - stored
+}
+
+// IsCommittedAnywhere reports whether some leader has committed e, or another entry with the same operation.
+func IsCommittedAnywhere(run *diagnosis.Run, e *raft.Entry) bool {
+	op := SubjectOf(e)
+	return facts.CommittedTerm(run.View, e.Index) == e.Term || (op.Seq != 0 && run.Service.Find(op.Client, op.Seq) != nil)
+}
+
 // FollowersCatchUp reports whether the leader is about to bring a follower's values up to date. A follower learns of a
 // commit only with the next AppendEntries, which is usually a heartbeat. It's false under a workload.
 func FollowersCatchUp(run *diagnosis.Run) bool {
