@@ -62,6 +62,19 @@ func TestALaggingCandidateIsRefusedAndThenCatchesUp(t *testing.T) {
 	}
 }
 
+// The old leader's refusal waits for its disk, and is often the one that decides the election.
+func TestARefusedCandidatesCaptionIncludesTheOldLeader(t *testing.T) {
+	for seed := range slow.Count(4, 20) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			p := newPlayer(t, fmt.Sprintf("seed %d\nclients 5\nlatency 8ms..16ms\nelection 1h..2h\n%s", seed, figure2))
+			p.do("timeout s3; 200ms; isolate s1; fire 5 x from A; 500ms")
+			p.do("timeout s1; 50ms; heal; timeout s1")
+			p.play(40*time.Millisecond, 100*time.Microsecond)
+			p.expectSaidInOrder("S1's log is behind, so (S2, S3, S4 and S5|4 servers) refuse")
+		})
+	}
+}
+
 func TestASingleFollowersCatchUpIsReported(t *testing.T) {
 	p := newPlayer(t, "clients 5\n"+figure2)
 	p.do("timeout s3; 200ms; isolate s1; fire 5 x from A; 400ms; heal; timeout s2")

@@ -156,11 +156,27 @@ func tellLaggingCandidate(run *diagnosis.Run) fact {
 		if !ok || reply.Granted || s == nil || reply.Term != s.Raft.Term || !query.LagsTooFarToWin(run, s) {
 			continue
 		}
+		if refusalAwaitsDisk(run, s) { // the caption would leave that voter out
+			continue
+		}
 		if refusing := votersRefusingLog(run, s); slices.Contains(refusing, m.From.Server) {
 			return tellRefusedLog(s, refusing)
 		}
 	}
 	return fact{}
+}
+
+// refusalAwaitsDisk reports whether a voter with a more up-to-date log is still saving candidate s's term. Its reply
+// isn't in flight until that is done.
+func refusalAwaitsDisk(run *diagnosis.Run, s *cluster.ServerView) bool {
+	return slices.ContainsFunc(run.Voters(s), func(id raft.ID) bool {
+		voter := run.Server(id)
+		if !run.Connected(s, voter) || voter.DiskFull {
+			return false
+		}
+		savesTerm := voter.Raft.Term == s.Raft.Term && voter.Saved.Term < s.Raft.Term && voter.Writing > 0
+		return savesTerm && facts.CompareLogs(voter, s) > 0
+	})
 }
 
 // votersRefusingLog returns the voters that have refused candidate s, or are about to, for no other reason than their
