@@ -82,7 +82,7 @@ func (me *Identity) wrongDiskError(peer *Identity, addresses map[raft.ID]string)
 	refusal := fmt.Sprintf("%v at %s refused this server", peer.Server, peerAddress)
 
 	if known := peer.Members[me.Server].Address; known != addresses[me.Server] {
-		return fmt.Errorf("%s, because its cluster already has an %v at another address, %s. "+
+		return fmt.Errorf("%s: an earlier %v joined the cluster with a different data folder, and at another address, %s. "+
 			"So first check for a second cluster: run `raftarium kv status --cluster %s`. If it shows another cluster's servers, correct --cluster, here and in your clients. "+
 			"Otherwise use %[2]v's original data folder, or see \"Replace a server\" in the manual", refusal, me.Server, known, peerAddress)
 	}
