@@ -1,8 +1,6 @@
 package check
 
 import (
-	"math"
-
 	"github.com/anishathalye/porcupine"
 
 	"raftarium/kv"
@@ -16,7 +14,7 @@ import (
 // not linearizable. The converse is false, so finding such an order proves nothing.
 
 // anyLength is the length of a value after a CompareAndSwap, whose outcome depends on more than lengths.
-const anyLength = math.MaxUint64
+const anyLength = ^uint64(0)
 
 // refuteByLengths reports whether no order of ops explains the lengths of their results. It uses at most the given
 // number of Porcupine's steps, and returns how many.
