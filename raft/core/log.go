@@ -160,8 +160,10 @@ func (l *entryLog) whole() []raft.Entry {
 	if l.tail.prevIndex <= l.base {
 		return slices.Clip(l.tail.from(l.base + 1))
 	}
-	if next := l.base + 1 + raft.Index(len(l.joined)); next <= l.last() {
-		l.joined = append(l.joined, l.between(next, l.last())...)
+	copiedUpTo := l.base + raft.Index(len(l.joined))
+	l.joined = slices.Grow(l.joined, int(l.last()-copiedUpTo))
+	for part := range l.after(copiedUpTo) {
+		l.joined = append(l.joined, part...)
 	}
 	return slices.Clip(l.joined)
 }

@@ -112,6 +112,11 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 				if len(whole) != log.len() {
 					t.Fatalf("whole() has %v entries, want %v", len(whole), log.len())
 				}
+				for k, e := range whole {
+					if i := log.base + 1 + raft.Index(k); e.Index != i || e.Term != naive.term(i) {
+						t.Fatalf("whole()[%d] has index %d and term %d, want %d and %d", k, e.Index, e.Term, i, naive.term(i))
+					}
+				}
 				for i := range raft.Index(len(naive.terms) + 3) {
 					if log.term(i) != naive.term(i) {
 						t.Fatalf("term(%d) = %d, want %d", i, log.term(i), naive.term(i))
