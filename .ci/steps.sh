@@ -98,7 +98,7 @@ print_failures() {
 }
 
 # without_skips runs a command whose output is in `go test -v` format. It exits if any test fails or is skipped for
-# any reason, or if no tests ran.
+# any reason, or if no tests ran. It leaves the command's output in $tmp/output.
 without_skips() {
   local output=$tmp/output
   if ! "$@" >"$output" 2>&1; then
