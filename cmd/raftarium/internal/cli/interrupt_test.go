@@ -41,8 +41,10 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 		out, diag := cancelling{at: at, cancel: cancel}, strings.Builder{}
 		args = append([]string{"hunt", "--seeds", "100000", "--jobs", "1", "--for", "4s", "--keep-going"}, args...)
 		status := Main(ctx, program(), args, Streams{In: strings.NewReader(""), Out: &out, Err: &diag})
-		if want := "raftarium: interrupted after "; !strings.HasPrefix(diag.String(), want) {
-			t.Errorf("%q: got stderr %q, want it to begin with %q", args, &diag, want)
+		// On a slow machine, lines of progress come first.
+		lines := strings.Split(strings.TrimSpace(diag.String()), "\n")
+		if want := "raftarium: interrupted after "; !strings.HasPrefix(lines[len(lines)-1], want) {
+			t.Errorf("%q: got stderr %q, want its last line to begin with %q", args, &diag, want)
 		}
 		return invocation{t: t, args: args, status: status, stdout: out.String(), stderr: diag.String()}
 	}
