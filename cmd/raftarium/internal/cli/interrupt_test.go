@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -33,6 +34,9 @@ func (c *cancelling) Write(b []byte) (int, error) {
 	return c.Buffer.Write(b)
 }
 
+// leadingProgress matches the progress lines that a hunt prints first on a slow machine.
+var leadingProgress = regexp.MustCompile(`^(\d+ of \d+ seeds, \w+ failed.*\n)+`)
+
 // An interrupted hunt keeps its findings.
 func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 	hunt := func(at string, args ...string) invocation {
@@ -41,10 +45,9 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 		out, diag := cancelling{at: at, cancel: cancel}, strings.Builder{}
 		args = append([]string{"hunt", "--seeds", "100000", "--jobs", "1", "--for", "4s", "--keep-going"}, args...)
 		status := Main(ctx, program(), args, Streams{In: strings.NewReader(""), Out: &out, Err: &diag})
-		// On a slow machine, lines of progress come first.
-		lines := strings.Split(strings.TrimSpace(diag.String()), "\n")
-		if want := "raftarium: interrupted after "; !strings.HasPrefix(lines[len(lines)-1], want) {
-			t.Errorf("%q: got stderr %q, want its last line to begin with %q", args, &diag, want)
+		stderr := leadingProgress.ReplaceAllString(diag.String(), "")
+		if want := "raftarium: interrupted after "; !strings.HasPrefix(stderr, want) {
+			t.Errorf("%q: got stderr %q, want it to begin with %q after any progress lines", args, &diag, want)
 		}
 		return invocation{t: t, args: args, status: status, stdout: out.String(), stderr: diag.String()}
 	}
