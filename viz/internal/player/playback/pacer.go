@@ -11,28 +11,32 @@ const (
 	// maxFrameGap is the longest gap that still counts as a slow frame. Anything longer means that the program was
 	// suspended and the user saw nothing.
 	maxFrameGap = 1500 * time.Millisecond
-	// catchUpDivisor limits the time spent on extra ticks to a quarter of the previous frame's duration. If the ticks
-	// themselves are slow, adding more would lengthen the frame, which would then need even more ticks. With this
-	// limit, a frame grows by at most a third, plus one tick.
-	catchUpDivisor = 4
 )
 
-// Pacer keeps ticks in step with real time when frames are slow. Ebitengine runs at most five ticks per frame, so it
-// drops ticks below 12 frames per second. A Pacer makes up for them.
+// Pacer decides how many ticks a frame gets. Each tick does the same work as on a fast machine.
 //
-// It only decides how many ticks a frame gets. Each tick does the same work as on a fast machine.
+// After a slow frame, Ebitengine runs up to five ticks to catch up with real time. That's too few if drawing is slow, so
+// a Pacer adds more. It's too many if the ticks themselves are slow, because they lengthen the next frame, which then
+// gets five ticks again. So a Pacer also tells the platform when to skip the rest.
 type Pacer struct {
 	clock func() time.Duration
 
 	running    bool          // a frame has begun since the start or the last Suspend
 	inFrame    bool          // the current frame has had a tick
 	frameStart time.Duration // when the latest frame's first tick ran
-	frame      time.Duration // the interval before that frame, or 0 after a suspension
+	frame      time.Duration // the previous frame's duration, or 0 after a suspension
 	lag        time.Duration // real time not yet covered by ticks
 }
 
 // NewPacer returns a pacer. clock returns the real time since any fixed point.
 func NewPacer(clock func() time.Duration) *Pacer { return &Pacer{clock: clock} }
+
+// FrameIsFull reports whether to skip the frame's remaining ticks, which slows playback down but keeps the screen
+// responsive. A frame's ticks may take tickTime, or half of the previous frame's duration if that's longer. The first
+// tick always runs.
+func (p *Pacer) FrameIsFull() bool {
+	return p.inFrame && p.clock()-p.frameStart >= max(tickTime, p.frame/2)
+}
 
 // Tick records a tick run by the platform. Call it before doing the tick's work.
 func (p *Pacer) Tick() {
@@ -63,13 +67,12 @@ func (p *Pacer) Suspend() { p.running = false }
 // CatchUp ends a frame by calling tick once for each tick that the platform dropped. Any that don't fit in the frame
 // are discarded, so that playback slows down instead of jumping later.
 func (p *Pacer) CatchUp(tick func()) {
-	p.inFrame = false
-	deadline := p.clock() + p.frame/catchUpDivisor
-	for p.lag >= jitter+tickTime && p.clock() < deadline {
+	for p.lag >= jitter+tickTime && !p.FrameIsFull() {
 		tick()
 		p.lag -= tickTime
 	}
 	if p.lag >= jitter+tickTime {
 		p.lag = jitter
 	}
+	p.inFrame = false
 }

@@ -35,6 +35,9 @@ func (p *platform) frame(wait time.Duration) time.Duration {
 	p.lastFrame = p.now
 	for p.unconsumed >= tickTime/2 {
 		p.unconsumed -= tickTime
+		if p.pacer.FrameIsFull() {
+			continue
+		}
 		p.pacer.Tick()
 		p.own++
 		p.now += p.tickCost
@@ -107,16 +110,16 @@ func TestASuspensionGetsNoExtraTicks(t *testing.T) {
 	}
 }
 
-func TestCatchingUpWithSlowTicksKeepsFramesBounded(t *testing.T) {
+func TestSlowTicksDoNotPileUpInOneFrame(t *testing.T) {
 	for _, cost := range []time.Duration{10 * time.Millisecond, tickTime, 40 * time.Millisecond, 150 * time.Millisecond} {
 		for _, wait := range []time.Duration{time.Millisecond, 100 * time.Millisecond, 500 * time.Millisecond} {
 			t.Run(fmt.Sprintf("a tick takes %v, the display %v", cost, wait), func(t *testing.T) {
 				p := newPlatform()
 				p.tickCost = cost
-				limit := (wait + 6*cost) * 4 / 3
+				limit := max(2*(wait+cost), wait+cost+tickTime)
 				for range 200 {
 					if took := p.frame(wait); took > limit {
-						t.Fatalf("a frame takes %v, want at most %v (4/3 of the display's time plus 6 ticks)", took, limit)
+						t.Fatalf("a frame takes %v, want at most %v", took, limit)
 					}
 				}
 				p.tickCost = 0
@@ -127,6 +130,32 @@ func TestCatchingUpWithSlowTicksKeepsFramesBounded(t *testing.T) {
 					t.Errorf("the pacer adds %d catch-up ticks once ticks are fast again, want 0: no backlog", p.extra)
 				}
 			})
+		}
+	}
+}
+
+func TestAFrameGetsATickHoweverSlowItIs(t *testing.T) {
+	p := newPlatform()
+	p.tickCost = 2 * maxFrameGap
+	const frames = 10
+	for range frames {
+		p.frame(tickTime)
+	}
+	if got := p.own + p.extra; got != frames {
+		t.Errorf("%d frames ran %d very slow ticks, want one each", frames, got)
+	}
+}
+
+func TestTicksFollowRealTimeIfTheyTakeLessThanHalfOfIt(t *testing.T) {
+	for _, rate := range []int{60, 30, 12, 5} {
+		for seed := range uint64(10) {
+			p := newPlatform()
+			p.tickCost = tickTime / 3
+			p.play(rate, seed)
+			want := int(p.lastFrame/tickTime) * 97 / 100
+			if got := p.own + p.extra; got < want {
+				t.Errorf("%d frames a second, seed %d: %d ticks ran in a minute, want at least %d", rate, seed, got, want)
+			}
 		}
 	}
 }

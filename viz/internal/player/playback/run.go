@@ -4,8 +4,8 @@
 // new one and keeps the old.
 //
 // A [Player] plays, steps and seeks, within a budget of events per tick. It pauses at a violation, an open question or
-// the memory limit. It draws nothing, but notifies its [Owner] of changes that affect the interface. A [Pacer] keeps
-// the ticks in step with real time.
+// the memory limit. It draws nothing, but notifies its [Owner] of changes that affect the interface. A [Pacer] decides
+// how many ticks each frame gets.
 package playback
 
 import (
