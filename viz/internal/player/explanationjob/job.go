@@ -23,8 +23,9 @@ type Job struct {
 	future *travel.Future // the future that Lines describes; nil before the first pass
 	until  netsim.EventID // where the run ended when the last pass started
 	final  bool           // later events add nothing
-	// cooldown counts down the ticks until the next pass. It starts at 0, and is -1 during the first pass.
-	cooldown int
+
+	searched bool // a pass has finished
+	cooldown int  // calls to Work until the next pass may start
 }
 
 // Result reports what a call to [Job.Work] did.
@@ -40,7 +41,7 @@ const cooldownTicks = 15
 // Active reports whether the job has a subject.
 func (j *Job) Active() bool { return j.About != story.Subject{} }
 
-// Work replays up to the given number of events. Call it once per tick.
+// Work replays up to the given number of events. Call it once per tick or frame.
 func (j *Job) Work(run *travel.Run, events int) (r Result) {
 	if !j.Active() {
 		return r
@@ -74,6 +75,7 @@ func (j *Job) Work(run *travel.Run, events int) (r Result) {
 	if r.Done {
 		j.final = j.teller.At() < j.until // the explanation ended before the run did
 		j.teller = nil
+		j.searched = true
 		j.cooldown = cooldownTicks
 	}
 	return r
@@ -88,7 +90,7 @@ func (j *Job) Replaying() bool { return j.teller != nil }
 // Searching reports whether the first pass has yet to finish. Until it does, an empty Lines doesn't mean that there's
 // nothing to explain.
 func (j *Job) Searching() bool {
-	inFirstPass := j.Replaying() && j.cooldown < 0
+	inFirstPass := j.Replaying() && !j.searched
 	return j.future == nil || inFirstPass
 }
 

@@ -48,3 +48,23 @@ func TestAnExplanationIsRecomputedWhenTheRunGrows(t *testing.T) {
 		t.Error("after C1's operation, its explanation still has no lines, want some")
 	}
 }
+
+func TestOnlyTheFirstPassCountsAsSearching(t *testing.T) {
+	for idleTicks := range 40 {
+		run, _ := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 100*time.Millisecond)
+		j := explanationjob.Job{About: story.Subject{Client: 1, Seq: 1_000_000}}
+		j.Work(run, 1)
+		expect.Equal(t, "Searching() during the first pass", j.Searching(), true)
+		finish(&j, run, 1000)
+		for range idleTicks {
+			j.Work(run, 1000)
+		}
+
+		run.Advance(netsim.Time(500*time.Millisecond), 100_000)
+		for j.Pending(run) {
+			if j.Work(run, 16); j.Searching() {
+				t.Fatalf("after %d idle ticks, Searching() is true during the second pass, want false", idleTicks)
+			}
+		}
+	}
+}
