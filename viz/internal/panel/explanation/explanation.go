@@ -25,6 +25,7 @@ type Panel struct {
 	// operation is the client operation in the log entry being explained, or zero. It's set by LinkOperation.
 	operation story.Subject
 	scrollY   float32
+	rampStep  int // ticks since the panel opened, up to rampTicks
 
 	// These fields control when followPlayhead scrolls. It sets the first two and clears the third.
 	positioned bool // the initial scroll position is set; Work clears this to reposition
@@ -64,9 +65,15 @@ func (p *Panel) About() story.Subject { return p.job.About }
 // Job returns the job that computes the explanation.
 func (p *Panel) Job() *explanationjob.Job { return &p.job }
 
-// Work advances the job by at most the given number of events, and reports whether the explanation changed.
+// rampTicks is how many ticks a new explanation takes to reach the full budget. Without the ramp, a short one would be
+// computed entirely in the frame that opens the panel, which is already slow. A long one takes about eight more ticks.
+const rampTicks = 16
+
+// Work advances the job by at most the given number of events, and reports whether the explanation changed. Call it once
+// per tick.
 func (p *Panel) Work(run *travel.Run, events int) bool {
-	result := p.job.Work(run, events)
+	p.rampStep = min(p.rampStep+1, rampTicks)
+	result := p.job.Work(run, max(events*p.rampStep/rampTicks, 1))
 	if result.Restarted {
 		p.scrollY = 0
 		p.positioned = false

@@ -34,3 +34,25 @@ func TestAnExplanationsLineLinksToItsEvent(t *testing.T) {
 	p.Show(s.Press("story/close").(widget.ShowExplanation).About)
 	expect.Equal(t, "IsOpen() after pressing Close", p.IsOpen(), false)
 }
+
+func TestANewExplanationStartsWithASmallShareOfTheBudget(t *testing.T) {
+	run, _ := widgettest.Run(t, builtin.Code(), widgettest.LeaderScenario, 10*time.Second)
+	events := int(run.End().Events)
+	var p explanation.Panel
+	ticksWith := func(budget int) (ticks int) {
+		p.Show(story.Subject{Client: 1, Seq: 1_000_000}) // it never starts, so the job replays every event
+		defer p.Close()
+		for ; p.Job().Pending(run); ticks++ {
+			p.Work(run, budget)
+		}
+		return ticks
+	}
+
+	const smallBudget, maxDelay = 16, 9
+	if got, want := ticksWith(smallBudget), events/smallBudget+maxDelay; got > want {
+		t.Errorf("replaying %d events takes %d ticks with a budget of %d, want at most %d", events, got, smallBudget, want)
+	}
+	if got := ticksWith(events); got < 5 {
+		t.Errorf("an explanation that fits in one tick's budget takes %d ticks, want it spread over at least 5", got)
+	}
+}
