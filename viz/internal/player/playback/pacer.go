@@ -11,6 +11,9 @@ const (
 	// maxFrameGap is the longest gap that still counts as a slow frame. Anything longer means that the program was
 	// suspended and the user saw nothing.
 	maxFrameGap = 1500 * time.Millisecond
+	// catchUpDivisor limits the time spent on extra ticks to a quarter of the previous frame's duration. That's stricter
+	// than FrameIsFull, because a frame that needs extra ticks is already very slow.
+	catchUpDivisor = 4
 )
 
 // Pacer decides how many ticks a frame gets. Each tick does the same work as on a fast machine.
@@ -67,7 +70,8 @@ func (p *Pacer) Suspend() { p.running = false }
 // CatchUp ends a frame by calling tick once for each tick that the platform dropped. Any that don't fit in the frame
 // are discarded, so that playback slows down instead of jumping later.
 func (p *Pacer) CatchUp(tick func()) {
-	for p.lag >= jitter+tickTime && !p.FrameIsFull() {
+	deadline := p.clock() + p.frame/catchUpDivisor
+	for p.lag >= jitter+tickTime && p.clock() < deadline && !p.FrameIsFull() {
 		tick()
 		p.lag -= tickTime
 	}

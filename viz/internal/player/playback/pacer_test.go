@@ -116,7 +116,9 @@ func TestSlowTicksDoNotPileUpInOneFrame(t *testing.T) {
 			t.Run(fmt.Sprintf("a tick takes %v, the display %v", cost, wait), func(t *testing.T) {
 				p := newPlatform()
 				p.tickCost = cost
-				limit := max(2*(wait+cost), wait+cost+tickTime)
+				catchUpLimit := (wait + 6*cost) * 4 / 3
+				fullFrameLimit := max(2*(wait+cost), wait+cost+tickTime)
+				limit := min(catchUpLimit, fullFrameLimit)
 				for range 200 {
 					if took := p.frame(wait); took > limit {
 						t.Fatalf("a frame takes %v, want at most %v", took, limit)
@@ -146,7 +148,7 @@ func TestAFrameGetsATickHoweverSlowItIs(t *testing.T) {
 	}
 }
 
-func TestTicksFollowRealTimeIfTheyTakeLessThanHalfOfIt(t *testing.T) {
+func TestTicksFollowRealTimeIfTheyTakeAThirdOfIt(t *testing.T) {
 	for _, rate := range []int{60, 30, 12, 5} {
 		for seed := range uint64(10) {
 			p := newPlatform()
