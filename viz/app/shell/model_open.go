@@ -155,6 +155,7 @@ func (m *model) replaceRun(r run) {
 	m.history.Begin(r.travel)
 
 	m.selection = selection{}
+	m.step = singleStep{}
 	m.screen.CloseMenu()
 	m.stage = stage.Panel{}
 	m.inspector = inspector.Panel{}

@@ -24,6 +24,8 @@ type RunState struct {
 	WaitsAfterPartition bool
 	// AwaitsPlay means that the user acted while paused, and won't see the effect until playback resumes.
 	AwaitsPlay bool
+	// Stepped means that a single step has arrived here, so the user has already read about the earlier events.
+	Stepped bool
 	// LosesReply means that the network will lose the next reply to a client.
 	LosesReply bool
 	// CaptionCovered means that a card covers the caption, so Auto needn't allow time to read it.

@@ -17,6 +17,9 @@ type In struct {
 	Links  []ui.Button // right-aligned in the footer, or in a card's first line
 	Notice ui.Node     // left-aligned in the footer; Value is a shorter fallback for Label
 	Note   ui.Node     // dim, pressable text, right-aligned in the footer; plain captions only
+	// Covered means that a step's card takes the place of the text, which keeps its nodes but isn't painted. The title,
+	// the links and the buttons stay.
+	Covered bool
 
 	part part // which part of the card to show
 }

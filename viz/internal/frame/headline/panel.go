@@ -11,8 +11,12 @@ import (
 // Panel is the area above the cluster view.
 type Panel struct {
 	scrollY  float32
-	overflow float32 // height of the text that doesn't fit
+	overflow float32   // height of the text that doesn't fit
+	covered  draw.Rect // see CoveredArea
 }
+
+// CoveredArea returns the area that the last call to Draw left free, if [In.Covered] was set.
+func (p *Panel) CoveredArea() draw.Rect { return p.covered }
 
 // Scroll implements [widget.Scroller].
 func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }
@@ -48,6 +52,10 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		buttons = widget.MiddleRow(widget.CutTop(&beside, m.textHeight+m.body), max(c.ControlHeight(), minButtonHeight), 0)
 	}
 
+	if in.Covered {
+		p.covered = coveredArea(c, &in, r, text)
+	}
+
 	fontSize := automaticSize
 	if fitsToArea {
 		fontSize = fittingFontSize(c, &in, text)
@@ -71,6 +79,16 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		footer.W -= layOutLinks(c, footer, &in, drawing)
 	}
 	drawNotice(c, footer, in.Notice)
+}
+
+// coveredArea returns the part of the panel r that holds its main text, including the margins. text is the area inside
+// the margins, without the footer and the buttons.
+func coveredArea(c widget.Surface, in *In, r, text draw.Rect) draw.Rect {
+	area := draw.Rect{X: r.X, Y: r.Y, W: text.W + 2*in.layout().margin, H: text.Y + text.H - r.Y}
+	if !in.isPlainCaption() {
+		widget.CutTop(&area, text.Y-r.Y+firstLineHeight(c, in, text.W))
+	}
+	return area
 }
 
 // drawBackground draws the background of one part of a card, and adds its node.

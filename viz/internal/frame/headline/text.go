@@ -56,6 +56,7 @@ func layOutText(c widget.Surface, in *In, r draw.Rect, fontSize float32, pass la
 	if !in.isPlainCaption() && in.part != withoutLead {
 		col.addFirstLine()
 	}
+	col.isCovered = in.Covered
 	if in.Replies { // feedback on an answer comes right after the verdict
 		col.addMore()
 	}
@@ -77,13 +78,21 @@ func layOutText(c widget.Surface, in *In, r draw.Rect, fontSize float32, pass la
 	return bottom - r.Y
 }
 
+// firstLineHeight returns the height that the toast, the lead or the title takes above the main text, at the given width.
+func firstLineHeight(c widget.Surface, in *In, width float32) float32 {
+	col := textColumn{c: c, in: in, layout: in.layout(), pass: measuring, next: draw.Rect{W: width}}
+	col.addFirstLine()
+	return col.next.Y
+}
+
 // textColumn stacks a card's paragraphs. Each add method puts its text at next, and moves next below it.
 type textColumn struct {
-	c      widget.Surface
-	in     *In
-	layout layout
-	pass   layoutPass
-	next   draw.Rect // its height is unused
+	c         widget.Surface
+	in        *In
+	layout    layout
+	pass      layoutPass
+	next      draw.Rect // its height is unused
+	isCovered bool      // the text from here on gets nodes, but isn't painted
 }
 
 // addFirstLine adds the toast, the lead or the title. A toast gets a line even if the card otherwise has none.
@@ -117,7 +126,9 @@ func (col *textColumn) addMore() {
 func (col *textColumn) addParagraph(id, text string, font draw.Font, color draw.Color, width float32) {
 	r := draw.Rect{X: col.next.X, Y: col.next.Y, W: width, H: col.c.ParagraphHeight(width, text, font, col.layout.body)}
 	if col.pass == drawing {
-		col.c.Paragraph(r, text, font, col.layout.body, color)
+		if !col.isCovered {
+			col.c.Paragraph(r, text, font, col.layout.body, color)
+		}
 		col.c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: text, Rect: r})
 	}
 	col.next.Y += r.H
@@ -162,8 +173,11 @@ func (col *textColumn) addMainText(fontSize float32) {
 	if col.pass == measuring {
 		return
 	}
-	text.draw(c.Context, r, ink)
 	c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: text.text, Rect: r})
+	if col.isCovered {
+		return
+	}
+	text.draw(c.Context, r, ink)
 
 	// Show the inline link only if it fits on one line with the main text, leaving space for the links and note.
 	if in.Inline.ID != "" && in.Toast.Text == "" {

@@ -174,6 +174,13 @@ func (s *State) ShowToast(t popup.Toast) {
 // DismissToast removes the toast, including its Undo link.
 func (s *State) DismissToast() { s.toast = nil }
 
+// SilenceToast takes the toast's text off the screen, and keeps its Undo link.
+func (s *State) SilenceToast() {
+	if s.toast != nil {
+		s.toast.Silent = true
+	}
+}
+
 // PlayheadJumped dismisses the toast, which describes the position before the jump. A toast with Restore stays, because
 // the previous run can be restored from anywhere.
 func (s *State) PlayheadJumped() {

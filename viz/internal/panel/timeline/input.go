@@ -15,6 +15,9 @@ import (
 // fineStep is the distance above the timeline, in points, that halves the speed of a drag.
 const fineStep = 40
 
+// clickJitter is how far the pointer may slip during a click on a diamond, in points.
+const clickJitter = 2
+
 // pagesPerRun is how many PageUp presses it takes to cross the whole run.
 const pagesPerRun = 10
 
@@ -25,6 +28,7 @@ type drag struct {
 	lastX     float32         // previous pointer position
 	at        float64         // the time that the drag has reached, which may be outside the run
 	lastScrub netsim.Time     // last Scrub sent, to avoid repeats; initially -1
+	snapped   bool            // the press went to a diamond, and the pointer hasn't really moved since
 }
 
 // Grab implements [widget.Grabber]. The playhead jumps to the pointer and then follows it.
@@ -37,16 +41,22 @@ func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 		d.scale = p.track
 	}
 
-	// Start at the pointer, or snap to a nearby violation marker.
-	d.at = float64(d.scale.Snap(p.in.Outlines.Timeline(p.in.Run.Current()), d.lastX))
+	// Start at the pointer, or snap to a nearby diamond.
+	start := d.scale.Snap(p.in.outline(), d.lastX)
+	d.at = float64(start)
+	d.snapped = start != d.scale.TimeAt(d.lastX)
 	return widget.Gesture{Holds: true, First: BeginDrag{}, Move: d.move, Last: EndDrag{}}
 }
 
 func (d *drag) move(in widget.Input) widget.Intent {
-	above := max(d.top-in.Pointer.Y, 0)
-	gain := math.Exp2(-float64(above) / fineStep) // 1 on the timeline, halving with each fineStep above it
-	d.at += float64(in.Pointer.X-d.lastX) * gain * float64(d.scale.End) / float64(max(d.scale.Strip.W, 1))
-	d.lastX = in.Pointer.X
+	moved := float64(in.Pointer.X - d.lastX)
+	d.snapped = d.snapped && math.Abs(moved) <= clickJitter
+	if !d.snapped {
+		above := max(d.top-in.Pointer.Y, 0)
+		gain := math.Exp2(-float64(above) / fineStep) // 1 on the timeline, halving with each fineStep above it
+		d.at += moved * gain * float64(d.scale.End) / float64(max(d.scale.Strip.W, 1))
+		d.lastX = in.Pointer.X
+	}
 
 	to := netsim.Time(max(d.at, 0))
 	if to == d.lastScrub {

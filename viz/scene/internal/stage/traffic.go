@@ -47,6 +47,7 @@ func drawTraffic(pen messagePen, formatter messageFormatter, subject subjectOper
 	out := &mem.traffic
 	*out = traffic{places: out.places[:0], labels: out.labels[:0]}
 
+	drawArrivals(&pen)
 	losses := lossPainter{messagePen: pen, formatter: formatter, out: out}
 	losses.draw()
 

@@ -65,7 +65,8 @@ func DrawLanes(cv *canvas.Canvas, v *cluster.View, area draw.Rect, run *outline.
 	}
 
 	lc.fadeAfterPlayhead()
-	actions := diamondStyle{radius: lc.Pt(2.4), minDistance: lc.Pt(5), color: lc.Theme.Accent}
+	lc.strip.actionDistance = lc.Pt(5)
+	actions := diamondStyle{radius: lc.Pt(2.4), minDistance: lc.strip.actionDistance, color: lc.Theme.Accent}
 	lc.drawDiamonds(outline.Actions(run), lc.strip.Strip.Y-lc.Pt(3), actions)
 	lc.drawViolations()
 	lc.drawPlayhead(flag, label)

@@ -11,9 +11,10 @@ import (
 // TimeStrip maps virtual times to x coordinates and back. DrawTrack and DrawLanes return it, so that their caller can
 // find the time under the pointer.
 type TimeStrip struct {
-	Strip      draw.Rect   // the area of the lanes
-	End        netsim.Time // the time at the right edge; the left edge is 0
-	laneHeight float32     // the height of a server's lane
+	Strip          draw.Rect   // the area of the lanes
+	End            netsim.Time // the time at the right edge; the left edge is 0
+	laneHeight     float32     // the height of a server's lane
+	actionDistance float32     // the least distance between two actions' diamonds
 }
 
 // X converts a time to an x coordinate.
@@ -29,16 +30,26 @@ func (s *TimeStrip) TimeAt(x float32) netsim.Time {
 	return netsim.Time(min(max(float64((x-s.Strip.X)/s.Strip.W), 0), 1) * float64(s.End))
 }
 
-// Snap returns the time that a click at x selects. Near a violation's diamond, it snaps to the violation's exact time,
-// which would otherwise be hard to hit.
+// Snap returns the time that a click at x selects. Near the diamond of a violation or an action, that's the diamond's
+// exact time, which would otherwise be hard to hit. A violation comes first, and then the nearest action.
 func (s *TimeStrip) Snap(t *outline.Timeline, x float32) netsim.Time {
 	const reach = 6 // in points, to either side of the diamond
+	distance := func(at netsim.Time) float32 { return max(s.X(at)-x, x-s.X(at)) }
 	for _, at := range outline.Violations(t) {
-		if d := s.X(at) - x; max(d, -d) <= reach {
+		if distance(at) <= reach {
 			return at
 		}
 	}
-	return s.TimeAt(x)
+
+	// Of several actions that share a diamond, the first is the one that is drawn.
+	selected, nearest := s.TimeAt(x), float32(reach)
+	diamonds := newSpacer(s.actionDistance)
+	for _, at := range outline.Actions(t) {
+		if diamonds.admit(s.X(at)) && distance(at) <= nearest {
+			selected, nearest = at, distance(at)
+		}
+	}
+	return selected
 }
 
 // laneMiddle returns the vertical centre of a row's lane.

@@ -18,6 +18,8 @@ func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.
 	s := TimeStrip{
 		Strip: draw.Rect{X: area.X + margin, Y: y - height/2, W: max(area.W-2*margin, 0), H: height},
 		End:   roundEnd(max(run.End(), end, now)),
+
+		actionDistance: 6,
 	}
 	segment := func(from, to netsim.Time, c draw.Color) {
 		cv.List.Rect(draw.Rect{X: s.X(from), Y: s.Strip.Y, W: max(s.X(to)-s.X(from), 1), H: height}, height/2, c)
@@ -29,7 +31,7 @@ func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.
 	}
 
 	// Actions and violations are diamonds above the line.
-	actions := diamondStyle{radius: 3, minDistance: 6, color: th.Accent}
+	actions := diamondStyle{radius: 3, minDistance: s.actionDistance, color: th.Accent}
 	violations := diamondStyle{radius: 5, minDistance: 10, color: th.Danger}
 	tc := timeChart{Canvas: cv, run: run, strip: s, now: now}
 	tc.drawDiamonds(outline.Actions(run), y-12, actions)

@@ -1,0 +1,312 @@
+package shell
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/cases"
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/navigation"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// stepText returns the text of the step's card, or "" if there is none.
+func (r *rig) stepText() string {
+	if n := r.tree.Find("step/text"); n != nil {
+		return n.Label
+	}
+	return ""
+}
+
+// stepUntil steps forward until the card contains text.
+func (r *rig) stepUntil(text string) {
+	r.t.Helper()
+	for range 300 {
+		if r.key("ArrowRight"); strings.Contains(r.stepText(), text) {
+			return
+		}
+	}
+	r.t.Fatalf("%s: none of 300 steps has a card with %q, want one", r.where(), text)
+}
+
+// firePaused returns free play, paused just after a burst of Appends.
+func firePaused(t testing.TB, size draw.Point) *rig {
+	r := open(t, size).lead().withoutOffer()
+	r.pressNodes("button/fire")
+	r.player.Playing = false
+	r.tick(1)
+	return r
+}
+
+func TestBothDirectionsGiveTheSameCardForEachEvent(t *testing.T) {
+	r := firePaused(t, laptop)
+	cards := map[netsim.EventID]string{}
+	first := r.view.Events + 1
+	for i := range slow.Count(60, 400) { // the slow test passes a checkpoint
+		if i == 30 {
+			r.mustDo("crash leader")
+		}
+		before := r.view.Events
+		r.key("ArrowRight")
+		expect.Equal(t, "the event after a step", r.view.Events, before+1)
+		if r.stepText() == "" {
+			t.Fatalf("%s: event %d has no card, want one", r.where(), r.view.Events)
+		}
+		cards[r.view.Events] = r.stepText()
+	}
+
+	for r.view.Events > first {
+		before := r.view.Events
+		r.key("ArrowLeft")
+		expect.Equal(t, "the event after a step back", r.view.Events, before-1)
+		if forward, ok := cards[r.view.Events]; ok {
+			expect.Equal(t, fmt.Sprint("the card of event ", r.view.Events, " after a step back"), r.stepText(), forward)
+		} else {
+			expect.Contains(t, "the card of the action", r.stepText(), "crashes")
+		}
+	}
+}
+
+func TestAStepsCardTakesNothingAway(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := firePaused(t, size)
+		stage := r.areas.Stage
+		r.stepUntil("commits")
+
+		card := r.node("step").Rect
+		for _, id := range []string{undoID, rulesID} {
+			link := r.node(id).Rect
+			if bottom := link.Y + link.H; card.Y+card.H > bottom-12 {
+				t.Errorf("%s: the card at %v covers the text of %s at %v, want it in view", r.where(), card, id, link)
+			}
+		}
+		r.node("sentence")
+		r.node("sentence/text")
+		r.node("step/comparison")
+		expect.Equal(t, "the stage's area under the card", r.areas.Stage, stage)
+		expect.Equal(t, "the selection", r.selected, scene.Thing{})
+		expect.Equal(t, "the focus", r.Focus(), "")
+		expect.Equal(t, "the caption is painted under the card", slices.Contains(r.textsIn(card), r.node("sentence/text").Label), false)
+		expect.Equal(t, "a script can open the menu", r.Press("menu/program", false), true)
+	}
+}
+
+func TestAStepIsAnnouncedOnce(t *testing.T) {
+	r := firePaused(t, laptop)
+	heard := ""
+	for _, key := range slices.Concat(slices.Repeat([]string{"ArrowRight"}, 20), slices.Repeat([]string{"ArrowLeft"}, 5)) {
+		r.key(key)
+		status := r.status()
+		expect.Contains(t, "the status after "+key, status, r.stepText())
+		if status == heard {
+			t.Errorf("the status is still %q after %s, want a change so that it's announced", status, key)
+		}
+		heard = status
+		expect.Equal(t, "the role of the card's text", r.node("step/text").Role, ui.RoleText)
+	}
+	r.tick(7 * TicksPerSecond) // the action's toast expires
+	expect.Equal(t, "the status after a wait", r.status(), heard)
+}
+
+func TestWhatEndsAStepsCard(t *testing.T) {
+	for name, end := range map[string]func(*rig){
+		"Play and Pause": func(r *rig) { r.Apply((*model).playPause); r.Apply((*model).playPause) },
+		"Escape":         func(r *rig) { r.key("Escape") },
+		"a jump":         func(r *rig) { r.must(r.SeekEvent(float64(r.view.Events))) },
+		"an action":      func(r *rig) { r.mustDo("crash s1") },
+		"time":           func(r *rig) { r.must(r.Pass(time.Nanosecond)) },
+		"a cell's card":  func(r *rig) { r.click("cell/1/1") },
+	} {
+		r := firePaused(t, laptop)
+		r.stepUntil("AppendEntries")
+		end(r)
+		r.tick(1)
+		expect.Equal(t, "the step's card after "+name, r.stepText(), "")
+	}
+}
+
+func TestPlayAfterStepsBringsBackNoOldNews(t *testing.T) {
+	r := open(t, laptop).withoutOffer()
+	r.stepUntil("wins term")
+	for range 10 {
+		r.key("ArrowRight")
+		r.Apply((*model).playPause)
+		r.Layout()
+		if caption := r.node("sentence/text").Label; strings.Contains(caption, "wins") || strings.Contains(caption, "won") {
+			t.Errorf("Play after event %d shows %q, want nothing about the win, which the user has read", r.view.Events, caption)
+		}
+		r.Apply((*model).playPause)
+	}
+}
+
+func TestAStepOverATipKeepsItsIDs(t *testing.T) {
+	r := open(t, laptop).lead().withoutOffer()
+	r.pressNodes("button/lose")
+	r.mustDo("append c1 x A")
+	r.player.Playing = false
+	r.stepUntil("recognizes a duplicate")
+
+	expect.Contains(t, "the tip's text under the step's card", r.node("tip/text").Label, "session table")
+	r.node("tip/next")
+	expect.Equal(t, "pressing tip/close", r.Press("tip/close", false), true)
+	r.tick(1)
+	expect.Equal(t, "the tip is open", r.tree.Find("tip") != nil, false)
+}
+
+// namesOnly matches the cards that reveal nothing about what a server did.
+var namesOnly = regexp.MustCompile(`^(` + strings.Join([]string{
+	`[SC]\d+ gets [SC]\d+'s [\w -]+`, `[SC]\d+'s [\w -]+ to [SC]\d+ is lost`, `[SC]\d+'s [a-zA-Z ]+ (runs out|times out|ends)`,
+	`S\d+'s disk completes a write`, `S\d+ acts on a timer or a call`, `C\d+ continues`, `The action .* takes place`,
+	`The scenario has a note or a condition here`, `The operator checks a membership change`, `The run starts`,
+}, "|") + `)\.$`)
+
+// wantNoAnswer checks that the step's card, if there is one, only names its event. It reports whether there is one.
+func (r *rig) wantNoAnswer() bool {
+	r.t.Helper()
+	text := r.stepText()
+	if text == "" {
+		return false
+	}
+	if !namesOnly.MatchString(text) || r.tree.Find("step/comparison") != nil || r.head.step.Routine {
+		r.t.Fatalf("%s: the card of event %d says %q, want only the event's name, without a comparison and not dim", r.where(), r.view.Events, text)
+	}
+	if slices.ContainsFunc(r.head.step.Marks, func(t scene.Thing) bool { return t.Kind == scene.Cell }) {
+		r.t.Fatalf("%s: the card %q marks cells, want none", r.where(), text)
+	}
+	return true
+}
+
+// stepAsScript steps forward even where the user can't, and reports whether the run has moved.
+func (r *rig) stepAsScript() bool {
+	before := r.view.Events
+	r.Press("button/step", false)
+	r.Layout()
+	return r.view.Events > before
+}
+
+func TestNoStepGivesAwayALessonsAnswer(t *testing.T) {
+	isLesson := func(s scenarios.Scenario) bool { return strings.HasPrefix(s.Name, "lesson-") }
+	lessons := slices.DeleteFunc(slices.Clone(scenarios.All()), func(s scenarios.Scenario) bool { return !isLesson(s) })
+	named := 0
+	for _, file := range slow.OneIn(5, lessons) {
+		r := lessonStop(t, laptop, file.Name, 1)
+		for i, stop := range r.guide.Stops() {
+			if stop.Ask == nil || i == 0 || stop.Future != r.guide.Stops()[i-1].Future {
+				continue
+			}
+			r.Apply(navigation.GoToStop(i))
+			r.settle()
+
+			// The last events before a question say most about its answer.
+			for back := 0; back < 12 && r.view.Events > r.guide.Stops()[i-1].Event+1; back++ {
+				r.Press("button/stepback", false)
+				r.settle()
+				if r.wantNoAnswer() {
+					named++
+					r.node("stops/next")
+				}
+			}
+		}
+	}
+	if named == 0 {
+		t.Error("no step before a question had a card, want some to check")
+	}
+}
+
+func TestAStepBetweenALessonsNotesHasItsCardBesideNext(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := lessonStop(t, size, "lesson-6", 9)
+		stage := r.areas.Stage
+		r.stepUntil("crashes")
+
+		card, next := r.node("step").Rect, r.node("stops/next").Rect
+		if overlap := card.Intersect(next); !overlap.Empty() {
+			t.Errorf("%s: the card at %v covers Next at %v, want it in view", r.where(), card, next)
+		}
+		expect.Equal(t, "the stage's area under the card", r.areas.Stage, stage)
+
+		for stop := r.guide.Following(); !r.guide.At(stop) && r.stepAsScript(); {
+		}
+		expect.Equal(t, "the step's card at the next note", r.stepText(), "")
+	}
+}
+
+func TestNoStepGivesAwayAPuzzleOrACase(t *testing.T) {
+	var names []string
+	for _, file := range slices.Concat(scenarios.All(), cases.All()) {
+		if strings.HasPrefix(file.Name, "puzzle-") || strings.HasPrefix(file.Name, "case-") {
+			names = append(names, file.Name)
+		}
+	}
+	for _, name := range slow.OneIn(6, names) {
+		r := lessonStop(t, laptop, name, 1)
+		for i := 0; i < 40 && r.stepAsScript(); i++ {
+			r.wantNoAnswer()
+		}
+	}
+}
+
+func TestAStepOnlyNamesTheEventWithASeededBugAndInARecording(t *testing.T) {
+	before := code
+	defer func() { code = before }()
+	code.Bugs = []cluster.Bug{{Name: "perch", Rule: "majority-to-win"}}
+
+	for _, file := range []Open{
+		{Name: "bug.txt", Text: "servers 4\nbug perch\nworkload append\nat 400ms crash leader\n"},
+		{Name: "a.rec.txt", Text: recordedText()},
+	} {
+		r := open(t, laptop)
+		r.Apply(file)
+		r.showsBugReport = false
+		r.must(r.SeekEvent(1))
+		named := 0
+		for i := 0; i < 150 && r.stepAsScript(); i++ {
+			if r.wantNoAnswer() {
+				named++
+			}
+		}
+		if named == 0 {
+			t.Errorf("%s: no step had a card, want each to name its event", file.Name)
+		}
+	}
+}
+
+func TestAClickNearAnActionsDiamondGoesToThatAction(t *testing.T) {
+	r := open(t, laptop).withoutOffer()
+	var times []netsim.Time
+	for _, line := range []string{"fire 5 x", "crash leader", "restart all"} {
+		r.must(r.Pass(7*time.Second + 123*time.Microsecond))
+		r.mustDo(line)
+		times = append(times, r.view.Now)
+	}
+	r.must(r.Pass(5 * time.Second))
+	r.tick(1)
+
+	track := r.timeline.Track()
+	y := r.node(scene.TrackID).Rect.Center().Y
+	for _, at := range times {
+		for _, offset := range []float32{-5, 0, 5} {
+			press := draw.Point{X: track.X(at) + offset, Y: y}
+			r.drag(false, press, draw.Point{X: press.X + 1, Y: y}) // a hand slips a little
+			r.settle()
+			expect.Equal(t, fmt.Sprint("the time after a click ", offset, " points from the diamond"), r.view.Now, at)
+		}
+	}
+
+	// A drag passes a diamond without stopping there.
+	r.drag(false, draw.Point{X: track.X(times[0]) - 20, Y: y}, draw.Point{X: track.X(times[0]) + 3, Y: y})
+	r.settle()
+	if got, want := track.X(r.view.Now), track.X(times[0])+3; max(got-want, want-got) > 0.5 {
+		t.Errorf("a drag to x=%v ends at x=%v, want it to follow the pointer", want, got)
+	}
+}

@@ -1,0 +1,112 @@
+package steptext
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/internal/words"
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+)
+
+// This file tells an action by the user or the scenario. The narration provides the bold line.
+
+// describeAction returns the card for an action, or for another event that belongs to no server or client.
+func describeAction(e *event) Card {
+	card := nameOnly(e)
+	if story.Commentary(e.Record) {
+		card.Reason = "No server notices it."
+		card.Routine = true
+		return card
+	}
+
+	var sentences []string
+	if i := slices.IndexFunc(e.notes, func(n cluster.Note) bool { return n.Kind == cluster.NoteAction }); i >= 0 {
+		n := &e.notes[i]
+		card.Verdict = cmp.Or(n.Brief, n.Text) + "."
+		if n.Brief != "" {
+			sentences = append(sentences, n.Text+".")
+		}
+	}
+
+	servers, serverMarks := serversAfterAction(e)
+	clients, clientMarks := clientsAfterAction(e)
+	sentences = append(sentences, servers, clients, e.remarks())
+	card.Reason = strings.Join(strings.Fields(strings.Join(sentences, " ")), " ")
+	card.Marks = append(serverMarks, clientMarks...)
+	card.Routine = e.Kind == netsim.Timer && card.Reason == ""
+	return card
+}
+
+// serversAfterAction tells what the action made servers do, and marks those servers. With more than two of them, the
+// picture says it better.
+func serversAfterAction(e *event) (text string, marks []scene.Thing) {
+	const maxTold = 2
+	var told []string
+	for i := range e.view.Servers {
+		server := &e.view.Servers[i]
+		d := newDifference(e, server)
+		l := line{subject: words.Name(server.ID)}
+		switch {
+		case d.was.up && !server.Up:
+			l.state("%s's disk keeps %s", l.subject, diskNoun(server))
+			l.state("The rest of its state is lost")
+		case !d.was.up && server.Up:
+			l.does(fmt.Sprintf("is a %s, and its commitIndex is %d", server.Raft.Role, server.Raft.Commit))
+		case server.Up:
+			all := d.effects()
+			l.does(all.takeAll()...)
+		}
+		if l.isEmpty() {
+			continue
+		}
+
+		told = append(told, l.String())
+		marks = append(marks, scene.ThingServer(server.ID))
+		for _, m := range d.sent {
+			marks = append(marks, scene.ThingMessage(m.ID))
+		}
+	}
+	if len(told) > maxTold {
+		return "", marks
+	}
+	return strings.Join(told, " "), marks
+}
+
+// diskNoun lists the persistent state (Figure 2) on a crashed server's disk.
+func diskNoun(s *cluster.ServerView) string {
+	nouns := []string{fmt.Sprint("term ", s.Saved.Term)}
+	if vote := s.Saved.Vote; vote != raft.None {
+		nouns = append(nouns, "its vote for "+either(vote == s.ID, "itself", words.Name(vote)))
+	}
+	if s.Durable == 0 {
+		return words.List(append(nouns, "an empty log"))
+	}
+	return words.List(append(nouns, fmt.Sprint("its log up to entry ", s.Durable)))
+}
+
+// clientsAfterAction tells and marks the requests that the action made clients send.
+func clientsAfterAction(e *event) (text string, marks []scene.Thing) {
+	var requests []*cluster.MessageView
+	for i := range e.view.Clients {
+		requests = append(requests, e.sentBy(script.Endpoint{Client: e.view.Clients[i].ID})...)
+	}
+	for _, m := range requests {
+		marks = append(marks, scene.ThingMessage(m.ID))
+	}
+
+	if len(requests) == 0 {
+		return "", nil
+	}
+	if request, ok := requests[0].Payload.(*kv.Request); ok && len(requests) == 1 {
+		return fmt.Sprintf("%s sends %s to %s.", words.Client(request.Client), operationNoun(&request.Op), receiversNoun(e.view, requests)), marks
+	}
+	return fmt.Sprintf("%d requests are on their way to %s.", len(requests), receiversNoun(e.view, requests)), marks
+}

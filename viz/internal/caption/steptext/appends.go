@@ -1,0 +1,95 @@
+package steptext
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// This file tells how a server handles an AppendEntries, in the order of Figure 2's five steps.
+
+func tellAppend(s *serverStep, m *raft.AppendEntries) {
+	tellLeader(s, m.Term)
+	d, replied := s.decision()
+	if !replied {
+		return
+	}
+	s.setAnswer(either(d.Yes, "accepts", "refuses"))
+	s.showDecision(&d)
+
+	passes := !s.tellOldTerm(&d) && tellCheck(s, &d)
+	if !d.Yes {
+		return
+	}
+	tellEntries(s, m)
+	tellLeaderCommit(s, m)
+	s.routine = passes && isHeartbeat(m)
+}
+
+// tellLeader tells how the server reacts to a request from the leader of the given term.
+func tellLeader(s *serverStep, term raft.Term) {
+	if !s.tellTerm(term) && term == s.was.term && s.stepsDown() {
+		s.because(fmt.Sprintf("%s is a leader of term %d", s.peer, term), s.untold.take(onRole)...)
+	}
+}
+
+// tellCheck gives the result of the consistency check (§5.3), and reports whether the request passes it.
+func tellCheck(s *serverStep, d *cluster.RequestDecision) (passes bool) {
+	switch {
+	case d.Index == 0 || d.Compacted || d.OwnLogTerm == d.LogTerm:
+		if d.Yes {
+			s.state("%s", passedCheck(s, d))
+		}
+		return true
+	case d.OwnLogTerm == 0:
+		s.state("The request's prevLogIndex is %d, but %s has no entry %[1]d", d.Index, s.name)
+	default:
+		s.state("The request's prevLogIndex is %d, but %s's entry %[1]d is from term %[3]d, not %d", d.Index, s.name, d.OwnLogTerm, d.LogTerm)
+	}
+	s.pointOutMissingRefusal(d)
+	return false
+}
+
+func passedCheck(s *serverStep, d *cluster.RequestDecision) string {
+	switch {
+	case d.Index == 0:
+		return "There's no previous entry to check"
+	case d.Compacted:
+		return fmt.Sprintf("Entry %d is in %s's snapshot", d.Index, s.name)
+	}
+	return fmt.Sprintf("Entry %d matches", d.Index)
+}
+
+// tellEntries gives the reason why a follower deletes entries, or appends none.
+func tellEntries(s *serverStep, m *raft.AppendEntries) {
+	conflict := s.was.firstConflict(m.Entries)
+	if conflict == nil {
+		isNew := func(e raft.Entry) bool { return s.was.termAt(e.Index) != e.Term }
+		if len(m.Entries) > 0 && !slices.ContainsFunc(m.Entries, isNew) {
+			s.does("already has " + batchNoun(s.view, m.Entries))
+		}
+		return
+	}
+
+	ownTerm := s.was.termAt(conflict.Index)
+	reason := fmt.Sprintf("Entry %d conflicts (term %d, not %d)", conflict.Index, ownTerm, conflict.Term)
+	kept := s.now.Raft.Entry(conflict.Index)
+	switch {
+	case s.firstDeleted == conflict.Index:
+		s.because(reason, s.untold.take(onLog)...)
+	case kept != nil && kept.Term == ownTerm:
+		s.state("%s, yet %s keeps it", reason, s.name)
+		s.markCells(conflict.Index, conflict.Index)
+	}
+}
+
+// tellLeaderCommit gives the reason why a follower raises its commit index, if there's no other news.
+func tellLeaderCommit(s *serverStep, m *raft.AppendEntries) {
+	commit := s.now.Raft.Commit
+	followsLeader := commit > s.was.commit && commit <= m.Commit
+	if followsLeader && s.firstNew == 0 && s.firstDeleted == 0 {
+		s.because(fmt.Sprint("The request's leaderCommit is ", m.Commit), s.untold.take(onCommit, onService)...)
+	}
+}

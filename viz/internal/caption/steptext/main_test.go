@@ -1,0 +1,9 @@
+package steptext_test
+
+import (
+	"testing"
+
+	"raftarium/internal/testutil/slow"
+)
+
+func TestMain(m *testing.M) { slow.Main(m) }

@@ -1,0 +1,201 @@
+package steptext_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/subtests"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/tests/secondnode"
+)
+
+const paper = "without pre-vote leader-stickiness check-quorum\n"
+
+// settings has the header lines and the further actions of each kind of generated run. %d is a server.
+var settings = []struct {
+	name, header string
+	actions      []string
+}{
+	{"the paper's Raft", paper, []string{`note "hello"`}},
+	{"no no-op", "without leader-noop pre-vote leader-stickiness check-quorum\n", nil},
+	{"the extensions", "", []string{"transfer s%d", "transfer s%d; fire 3 x", "isolate s%d; transfer s%d"}},
+	{"a bad network", "loss 10%\nduplicate 20%\nreorder 20%\n", []string{
+		"lose reply", "get c2 x", "put c3 y 100%", "cas c1 y 100% 8", "append c1 x v via s%d", "resend c1 -> s%d", "resend s1 -> s%d",
+	}},
+	{"slow disks", paper + "disk 15ms\n", []string{"tear s%d", "pause s%d", "resume all"}},
+	{"stalled disks", "", []string{"disk leader 3s; fire 3 x", "disk all 3s; fire 3 x", "disk all 1ms"}},
+	{"a small backlog", "uncommitted 20\n", nil},
+	{"snapshots", paper + "snapshot 100\nduplicate 10%\n", []string{"fire 3 x", "crash s%d; fire 3 x"}},
+	{"sessions", "sessions 2\n", []string{"expire c1", "lose reply"}},
+	{"membership", "", []string{"add s6", "add s7 joint", "remove s%d", "remove leader", "demote s%d", "promote all", "remove s%d joint"}},
+	{"reads by index", "reads index\n", []string{"get c1 x", "get c2 x; get c3 x"}},
+	{"reads by lease", "reads lease\n", []string{"get c1 x", "get c2 x; get c3 x"}},
+	{"wiped disks", paper, []string{"wipe s%d; restart all"}},
+	{"one server", "servers 1\n", nil},
+	{"a workload", paper + "snapshot 400\n", []string{"load append", "load none"}},
+}
+
+var commonActions = []string{
+	"fire 3 x", "fire 3 x", "fire 3 x", "isolate leader; fire 3 x", "fire 2 x; isolate s%d", "partition s1 s2 c1 | s3 s4 s5 c2 c3",
+	"heal", "heal", "heal", "crash leader", "crash s%d", "restart all", "restart all", "timeout s%d", "timeout s%d; timeout s1",
+}
+
+// playRandomly performs random actions, both common and further ones, and checks the card of every event.
+func playRandomly(t *testing.T, code cluster.Code, header string, further []string, seed uint64, counts map[string]int) {
+	w := newWitness(t, code, fmt.Sprintf("clients 3\nworkload none\nlatency 4ms..16ms\nseed %d\n%s", seed, header), counts)
+	pass := func(d time.Duration) {
+		until := w.run.Now().Add(d)
+		for w.watch(func() bool { return w.run.World.Step(until) }) {
+		}
+		w.run.Wait(until)
+	}
+
+	rng := rand.New(rand.NewPCG(seed, 1))
+	actions := slices.Concat(commonActions, further, further)
+	pass(350 * time.Millisecond)
+	for range 20 {
+		lines := strings.ReplaceAll(actions[rng.IntN(len(actions))], "%d", fmt.Sprint(1+rng.IntN(5)))
+		for line := range strings.SplitSeq(lines, "; ") {
+			w.watch(func() bool {
+				_, err := w.run.Do(line) // an impossible action is no event
+				return err == nil
+			})
+		}
+		pass([]time.Duration{12, 25, 60, 300}[rng.IntN(4)] * time.Millisecond)
+	}
+}
+
+// faulty wraps our Raft, and changes what it receives, sends and reports.
+type faulty struct {
+	raft.Machine
+	misses  func(raft.Message) bool
+	send    func(*raft.Send) (keep bool)
+	inspect func(*raft.Status)
+}
+
+func (f faulty) Step(ev raft.Event, out *raft.Effects) {
+	if delivery, ok := ev.(*raft.Deliver); ok && f.misses != nil && f.misses(delivery.Msg) {
+		return
+	}
+	f.Machine.Step(ev, out)
+	kept := out.Sends[:0]
+	for _, send := range out.Sends {
+		if f.send == nil || f.send(&send) {
+			kept = append(kept, send)
+		}
+	}
+	out.Sends = kept
+}
+
+func (f faulty) Clone() raft.Machine {
+	f.Machine = f.Machine.Clone()
+	return f
+}
+
+func (f faulty) Inspect(st *raft.Status) {
+	f.Machine.Inspect(st)
+	if f.inspect != nil {
+		f.inspect(st)
+	}
+}
+
+func (f faulty) code() cluster.Code {
+	code := builtin.Code()
+	newOurs := code.Raft.New
+	code.Raft.Name = "faulty"
+	code.Raft.New = func() raft.Machine {
+		f.Machine = newOurs()
+		return f
+	}
+	return code
+}
+
+// otherRafts returns Rafts that differ from ours in their design, in their faults, or in what they report.
+func otherRafts() map[string]cluster.Code {
+	second := builtin.Code()
+	second.Raft = secondnode.Implementation()
+	grantsAll := faulty{send: func(s *raft.Send) bool {
+		if m, ok := s.Msg.(*raft.RequestVoteReply); ok {
+			s.Msg = &raft.RequestVoteReply{Term: m.Term, Granted: true}
+		}
+		return true
+	}}
+	refusesS2 := faulty{send: func(s *raft.Send) bool {
+		if m, ok := s.Msg.(*raft.AppendEntriesReply); ok && s.To == 2 {
+			s.Msg = &raft.AppendEntriesReply{Term: m.Term, Index: m.Index}
+		}
+		return true
+	}}
+	ignoresS3 := faulty{send: func(s *raft.Send) bool { return s.To != 3 }}
+	missesEvenTerms := faulty{misses: func(m raft.Message) bool { return m.MessageTerm()%2 == 0 }}
+	reportsLittle := faulty{inspect: func(st *raft.Status) {
+		st.Votes = nil
+		st.Peers = nil
+		st.Config = raft.Config{}
+	}}
+	return map[string]cluster.Code{
+		"a second design": second, "grants every vote": grantsAll.code(), "refuses S2's entries": refusesS2.code(),
+		"sends nothing to S3": ignoresS3.code(), "reports no votes or followers": reportsLittle.code(),
+		"misses the even terms": missesEvenTerms.code(),
+	}
+}
+
+// With -v, this test prints how often it has checked each phrase.
+func TestEveryPhraseIsTrueInGeneratedRuns(t *testing.T) {
+	counts := map[string]int{}
+	seeds := uint64(slow.Count(1, 3))
+	for i, setting := range settings {
+		for seed := range seeds {
+			t.Run(fmt.Sprint(setting.name, ", seed ", seed), func(t *testing.T) {
+				playRandomly(t, builtin.Code(), setting.header, setting.actions, seed+100*uint64(i), counts)
+			})
+		}
+	}
+	for name, code := range otherRafts() {
+		for seed := range seeds {
+			t.Run(fmt.Sprint(name, ", seed ", seed), func(t *testing.T) {
+				playRandomly(t, code, "duplicate 10%\n", nil, seed, counts)
+			})
+		}
+	}
+
+	t.Run("a leader yields to stalled disks", func(t *testing.T) {
+		w := newWitness(t, builtin.Code(), "servers 3\nworkload none\nat 1s disk all 10s\nat 1s append c1 x A\nat 3s heal\n", counts)
+		for len(w.run.Ahead()) > 0 && w.watch(w.run.Step) {
+		}
+	})
+
+	// A rule's demonstration reaches the moment at which its absence shows.
+	code := builtin.Code()
+	for _, rule := range slow.OneIn(8, code.Rules()) {
+		text, ok := lesson.For(rule.Name)
+		if !ok {
+			continue
+		}
+		t.Run("without "+rule.Name, func(t *testing.T) {
+			const maxEvents = 1500
+			w := newWitness(t, code, text, counts)
+			for w.run.Events() < maxEvents && len(w.run.Ahead()) > 0 && w.watch(w.run.Step) {
+			}
+		})
+	}
+	if subtests.Filtered() {
+		return
+	}
+
+	for _, pattern := range slices.Sorted(maps.Keys(claims)) {
+		t.Logf("%7d %s", counts[pattern], pattern)
+		if slow.On() && counts[pattern] == 0 {
+			t.Errorf("no run showed a phrase matching %q, want each claim checked at least once", pattern)
+		}
+	}
+}

@@ -1,0 +1,38 @@
+package stage
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
+	"raftarium/viz/scene/internal/thing"
+)
+
+// drawArrivals draws a trail along each marked link. A step's card marks the link that its message has just arrived
+// on, because the message itself is gone. The trail is faint from the sender on, and ends in a short, solid arrow.
+func drawArrivals(pen *messagePen) {
+	const points, largestHead = 25, 11
+	for _, marked := range pen.Marked {
+		if marked.Kind != thing.Link {
+			continue
+		}
+		route, ok := newPath(pen.geo, marked.From, marked.To)
+		if !ok {
+			continue
+		}
+
+		head := min(largestHead, route.length/2)
+		end := route.length - min(ringClearance*pen.geo.Radius, route.length/4) - head/2
+		stroke := func(from float32, c draw.Color) {
+			var line [points]draw.Point
+			for i := range line {
+				line[i] = route.at(from + (end-from)*float32(i)/(points-1))
+			}
+			pen.List.Line(c, 2, line[:]...)
+		}
+		stroke(0, pen.Theme.Accent.Fade(0.3))
+		stroke(max(end-pen.trailLength()/2, 0), pen.Theme.Accent)
+		draw.ArrowHead(pen.List, route.at(end), plane.Direction(route.at(end-head), route.at(end)), head, pen.Theme.Accent)
+	}
+}
+
+// ringClearance keeps an arrival's arrow outside the ring around its marked receiver. It's in server radii.
+const ringClearance = 0.15
