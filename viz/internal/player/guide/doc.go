@@ -28,7 +28,7 @@
 //	Staging     the scenario's "hide" and "press" lines
 //	Picture     which details a lesson draws, as configured in styles.go
 //	Captions    the text at the playhead
-//	stopPlayer  plays the run up to a stop, tick by tick
+//	stopPlayer  plays the run up to a stop, tick by tick; in a lesson it follows a timetable
 //	TurnPlayer  plays the moves in a turn-based task
 //	Guide       implements Next, Back and the other commands
 //

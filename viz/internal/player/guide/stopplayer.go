@@ -5,10 +5,8 @@ import (
 	"time"
 
 	"raftarium/netsim"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/raft"
 	"raftarium/viz/internal/player/playback"
 )
 
@@ -23,11 +21,13 @@ type stopPlayer struct {
 
 	pace  time.Duration // the usual minimum virtual time per tick; larger is faster
 	holds holdTimers
+	// timetable replaces pace in a lesson at Auto speed. It is only valid while there is a destination, and may be nil.
+	timetable *timetable
 }
 
 const (
-	// maxTicksToStop is the usual limit on how long it takes to play to the next stop. Holds can exceed it, and so can
-	// a lesson that hides parts; see minPace.
+	// maxTicksToStop is the usual limit on how long it takes to play to the next stop. A lesson at Auto speed
+	// follows its timetable instead. Hidden parts change the pace too; see minPace.
 	maxTicksToStop = 5 * playback.TicksPerSecond
 	// maxTicksToRuleNote replaces maxTicksToStop in a rule's lesson or a case, which should take little longer than
 	// its reading.
@@ -50,15 +50,26 @@ func (s *stopPlayer) depart(stop int) {
 	p.Playing = true
 	p.Alarm = false
 	s.pos.headFor(stop)
+	s.timetable = nil
 	s.pace = s.stops.all[stop].At.Sub(p.View.Now) // get there in a single tick
 	switch {
 	case s.owner.Setting().ShowsRule || s.pos.InCase():
 		s.pace /= maxTicksToRuleNote
 	case s.isWorthWatching(stop-1, s.pace):
 		s.pace /= maxTicksToStop
+		if s.inCourseLesson() {
+			style, _ := s.pos.lessonStyle()
+			s.timetable = newTimetable(p.World, s.stops.positionOf(stop), style.watchAfter(stop-1))
+		}
 	default:
 		s.holds.drawn = s.picture.Taught().fingerprint(&p.View) // the stop itself shows this decision
 	}
+}
+
+// inCourseLesson reports whether the user is following a lesson of a course, as opposed to a puzzle, a case or a rule's
+// lesson.
+func (s *stopPlayer) inCourseLesson() bool {
+	return s.pos.InLesson() && s.owner.Setting().File.Lesson()
 }
 
 // isWorthWatching reports whether to animate the stretch from stop to the next one, which lasts length in virtual time.
@@ -71,17 +82,25 @@ func (s *stopPlayer) isWorthWatching(stop int, length time.Duration) bool {
 }
 
 // advance plays one tick of virtual length d, without passing stop. If there is a destination, the tick may be longer
-// than d.
+// than d, and a timetable ignores d.
 func (s *stopPlayer) advance(stop int, d time.Duration, speed playback.Speed) {
 	p := s.player
-	if s.pos.PlaysToStop() {
+	isPaced := speed == playback.Auto && s.inCourseLesson()
+	switch {
+	case !s.pos.PlaysToStop():
+	case isPaced && s.timetable != nil:
+		d = s.timetable.tick(p.View.Now)
+	default:
 		d = max(d, s.minPace())
 	}
+
 	to := s.stops.positionOf(stop)
 	to.At = min(to.At, p.View.Now.Add(d))
-	if speed == playback.Auto && s.pos.InLesson() && s.owner.Setting().File.Lesson() {
+	switch {
+	case d == 0 && isPaced: // even the events at this very time must wait
+	case isPaced:
 		s.advanceWithHolds(to)
-	} else {
+	default:
 		p.Travel.AdvanceTo(to, p.Budget)
 		p.Refresh()
 	}
@@ -101,13 +120,13 @@ func (s *stopPlayer) arrive() {
 // minPace returns the minimum virtual time per tick. While parts are hidden, no captions narrate the events, so it
 // hurries through waits and slows down for each significant message.
 func (s *stopPlayer) minPace() time.Duration {
-	const ticksPerHop = playback.TicksPerSecond / 2
+	const ticksPerMessage = playback.TicksPerSecond / 2
 	v := &s.player.View
 	switch {
 	case s.staging.Hidden() == 0:
 		return s.pace
 	case hasSignificantMessage(v): // half a second per message, but at least a quarter of the usual pace
-		return min(s.pace, max(v.Network.MaxLatency/ticksPerHop, s.pace/4))
+		return min(s.pace, max(v.Network.MaxLatency/ticksPerMessage, s.pace/4))
 	}
 	return s.pace * 2
 }
@@ -160,26 +179,4 @@ func isVisible(step script.Step) bool {
 	default:
 		return !script.Commentary(action)
 	}
-}
-
-func hasSignificantMessage(v *cluster.View) bool {
-	return slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool { return isSignificant(v, &m) })
-}
-
-// isSignificant reports whether m can be delivered and is more than a heartbeat or an acknowledgement.
-func isSignificant(v *cluster.View, m *cluster.MessageView) bool {
-	if slices.ContainsFunc(v.Network.Cuts, func(c cluster.CutView) bool { return c.From == m.From && c.To == m.To }) {
-		return false
-	}
-	// A server's message to a crashed server has no effect. A client's request to one still counts.
-	if to := v.Server(m.To.Server); to != nil && !to.Up && m.From.Client == 0 {
-		return false
-	}
-	switch q := m.Payload.(type) {
-	case *raft.AppendEntries:
-		return len(q.Entries) > 0
-	case *raft.AppendEntriesReply:
-		return !q.Success
-	}
-	return true
 }

@@ -11,8 +11,8 @@ import (
 )
 
 // TurnPlayer makes, undoes and replays the moves in a turn-based task. It plays each turn slowly while a significant
-// message is in flight (see isSignificant), and quickly otherwise. A replay on real Raft also pauses at the decisive
-// moment; see [Turns].
+// message is in flight (see isSignificant), and quickly otherwise. It holds the picture at the turn's first lost message,
+// whose cross would soon fade. A replay on real Raft also pauses at the decisive moment; see [Turns].
 type TurnPlayer struct {
 	player     *playback.Player
 	owner      Owner
@@ -22,7 +22,8 @@ type TurnPlayer struct {
 	tasks      *Tasks
 	stopPlayer *stopPlayer
 
-	ticks  int // ticks since the last move
+	ticks  int // ticks since the last move, not counting held
+	held   int // ticks for which this turn has stood still at a lost message; 0 before its first loss
 	rested int // ticks since a replay's last turn ended
 }
 
@@ -31,6 +32,7 @@ const (
 	turnHopTicks    = playback.TicksPerSecond / 4     // per significant message
 	turnQuietTicks  = playback.TicksPerSecond * 3 / 4 // for a whole turn without such messages
 	turnSlowTicks   = playback.TicksPerSecond * 5 / 2 // after this long, the rest of the turn is fast
+	turnLossTicks   = playback.TicksPerSecond * 3 / 4 // the hold at a lost message
 	replayRestTicks = playback.TicksPerSecond * 3 / 4 // the pause between a replay's moves
 )
 
@@ -57,6 +59,7 @@ func (t *TurnPlayer) extendAttempt(actions []script.Action) {
 	p.Refresh()
 
 	t.ticks = 0
+	t.held = 0
 	t.rested = 0
 	t.tasks.markHintStale()
 	t.turns.showRealRaft()
@@ -142,9 +145,16 @@ func (t *TurnPlayer) Tick() bool {
 	switch {
 	case !p.Playing:
 		return false
+	case a.InTurn && t.held > 0 && t.held < turnLossTicks:
+		t.held++
+		return false
 	case a.InTurn:
 		t.ticks++
+		start := p.View.Now
 		t.playTurnTick(a)
+		if t.holdsAtLoss(start) {
+			t.held++
+		}
 	case t.rested < replayRestTicks:
 		t.rested++
 		return false
@@ -154,9 +164,15 @@ func (t *TurnPlayer) Tick() bool {
 	return true
 }
 
+// holdsAtLoss reports whether the turn's first loss has happened since the given time.
+func (t *TurnPlayer) holdsAtLoss(since netsim.Time) bool {
+	return t.held == 0 && hasNewLoss(&t.player.View, since)
+}
+
 // playTurnTick plays one tick of the current turn.
 func (t *TurnPlayer) playTurnTick(a *lecture.Attempt) {
 	p := t.player
+	start := p.View.Now
 	// limit is the end of a fast tick. Task.Turn is the virtual length of a turn, and a.End is the end of this one.
 	limit := min(p.View.Now.Add(a.Task.Turn/turnQuietTicks), a.End)
 	switch {
@@ -164,7 +180,7 @@ func (t *TurnPlayer) playTurnTick(a *lecture.Attempt) {
 		t.advanceUpToMoment(limit)
 	case hasSignificantMessage(&p.View):
 		t.advanceUpToMoment(min(p.View.Now.Add(p.View.Network.MaxLatency/turnHopTicks), a.End))
-	default: // a fast tick could skip a significant message, so stop when one is sent
+	default: // a fast tick could skip a significant message, so stop when one is sent or lost
 		const maxEvents = 32
 		for range maxEvents {
 			next, ok := p.World.NextAt()
@@ -172,7 +188,7 @@ func (t *TurnPlayer) playTurnTick(a *lecture.Attempt) {
 				break
 			}
 			t.advanceUpToMoment(next)
-			if hasSignificantMessage(&p.View) || t.turns.AtDecisiveMoment() {
+			if hasSignificantMessage(&p.View) || t.holdsAtLoss(start) || t.turns.AtDecisiveMoment() {
 				return
 			}
 		}
