@@ -111,6 +111,10 @@ func (in *In) isMentionedHeartbeat(m *cluster.MessageView) bool {
 // heartbeats, unless it's for beginners, who only need the heartbeats themselves.
 func (in *In) showsRoundTrips() bool { return in.Focus.Heartbeats && !in.isSimplified() }
 
+// stressesDecisions reports whether messages that depose a leader or carry a decision stand out. A case treats all
+// messages alike, so that the drawing is no clue, and a figure marks its own.
+func (in *In) stressesDecisions() bool { return in.Lesson && !in.isFigure() && !in.Focus.Evidence }
+
 // detailsMessages reports whether labels may include a message's term, index or round, which notes often rely on.
 // Figures and turn-based tasks describe their messages in their own way, except for a case's figures.
 func (in *In) detailsMessages() bool {

@@ -1,8 +1,10 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -56,6 +58,7 @@ func DescribeServer(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.Server
 // describeServerSimply describes a server while a lesson hides its role, term or log: "leader, stores hello".
 func describeServerSimply(cv *canvas.Canvas, v *cluster.View, in *In, s *cluster.ServerView) string {
 	value := storedValue(cv, v, in.Key, s)
+	held := heldValue(cv, v, in, s)
 	t := cv.Texts.Begin().Str(in.Hidden.SpokenRole(s))
 	if isCampaigning(s) && !in.Hidden.Roles() {
 		t.Str(", ").Num(uint64(len(granted(s)))).Str(" of ").Num(uint64(s.Raft.Quorum)).Str(" ").Str(voteKind(s))
@@ -66,6 +69,8 @@ func describeServerSimply(cv *canvas.Canvas, v *cluster.View, in *In, s *cluster
 	switch {
 	case !in.Hidden.Logs():
 		t.Str(", last index ").Num(uint64(s.Raft.Last()))
+	case held != "":
+		t.Str(", has received ").Str(held)
 	case s.Up && value == "":
 		t.Str(", stores nothing")
 	case s.Up:
@@ -85,6 +90,23 @@ func storedValue(cv *canvas.Canvas, v *cluster.View, key string, s *cluster.Serv
 	}
 	value, _ := facts.ValueAt(s, key)
 	return viewtext.Head(value)
+}
+
+// heldValue returns the value of a Put that ends s's log, but that s hasn't applied yet, or "". Only a lesson that hides
+// both roles and logs shows it, because a server would otherwise look empty while it sends or receives a copy.
+func heldValue(cv *canvas.Canvas, v *cluster.View, in *In, s *cluster.ServerView) string {
+	last := s.Raft.Entry(s.Raft.Last())
+	showsOnlyValues := in.Hidden.Roles() && in.Hidden.Logs()
+	if !showsOnlyValues || !s.Up || last == nil || last.Index <= s.KV.Applied {
+		return ""
+	}
+
+	op := cv.Entries.Decode(last).Op
+	key := cmp.Or(in.Key, facts.KeyInUse(v, &cv.Entries, facts.MostApplied(v)))
+	if op.Kind != kv.Put || op.Key != key {
+		return ""
+	}
+	return viewtext.Head([]byte(op.Value))
 }
 
 // inJoint reports whether the cluster is in joint consensus.

@@ -26,6 +26,13 @@ func messageScale(style canvas.Style, r float32) float32 { return max(r/44, styl
 // tokenRadius returns the radius of a token with a letter.
 func tokenRadius(style canvas.Style, r float32) float32 { return max(r*0.24, style.Pt(9.5)) }
 
+// decisiveScale replaces messageScale for a decisive message, and makes its glyph as large as a token. Beside very
+// small servers it stays smaller, so that it doesn't look like one of them.
+func decisiveScale(style canvas.Style, r float32) float32 {
+	const maxShare = 0.45 // of a server's radius
+	return max(messageScale(style, r), min(tokenRadius(style, r), maxShare*r)/glyphRadius)
+}
+
 // closeUpScale returns the text scale in a close-up.
 func closeUpScale(style canvas.Style, area draw.Rect) float32 {
 	const usualWidth, usualHeight, maxScale = 600, 320, 1.35

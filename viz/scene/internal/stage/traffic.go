@@ -8,6 +8,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/plane"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene/internal/canvas"
 )
 
@@ -112,6 +113,42 @@ func isStale(v *cluster.View, m *cluster.MessageView) bool {
 	payload, ok := m.Payload.(raft.Message)
 	to := v.Server(m.To.Server)
 	return ok && to != nil && payload.MessageTerm() < to.Raft.Term
+}
+
+// deposesLeader reports whether m is on its way to a leader, and will tell it of a later term.
+func deposesLeader(v *cluster.View, m *cluster.MessageView) bool {
+	switch payload := m.Payload.(type) {
+	case *raft.PreVote, *raft.PreVoteReply: // they are about a term that hasn't begun
+		return false
+	case raft.Message:
+		to := v.Server(m.To.Server)
+		ignoresIt := asksForVote(m) && !rule.IsOff(v, rule.Stickiness)
+		return facts.Leads(to) && payload.MessageTerm() > to.Raft.Term && !ignoresIt && !v.IsCut(m.From, m.To)
+	}
+	return false
+}
+
+// endsLeadership reports whether m deposes a leader, or is a leader's request that will be refused for its old term.
+func endsLeadership(v *cluster.View, m *cluster.MessageView) bool {
+	_, isRequest := m.Payload.(*raft.AppendEntries)
+	arrives := facts.IsUp(v.Server(m.To.Server)) && !v.IsCut(m.From, m.To)
+	isFromOldLeader := isRequest && isStale(v, m) && facts.Leads(v.Server(m.From.Server))
+	return (isFromOldLeader && arrives) || deposesLeader(v, m)
+}
+
+// carriesDecision reports whether m is on its way with a voter's answer to a candidate, or with a follower's refusal.
+func carriesDecision(v *cluster.View, m *cluster.MessageView) bool {
+	to := v.Server(m.To.Server)
+	if !facts.IsUp(to) || v.IsCut(m.From, m.To) {
+		return false
+	}
+	switch payload := m.Payload.(type) {
+	case *raft.RequestVoteReply, *raft.PreVoteReply:
+		return isCampaigning(to)
+	case *raft.AppendEntriesReply:
+		return !payload.Success
+	}
+	return false
 }
 
 // roundOf returns the round of a heartbeat or an AppendEntries reply, or else 0.
