@@ -223,14 +223,26 @@ func (n Node) center() (x, y float64) { return n.X + n.W/2, n.Y + n.H/2 }
 // click clicks the node.
 func (r *rig) click(id string) {
 	r.t.Helper()
+	r.readNote(id)
 	x, y := r.node(id).center()
 	r.ok(r.avoidDoubleClick(x, y))
 	r.ok(r.Click(x, y))
 }
 
+// readNote waits if the node would leave a lesson's note, because the program ignores clicks while the note is new.
+func (r *rig) readNote(id string) {
+	r.t.Helper()
+	const frames = 40
+	if id == "stops/next" || id == "stops/cue" || strings.HasPrefix(id, "choice/") {
+		r.node(id)
+		r.ok(r.Frames(frames))
+	}
+}
+
 // tap taps the node.
 func (r *rig) tap(id string) {
 	r.t.Helper()
+	r.readNote(id)
 	x, y := r.node(id).center()
 	r.ok(r.avoidDoubleClick(x, y))
 	r.ok(r.Tap(x, y))

@@ -335,7 +335,8 @@ func (w *window) press(id string) {
 	w.t.Helper()
 	x, y := w.byID(id).center()
 	const samePlace, doubleClickTicks = 16, 30
-	if math.Hypot(x-w.lastX, y-w.lastY) <= samePlace {
+	leavesNote := id == "stops/next" // a click is ignored while the note is new
+	if leavesNote || math.Hypot(x-w.lastX, y-w.lastY) <= samePlace {
 		now, err := w.read()
 		w.ok("reading the state file", err)
 		w.until("the end of the double-click interval", func(s state) bool { return s.Tick > now.Tick+doubleClickTicks })

@@ -61,6 +61,7 @@ func TestOneClickTooManyOnNextDoesNotActInTheTask(t *testing.T) {
 		if clicks == 10 {
 			t.Fatal("10 quick clicks on Next don't reach the task, want each click to advance the lesson")
 		}
+		r.tick(newNoteTicks)
 		r.clickAgain(next)
 	}
 	for range 5 { // the series is longer than a double click

@@ -30,6 +30,7 @@ func (m *model) resumeStops() { m.guide.Resume() }
 // nextStop advances the lesson. After the last stop it acts like the onward button, which usually opens the next lesson
 // or puzzle. An embed never leaves its lesson.
 func (m *model) nextStop() {
+	m.showLessonView()
 	if m.guide.Next() { // false at the end of the lesson
 		return
 	}
@@ -43,6 +44,28 @@ func (m *model) nextStop() {
 	default:
 		m.say("This is the last stop.")
 	}
+}
+
+// answer submits a choice for the open question, and plays on to the result.
+func (m *model) answer(choice int) {
+	m.showLessonView()
+	m.guide.Answer(choice)
+}
+
+// showLessonView returns to the view that a lesson's captions describe. A lecturer's view stays, because they may want
+// to show the next step in it.
+func (m *model) showLessonView() {
+	if m.guide.InLesson() && !m.guide.InCase() && !m.presenting {
+		m.screen.ShowTab(m.firstTab())
+	}
+}
+
+// shownNote identifies the lesson's current caption. It is the zero value outside a lesson.
+func (m *model) shownNote() noteID {
+	if !m.guide.Active() {
+		return noteID{}
+	}
+	return noteID{stops: m.guide.StopList, stop: m.guide.Current(), playing: m.guide.PlaysToStop()}
 }
 
 // previousStop goes to the stop before the playhead. In a presentation, it carries on into the previous lesson.
