@@ -253,22 +253,28 @@ func TestALinkKeepsAScenariosHideAndPressSteps(t *testing.T) {
 	expect.Equal(t, "after the cue: the logs are on screen", again.tree.Find("logs") != nil, false)
 }
 
-func TestClosingOrAcceptingTheWelcomeOfferHidesItForGood(t *testing.T) {
+func TestOnlyClosingTheWelcomeOfferOrFinishingTheIntroductionHidesItForGood(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		for _, end := range []string{closeWelcomeID, introID} {
+		for end, stays := range map[string]bool{"closing it": false, "step 3": true, "the last step": false} {
 			r := open(t, size).lead()
 			r.find("welcome/text", "Raft keeps")
 
-			r.click(end)
-			r.settle()
-			for r.guide.PlaysToStop() {
-				r.tick(1)
+			if end == "closing it" {
+				r.click(closeWelcomeID)
+			} else {
+				r.click(introID)
+				stop := len(r.guide.Stops()) - 1
+				if stays {
+					stop = 2
+				}
+				r.Apply(navigation.GoToStop(stop))
 			}
+			r.settle()
 			r.Apply(library.FreePlay{})
 			r.settle()
 			nextVisit := openWith(t, size, Options{Host: r.host})
-			expect.Equal(t, fmt.Sprintf("size %v, after %s: the welcome offer is shown", size, end), r.tree.Find(introID) != nil, false)
-			expect.Equal(t, fmt.Sprintf("size %v, after %s: the next visit has the welcome offer", size, end), nextVisit.tree.Find(introID) != nil, false)
+			expect.Equal(t, fmt.Sprintf("size %v, after %s: the welcome offer is shown", size, end), r.tree.Find(introID) != nil, stays)
+			expect.Equal(t, fmt.Sprintf("size %v, after %s: the next visit has the welcome offer", size, end), nextVisit.tree.Find(introID) != nil, stays)
 		}
 	}
 }

@@ -354,17 +354,17 @@ func (i sharePuzzle) apply(m *model) {
 }
 
 // New users see a welcome strip that offers the introduction, the course's first scenario. Their first action hides it
-// for this visit. Closing it or making progress in a lesson hides it for good.
+// for this visit. Closing it, finishing the introduction or starting a numbered lesson hides it for good.
 
 // inIntro reports whether the open run is the built-in introduction.
 func (m *model) inIntro() bool {
 	return m.nameInLibrary() != "" && m.library.IsIntro(&m.origin.file)
 }
 
-// introIsDue reports whether the user has yet to begin the course.
+// introIsDue reports whether the user has neither finished the introduction nor gone on to the lessons.
 func (m *model) introIsDue() bool {
 	due := m.library.NextLesson(&m.progress)
-	return due != nil && m.library.IsIntro(due) && len(m.progress.Lessons) == 0
+	return due != nil && m.library.IsIntro(due)
 }
 
 // dismissWelcome hides the welcome strip for good.
