@@ -117,11 +117,24 @@ func resolvePunctuation(h *History, lines []string, options reading) *History {
 		without.noteReading("%s in line %d is read without its punctuation.", quoteExcerpt(place.text), place.line)
 		return without
 	}
+	if err == nil && differOnlyInKeyNames(h, without) { // as with the keys /a and /b
+		return h
+	}
 	h.noteReading("%s in line %d is read with its punctuation. If the punctuation is part of the value, put the value in quotes.", quoteExcerpt(place.text), place.line)
 	if err == nil {
 		h.alternatives = append(h.alternatives, alternative{without, "without such punctuation,", "If that's what you meant, remove the punctuation."})
 	}
 	return h
+}
+
+// differOnlyInKeyNames reports whether h and the same text read without punctuation must get the same answer.
+func differOnlyInKeyNames(h, without *History) bool {
+	same := func(a, b Op) bool {
+		sameInitial := h.initial[a.Key] == without.initial[b.Key]
+		a.Key = b.Key
+		return sameInitial && a == b
+	}
+	return len(h.Keys) == len(without.Keys) && slices.EqualFunc(h.Ops, without.Ops, same)
 }
 
 // writesPunctuation reports whether a key, a written value or an initial value contains anything but letters and

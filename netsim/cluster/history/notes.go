@@ -21,8 +21,12 @@ var otherVerdicts = map[check.Answer]string{
 
 func (a *Answer) addNotes(limit budget) {
 	add := func(format string, args ...any) { a.Notes = append(a.Notes, "Note: "+fmt.Sprintf(format, args...)) }
+	onStatuses := statusNote(a.History)
+	if onStatuses != "" {
+		add("%s", onStatuses)
+	}
 	for _, other := range a.alternatives {
-		verdict := other.history.decide(limit / 4)
+		verdict := other.history.decide(limit) // with less, "unknown" could be due to the budget alone
 		if verdict != a.Linearizable {
 			add("%s %s. %s", other.difference, otherVerdicts[verdict], other.advice)
 		}
@@ -30,7 +34,8 @@ func (a *Answer) addNotes(limit budget) {
 	for _, note := range a.readingNotes {
 		add("%s", note)
 	}
-	if lines, h := guessInitial(a.History); a.Linearizable == check.No && lines != nil {
+	mayLackInitial := a.Linearizable == check.No && onStatuses == ""
+	if lines, h := guessInitial(a.History); mayLackInitial && lines != nil {
 		subject := "keys start"
 		if a.Keys[0] == noKey {
 			subject = "the value starts"

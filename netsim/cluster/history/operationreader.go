@@ -213,7 +213,7 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 		}
 	case o.Kind == Put && result.isAnyOf("errversion errnokey errmaybe"):
 		return nil, fmt.Errorf("a Put can return %s only if it has a version: write it like %s. "+
-			"If your store has no versions and the Put may have taken effect, remove the result, and %s", result.text, r.example(VersionedPut), r.noReplyAdvice())
+			"If your store has no versions and the Put may have taken effect, remove the result, and %s", result.text, r.example(VersionedPut), noReplyAdvice(r.history))
 	default:
 		return nil, r.impossibleResult(o, result)
 	}
@@ -227,10 +227,10 @@ func (r *operationReader) impossibleResult(o *Op, result word) error {
 // errorAdvice explains how to write an operation that returned an error.
 func (r *operationReader) errorAdvice(o *Op) string {
 	if o.Kind == Get { // a missing key is a result, and removing it could hide a lost write
-		return "If the key was missing, write only ErrNoKey as the result. If the Get got another error or no reply, remove the result, and " + r.noReplyAdvice()
+		return "If the key was missing, write only ErrNoKey as the result. If the Get got another error or no reply, remove the result, and " + noReplyAdvice(r.history)
 	}
 	// A write without a reply may still take effect.
-	return "If it got an error or no reply, remove the result, and " + r.noReplyAdvice() + ". If you know that it had no effect, remove the whole operation"
+	return "If it got an error or no reply, remove the result, and " + noReplyAdvice(r.history) + ". If you know that it had no effect, remove the whole operation"
 }
 
 // errorName matches the usual names of error constants, such as ErrWrongLeader and ERR_NOT_LEADER.
@@ -282,9 +282,9 @@ func (r *operationReader) example(kind Kind) string {
 	}[kind]
 }
 
-// noReplyAdvice explains how to write a pending operation in this history's format.
-func (r *operationReader) noReplyAdvice() string {
-	if r.history.Diagram {
+// noReplyAdvice explains how to write a pending operation in h's format.
+func noReplyAdvice(h *History) string {
+	if h.Diagram {
 		return "replace its closing bar with ..., like `|--Wx1--...`"
 	}
 	return "write - as its end"
