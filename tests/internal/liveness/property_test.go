@@ -265,8 +265,8 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 					text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
 					v := play(t, code, parse(t, text)).Final()
-					if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-						t.Errorf("%sgot %s, want no violation, or one that suggests longer timeouts", text, summary(v))
+					if !v.OK() && !suggestsTimeouts.MatchString(v.Violations[0].Text) {
+						t.Errorf("%sgot %s, want no violation, or one that suggests other timeouts", text, summary(v))
 					}
 				})
 			}
@@ -280,8 +280,8 @@ func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 1))
 			text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)
 			v := play(t, builtin.Code(), parse(t, text)).Final()
-			if !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-				t.Errorf("%sgot %s, want no violation, or one that suggests longer timeouts", text, summary(v))
+			if !v.OK() && !suggestsTimeouts.MatchString(v.Violations[0].Text) {
+				t.Errorf("%sgot %s, want no violation, or one that suggests other timeouts", text, summary(v))
 			}
 		})
 	}

@@ -130,8 +130,8 @@ func TestLegalRunsHaveNoViolation(t *testing.T) {
 				s.AdvanceTo(min(end, s.Now().Add(sc.Config.Timing.Heartbeat)))
 			}
 			// Reordering and a low bandwidth can break the timing requirement, and the verdict says so.
-			if v := s.Final(); !v.OK() && !strings.Contains(v.Violations[0].Text, "try longer timeouts") {
-				t.Errorf("got the violation %q, want none, or one that suggests longer timeouts; scenario:\n%s", v.Violations[0].Text, text)
+			if v := s.Final(); !v.OK() && !suggestsTimeouts.MatchString(v.Violations[0].Text) {
+				t.Errorf("got the violation %q, want none, or one that suggests other timeouts; scenario:\n%s", v.Violations[0].Text, text)
 			}
 		})
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -144,7 +145,7 @@ func TestProgressIsViolatedOnlyByAStallBeyondItsTimeLimit(t *testing.T) {
 				t.Errorf("the verdict on progress is %q, want %q; stall: %q, violations: %v", v.Progress, test.want, v.Stall, v.Violations)
 			}
 			for _, x := range v.Violations {
-				if strings.Contains(x.Text, "too short") {
+				if suggestsTimeouts.MatchString(x.Text) {
 					t.Errorf("the verdict blames the timeouts, want another cause: %s", x.Text)
 				}
 			}
@@ -218,16 +219,26 @@ func TestUnjudgedStallNamesItsCause(t *testing.T) {
 	}
 }
 
+// suggestsTimeouts matches a violation that blames the election timeouts. It captures the suggested ones.
+var suggestsTimeouts = regexp.MustCompile(`try (?:longer timeouts|a wider range): election (.*)`)
+
 func TestSuggestedTimeoutsEndAStall(t *testing.T) {
-	for name, text := range map[string]string{"slow links": "latency 200ms\nfor 30s", "fast clocks": "latency 40ms\nfor 30s\nat 0s clock all +900%"} {
+	for name, text := range map[string]string{
+		"slow links":     "latency 200ms\nfor 30s",
+		"fast clocks":    "latency 40ms\nfor 30s\nat 0s clock all +900%",
+		"equal timeouts": "servers 3\nwithout pre-vote leader-stickiness check-quorum\nelection 300ms\nlatency 1ms\nfor 10s",
+	} {
 		t.Run(name, func(t *testing.T) {
 			sc := parse(t, "clients 1\n"+text)
 			v := play(t, builtin.Code(), sc).Final()
 			if v.Progress != check.No {
 				t.Fatalf("with the default timeouts, the verdict on progress is %q (stall: %q), want %q", v.Progress, v.Stall, check.No)
 			}
-			_, timeouts, _ := strings.Cut(v.Violations[0].Text, "try longer timeouts: election ")
-			if err := sc.Config.Set("election", timeouts); err != nil {
+			suggestion := suggestsTimeouts.FindStringSubmatch(v.Violations[0].Text)
+			if suggestion == nil {
+				t.Fatalf("got the violation %q, want it to suggest timeouts", v.Violations[0].Text)
+			}
+			if err := sc.Config.Set("election", suggestion[1]); err != nil {
 				t.Fatalf("applying the timeouts suggested in %q: %v", v.Violations[0].Text, err)
 			}
 			passes(t, builtin.Code(), sc, check.Yes)

@@ -227,7 +227,7 @@ func (t timing) describeClocks() string {
 }
 
 // timeoutAdvice explains why the timing requirement does not hold for the given number of voters, and suggests election
-// timeouts.
+// timeouts if they are at fault. The result is never empty.
 func (t timing) timeoutAdvice(voters int) string {
 	voteTime := t.roundTrip()
 	suggested := t.suggestedTimeout()
@@ -237,17 +237,25 @@ func (t timing) timeoutAdvice(voters int) string {
 		timeouts += fmt.Sprintf(", which last %v..%v on the fastest clock,",
 			t.shortestTimeout().Round(time.Microsecond), t.onFastestClock(t.ElectionMax).Round(time.Microsecond))
 	}
+	wait := fmt.Sprintf("A candidate or a leader waits up to %v for a reply: a round trip and two durable writes", voteTime)
+
 	var cause string
+	remedy := "longer timeouts"
 	switch {
 	case t.electionsFit(voteTime): // so the heartbeats are at fault
 		cause = fmt.Sprintf("%s are too short for heartbeats every %v", timeouts, t.Heartbeat)
+	case voters == 1 && t.disk < t.shortestTimeout():
+		return t.String() // a sole voter needs no replies and has no rivals, so its timeouts aren't at fault
 	case voters == 1:
 		cause = fmt.Sprintf("A sole voter waits up to %v for its vote to be saved. %s are too short for that", t.disk, timeouts)
+	case voteTime > t.shortestTimeout():
+		cause = fmt.Sprintf("%s. %s are too short for that", wait, timeouts)
 	default:
-		cause = fmt.Sprintf("A candidate or a leader waits up to %v for a reply: a round trip and two durable writes. %s are too short for that, or their range is too narrow",
-			voteTime, timeouts)
+		cause = fmt.Sprintf("%s. %s are long enough for that, but their range is too narrow, "+
+			"so servers can time out together and split the vote", wait, timeouts)
+		remedy = "a wider range"
 	}
-	return fmt.Sprintf("%v. %s (§5.6); try longer timeouts: election %v..%v", t, cause, suggested, 2*suggested)
+	return fmt.Sprintf("%v. %s (§5.6); try %s: election %v..%v", t, cause, remedy, suggested, 2*suggested)
 }
 
 // slowClockObstacle describes a timing that would fit if all clocks were equally slow. It quotes the figures without
