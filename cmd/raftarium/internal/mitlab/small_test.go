@@ -264,7 +264,7 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 	for bug, rule := range map[string]string{
 		"votes-only-in-new-terms": "forgotten vote", "sleep-with-lock": "lock held while waiting",
 		"clears-vote": "cleared vote", "poll": "busy loop", "leak": job.Leak, "chatter": "too much output",
-		"used-reply": "reused reply",
+		"used-reply": "reused reply", "changed-reply": "reply changed during Call",
 	} {
 		t.Run(bug, func(t *testing.T) {
 			w := requirePass(t, small(t, bug, 1, "persistence")).Warnings
@@ -409,7 +409,7 @@ func TestACompileErrorIsReportedWithItsLine(t *testing.T) {
 	slow.Test(t, "compiles a lab")
 	status, out := command(t, edited(t, "r.votes++", "r.vtoes++"))
 	expect.Equal(t, "the exit status with a typo", namedStatus(status), 2)
-	expect.Contains(t, "the report with a typo", out, "\nraft/election.go:36: r.vtoes undefined")
+	expect.Contains(t, "the report with a typo", out, "\nraft/election.go:42: r.vtoes undefined")
 }
 
 // writeFiles writes executable files below a folder, which it returns. pairs has names and texts.

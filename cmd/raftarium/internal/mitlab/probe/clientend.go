@@ -32,6 +32,7 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 // network injects, which has no call site.
 func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate bool) bool {
 	currentServer().blockIfPausedOrCrashed(true)
+	sentFilled := holdsValues(reply)
 	copied, size := clone(reflect.ValueOf(args))
 	c := &call{ClientEnd: e, method: method, args: copied, messageNumber: tape.None, result: make(chan reflect.Value, 1)}
 
@@ -54,25 +55,38 @@ func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate
 	if !result.IsValid() {
 		return false
 	}
-	warnOfReuse(deref(reflect.ValueOf(reply)), at)
+	if holdsValues(reply) {
+		warnOfFilledReply(sentFilled, at)
+	}
 	transfer(result, reflect.ValueOf(reply))
 	return true
 }
 
-// warnOfReuse warns if a reply variable already holds values, as the course's labgob does. gob omits zero values, so
-// the old ones could survive.
-func warnOfReuse(reply reflect.Value, at site) {
-	if !reply.IsValid() || reply.IsZero() {
-		return
+// holdsValues reports whether a reply variable differs from an empty one.
+func holdsValues(reply any) bool {
+	v := deref(reflect.ValueOf(reply))
+	if !v.IsValid() || v.IsZero() {
+		return false
 	}
+	// Comparing as text ignores harmless differences, such as an empty slice instead of nil.
+	return fieldsText(v) != fieldsText(reflect.Zero(v.Type()))
+}
+
+// warnOfFilledReply warns that a reply variable holds values when the reply arrives, as the course's labgob does. gob
+// omits zero values, so the old ones could survive. sentFilled says whether it held values when the Call began.
+func warnOfFilledReply(sentFilled bool, at site) {
 	mu.Lock()
 	defer mu.Unlock()
-	// Comparing as text ignores harmless differences, such as an empty slice instead of nil.
-	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) {
+	if sentFilled {
 		warn("reused reply", "Your code sent an RPC with a reply variable that already held values. "+
 			"If the handler sets a field to false, 0 or \"\", the field keeps its old value. "+
 			"Give each RPC an empty reply: declare a new variable, and set none of its fields.", at.String())
+		return
 	}
+	warn("reply changed during Call", "A reply variable was changed while its Call was still running. "+
+		"Either your code set one of its fields, for example after a timeout, or another Call uses the same variable. "+
+		"When the reply arrives, Call writes it into that variable, so the values can get mixed up. "+
+		"Give each RPC its own reply variable, and don't read or write it until Call returns.", at.String())
 }
 
 // Forward exists so that the tester compiles. In the course, it passes an RPC from a server's process to the network.
