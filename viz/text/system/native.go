@@ -88,18 +88,13 @@ func (f *fonts) shape(line string, bold bool) []run {
 	if face.RightToLeft(line) {
 		in.Direction, base = di.DirectionRTL, bidi.RightToLeft
 	}
-	levels := make([]int, len(text)+1) // bidi level of each rune
-	spans := new(bidi.Paragraph).Segment(text, base)
-	for i := range spans.NumRuns() {
-		span := spans.Run(i)
-		for k := span.Start; k < span.End; k++ {
-			levels[k] = int(span.Level)
-		}
-	}
+	levels := bidiLevels(text, base)
 
 	var runs []run
-	for _, part := range f.segmenter.Split(in, f.fontMap) {
-		runs = append(runs, run{f.shaper.Shape(part), levels[part.RunStart]})
+	for _, segment := range f.segmenter.Split(in, outlineFonts{f.fontMap}) {
+		for _, part := range splitByLevel(segment, levels) {
+			runs = append(runs, run{f.shaper.Shape(part), levels[part.RunStart]})
+		}
 	}
 
 	// Rule L2 of UAX #9: from the highest level down, reverse each sequence at or above it.
@@ -140,7 +135,7 @@ func (f *fonts) Draw(dst *image.Alpha, line string, bold bool, px float32) {
 	scale := px / float32(em)
 	for _, r := range f.shape(line, bold) {
 		for _, g := range r.Glyphs {
-			if outline, ok := r.Face.GlyphData(g.GlyphID).(font.GlyphOutline); ok && x < float32(dst.Rect.Dx()) {
+			if outline, ok := r.Face.GlyphDataOutline(g.GlyphID); ok && x < float32(dst.Rect.Dx()) {
 				trace(z, outline, x+scale*float32(g.XOffset), y-scale*float32(g.YOffset), px/float32(r.Face.Upem()))
 			}
 			x += scale * float32(g.Advance)
