@@ -33,7 +33,7 @@ type renderFunc func(name string) ([]byte, error)
 // manualFiles returns the manual's files for the checkout in dir. Chapters and films are rendered on every request, so
 // the visualizer never waits for them and authors see their edits on reload.
 func manualFiles(dir string, render renderFunc, log io.Writer) (map[string]func() ([]byte, error), error) {
-	files, err := manual.Files(os.DirFS(dir), manual.Options{})
+	files, err := manual.Files(os.DirFS(dir), manual.Options{Notes: log})
 	if err != nil {
 		return nil, err
 	}

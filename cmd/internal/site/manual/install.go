@@ -80,11 +80,10 @@ func (r repository) installation() string {
 const exercisesReadme = exercisesFolder + "README.md"
 
 // exercisesForSite adds instructions for getting the course, which the README assumes the reader already has.
-func exercisesForSite(readme []byte, r repository) ([]byte, error) {
+func exercisesForSite(readme string, r repository) (string, error) {
 	const handout = "**If your teacher has given you a handout of this course, use that one**, and follow its `README.md`. " +
 		"It has the tests that you're graded on.\n\n"
-	text, err := marked.Replace(string(readme), "course", handout+r.course())
-	return []byte(text), err
+	return marked.Replace(readme, "course", handout+r.course())
 }
 
 // course returns Markdown instructions for getting the exercises.
