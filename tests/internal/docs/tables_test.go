@@ -280,8 +280,8 @@ func renewTable(t *testing.T, name string, generate func(old string) string) {
 			return
 		}
 		if !*update {
-			t.Errorf("the table %q in docs/reference/%s differs from the program; regenerate it: go test ./tests/internal/docs -update\n%s",
-				name, page, firstDifference(got, want))
+			t.Errorf("the table %q in docs/reference/%s differs from the program; regenerate it: go test ./tests/internal/docs -run %s -update\n%s",
+				name, page, t.Name(), firstDifference(got, want))
 			return
 		}
 		if err := os.WriteFile(file, []byte(before+begin+want+end+after), 0o644); err != nil {

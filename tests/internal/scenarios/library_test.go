@@ -139,8 +139,12 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 		} else if i != len(topics)-1 {
 			t.Errorf("%s is not next to the other files of the topic %q in the library", file.Name, file.Topic())
 		}
-		expect.Equal(t, file.Name+" has a topic", file.Topic() != "", true)
-		expect.Equal(t, file.Name+" has a summary", file.Summary() != "", true)
+		if file.Topic() == "" {
+			t.Errorf("%s has no topic, want a line such as `# topic: Elections` in its header", file.Name)
+		}
+		if file.Summary() == "" {
+			t.Errorf("%s has the title %q, want the form `# Heading: summary` in its first comment", file.Name, file.Title)
+		}
 		if got, want := hasFacts.MatchString(file.Text), !strings.Contains(file.Text, "\n#? "); got != want {
 			t.Errorf("%s matches %#q: got %t, want %t (a file has either that header or #? lines)", file.Name, hasFacts, got, want)
 		}

@@ -78,7 +78,7 @@ func open(t testing.TB, name string, seed uint64, change ...func(*script.Scenari
 		t.Fatalf("reading the scenario: %v", err)
 	}
 	if s := shipped.New(name, string(text)); s.Summary() == "" {
-		t.Errorf("%s has no summary in its header, want one", name)
+		t.Errorf("%s has the title %q, want the form `# Heading: summary` in its first comment", name, s.Title)
 	}
 	if n := strings.Count(string(text), "\n# "); n < 5 {
 		t.Errorf("%s has %d comment lines after its first line, want at least 5", name, n)
