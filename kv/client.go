@@ -52,6 +52,8 @@ type ClientTiming struct {
 }
 
 // DefaultClientTiming suits latencies of up to about 10 ms.
+//
+// Don't change it: a saved run doesn't record these values, so it would replay differently, and so would the lessons.
 var DefaultClientTiming = ClientTiming{Timeout: 150 * time.Millisecond, Backoff: 10 * time.Millisecond}
 
 // Invoke starts an operation. The driver must keep at most [ClientStart.Window] operations outstanding.

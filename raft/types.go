@@ -106,6 +106,8 @@ type Timing struct {
 
 // DefaultTiming suits links with a latency of up to about 10 ms. It uses the paper's election timeout of 150-300 ms,
 // and heartbeats every 50 ms.
+//
+// Don't change it: a scenario or link that sets no timing would replay differently, and so would the lessons.
 var DefaultTiming = Timing{
 	Heartbeat:   50 * time.Millisecond,
 	ElectionMin: 150 * time.Millisecond,
