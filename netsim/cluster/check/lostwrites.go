@@ -63,7 +63,11 @@ func lostWrites(all []client, committed *committedLog, limit int) (found []Viola
 // describe returns the violation message. It ends with usualEnding unless some server's execution diverged from the
 // committed log.
 func (w *unappliedWrite) describe(committed *committedLog, usualEnding string) string {
-	const lacks = "but the write has no effect in the committed log"
+	lacks := "but the write has no effect in the committed log"
+	if committed.diverged { // every server's own log may have committed the write by now
+		lacks = "but the write has no effect if each index keeps the entry that was first applied there"
+	}
+
 	told := fmt.Sprintf("%v was told that %s is done, ", displayName(w.client), opText(w.op))
 	switch {
 	case w.appliedBy != 0:

@@ -325,8 +325,8 @@ func TestJudgeReportsWrongRequestsAndStores(t *testing.T) {
 			p.invoke(1, put("x", "a"))
 			p.result(1, "")
 		}, lines("state machine safety @9: *",
-			"acknowledged means durable: C1 was told that * is done, but the write has no effect in the committed log",
-			"exactly once: *, but the write has no effect in the committed log")},
+			"acknowledged means durable: C1 was told that * is done, but the write has no effect if each index keeps the entry that was first applied there",
+			"exactly once: *, but the write has no effect if each index keeps *")},
 		{"a write is done after a conflicting entry was applied", func(p *play) {
 			p.j.Joined(4)
 			p.j.Applied(4, []raft.Entry{noop(2, 1)})
