@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -228,29 +227,26 @@ func (l *listener) untilHeadline(pattern string) {
 	l.until("a headline that matches "+pattern, func() bool { return re.MatchString(l.rig.boldLine()) })
 }
 
-func TestAnOfferRelaysTheElectionAndTheCatchUp(t *testing.T) {
+func TestAnOfferShrinksToALinkForTheElectionAndTheCatchUp(t *testing.T) {
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		t.Run(fmt.Sprint("size ", size), func(t *testing.T) {
 			r := open(t, size).lead()
 			l := &listener{rig: r}
 			r.perform("isolate s1 s2", "fire 5 x", "1s", "heal")
 			r.player.Playing = true
-			const offer = "^A returning server made"
-			var closer draw.Rect // the buttons stand next to it
-			for _, pattern := range []string{offer, "log is behind", "timer runs out", "wins term", `S\d lacked .* S\d lacked`, "Both have them now", offer} {
+			l.untilHeadline("^A returning server made")
+			r.Layout()
+			r.checkCardTextFits("tip")
+			for _, pattern := range []string{"log is behind", "timer runs out", "wins term", `S\d lacked .* S\d lacked`, "Both have them now"} {
 				l.untilHeadline(pattern)
 				r.Layout()
-				if pattern == offer {
-					r.find("tip/text", "A returning server made")
-				} else {
-					r.find("tip/text", "Earlier, a returning server made")
-					r.find("tip/text", "The extensions prevent that.")
-				}
-				r.find("tip/next", "Replay with the extensions")
-				r.checkCardTextFits("tip")
-				closer = cmp.Or(closer, r.node("tip/close").Rect)
-				expect.Equal(t, "at "+pattern+": the place of the close button", r.node("tip/close").Rect, closer)
+				expect.Equal(t, "at "+pattern+": a tip covers the caption", r.showsTip(), false)
+				r.find("tip/next", "the extensions")
 			}
+
+			r.pressNodes("tip/close")
+			r.Layout()
+			expect.Equal(t, "after tip/close: the link is gone", r.tree.Find("tip/next") == nil, true)
 		})
 	}
 }
