@@ -198,7 +198,7 @@ func (s *student) replay() {
 
 func TestNothingMisleadsAStudentWhoSwitchesOffARule(t *testing.T) {
 	damaged := 0
-	for i := range slow.Count(3, 3*len(experimentRules)) {
+	for i := range slow.Count(len(experimentRules), 3*len(experimentRules)) {
 		seed, name := uint64(i+1), experimentRules[i%len(experimentRules)]
 		t.Run(fmt.Sprint(name, ", seed ", seed), func(t *testing.T) {
 			s := newStudent(t, seed, name)
@@ -317,4 +317,41 @@ func TestAnOfferShrinksOnceItHasBeenRead(t *testing.T) {
 		r.settle()
 		r.wantFutures("after a click on the offer's link: the futures", 2)
 	}
+}
+
+// Here log matching and state machine safety fail in one event.
+func TestTheCaptionNamesTheCardsPropertyAfterShowTheCauses(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.perform("without truncate-on-conflict")
+	for _, step := range []func(*model) intent{fire, partition, fire, heal} {
+		r.Apply(step(r.model))
+		r.perform("1s")
+	}
+	r.find("violation/lead", "log matching")
+	r.pressNodes("violation/why")
+	r.Layout()
+	r.find("sentence/text", "“log matching”")
+}
+
+func TestAReplayWithTheRuleKeepsTheRandomFaultsAndCanBeSaved(t *testing.T) {
+	sc, err := script.Parse(strings.NewReader("servers 5\nworkload none\nfaults pause\nfor 20s\n"), "faults.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := openWith(t, laptop, Options{Scenario: sc})
+	r.perform("3s", "without answer-after-commit", "5s", "fire 5 x", "3s")
+	want := slices.DeleteFunc(r.lines(), func(line string) bool { return strings.HasPrefix(line, "without") })
+	end := r.view.Now
+
+	r.pressNodes("violation/replay")
+	r.settle()
+	r.goTo(end)
+	got := slices.DeleteFunc(r.lines(), func(line string) bool { return strings.HasPrefix(line, "with ") })
+	expect.DeepEqual(t, "the replay's actions and faults", got, want)
+
+	r.Apply((*model).save)
+	again := open(t, laptop)
+	again.Apply(Open{"saved.txt", r.host.saved})
+	again.goTo(end)
+	expect.Equal(t, "the digest of the saved replay", again.view.Digest, r.view.Digest)
 }
