@@ -225,7 +225,7 @@ func TestNoStepGivesAwayALessonsAnswer(t *testing.T) {
 
 func TestAStepBetweenALessonsNotesHasItsCardBesideNext(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := lessonStop(t, size, "lesson-6", 9)
+		r := lessonStop(t, size, "lesson-6", 1)
 		stage := r.areas.Stage
 		r.stepUntil("crashes")
 

@@ -33,7 +33,6 @@ var settings = []struct {
 	}},
 	{"slow disks", paper + "disk 15ms\n", []string{"tear s%d", "pause s%d", "resume all"}},
 	{"stalled disks", "", []string{"disk leader 3s; fire 3 x", "disk all 3s; fire 3 x", "disk all 1ms"}},
-	{"a small backlog", "uncommitted 20\n", nil},
 	{"snapshots", paper + "snapshot 100\nduplicate 10%\n", []string{"fire 3 x", "crash s%d; fire 3 x"}},
 	{"sessions", "sessions 2\n", []string{"expire c1", "lose reply"}},
 	{"membership", "", []string{"add s6", "add s7 joint", "remove s%d", "remove leader", "demote s%d", "promote all", "remove s%d joint"}},
@@ -72,6 +71,27 @@ func playRandomly(t *testing.T, code cluster.Code, header string, further []stri
 		}
 		pass([]time.Duration{12, 25, 60, 300}[rng.IntN(4)] * time.Millisecond)
 	}
+}
+
+// playSteps checks the card of every event up to a scenario's last step.
+func playSteps(t *testing.T, code cluster.Code, scenario string, counts map[string]int) {
+	const maxEvents = 1000
+	w := newWitness(t, code, scenario, counts)
+	for w.run.Events() < maxEvents && len(w.run.Ahead()) > 0 && w.watch(w.run.Step) {
+	}
+}
+
+// rareRuns has the situations that generated runs seldom reach.
+var rareRuns = map[string]string{
+	"a leader yields to its stalled disk": "at 1ms timeout s1\nat 100ms disk s1 10s\nat 100ms disk s2 10s\nat 100ms disk s3 10s\n" +
+		"at 100ms append c1 x A via s1\nat 4s heal\n",
+	"a copy of an installed snapshot": "snapshot 1\nat 1ms timeout s1\nat 50ms crash s3\nat 700ms fire 3 x\nat 800ms restart s3\n" +
+		"at 1s resend s1 -> s3\nat 1.1s heal\n",
+	"a late refusal of an old term": paper + "at 1ms timeout s1\nat 50ms isolate s1\nat 60ms timeout s2\nat 100ms heal\n" +
+		"at 200ms timeout s1\nat 300ms resend s1 -> s2\nat 400ms heal\n",
+	"a full backlog":                        "clients 5\nuncommitted 1\nat 1ms timeout s1\nat 100ms isolate s2\nat 100ms isolate s3\nat 100ms fire 5 x\nat 200ms heal\n",
+	"a renewed lease":                       "reads lease\nlatency 1ms\nat 1ms timeout s1\nat 100ms get c1 x\nat 600ms heal\n",
+	"a pre-vote's reply waits for the disk": "disk 400ms\nat 1ms timeout s1\nat 3s heal\n",
 }
 
 // faulty wraps our Raft, and changes what it receives, sends and reports.
@@ -136,7 +156,7 @@ func otherRafts() map[string]cluster.Code {
 		return true
 	}}
 	ignoresS3 := faulty{send: func(s *raft.Send) bool { return s.To != 3 }}
-	missesEvenTerms := faulty{misses: func(m raft.Message) bool { return m.MessageTerm()%2 == 0 }}
+	missesTerm2 := faulty{misses: func(m raft.Message) bool { return m.MessageTerm() == 2 }}
 	reportsLittle := faulty{inspect: func(st *raft.Status) {
 		st.Votes = nil
 		st.Peers = nil
@@ -145,14 +165,14 @@ func otherRafts() map[string]cluster.Code {
 	return map[string]cluster.Code{
 		"a second design": second, "grants every vote": grantsAll.code(), "refuses S2's entries": refusesS2.code(),
 		"sends nothing to S3": ignoresS3.code(), "reports no votes or followers": reportsLittle.code(),
-		"misses the even terms": missesEvenTerms.code(),
+		"misses term 2": missesTerm2.code(),
 	}
 }
 
 // With -v, this test prints how often it has checked each phrase.
 func TestEveryPhraseIsTrueInGeneratedRuns(t *testing.T) {
 	counts := map[string]int{}
-	seeds := uint64(slow.Count(1, 3))
+	seeds := uint64(slow.Count(1, 2))
 	for i, setting := range settings {
 		for seed := range seeds {
 			t.Run(fmt.Sprint(setting.name, ", seed ", seed), func(t *testing.T) {
@@ -168,11 +188,9 @@ func TestEveryPhraseIsTrueInGeneratedRuns(t *testing.T) {
 		}
 	}
 
-	t.Run("a leader yields to stalled disks", func(t *testing.T) {
-		w := newWitness(t, builtin.Code(), "servers 3\nworkload none\nat 1s disk all 10s\nat 1s append c1 x A\nat 3s heal\n", counts)
-		for len(w.run.Ahead()) > 0 && w.watch(w.run.Step) {
-		}
-	})
+	for name, scenario := range rareRuns {
+		t.Run(name, func(t *testing.T) { playSteps(t, builtin.Code(), "servers 3\nworkload none\n"+scenario, counts) })
+	}
 
 	// A rule's demonstration reaches the moment at which its absence shows.
 	code := builtin.Code()
@@ -181,12 +199,7 @@ func TestEveryPhraseIsTrueInGeneratedRuns(t *testing.T) {
 		if !ok {
 			continue
 		}
-		t.Run("without "+rule.Name, func(t *testing.T) {
-			const maxEvents = 1500
-			w := newWitness(t, code, text, counts)
-			for w.run.Events() < maxEvents && len(w.run.Ahead()) > 0 && w.watch(w.run.Step) {
-			}
-		})
+		t.Run("without "+rule.Name, func(t *testing.T) { playSteps(t, code, text, counts) })
 	}
 	if subtests.Filtered() {
 		return

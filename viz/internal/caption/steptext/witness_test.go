@@ -331,6 +331,12 @@ func (w *witness) onDisk(run *cluster.Session) *cluster.ServerView {
 // reply returns the subject's reply to the event's request, once its disk has released that reply. It's nil if there
 // is none.
 func (w *witness) reply() any {
+	for _, m := range w.sent {
+		if m.To == w.peer && isReply(m.Payload) {
+			return m.Payload
+		}
+	}
+
 	run := w.run.Checkpoint()
 	var v cluster.View
 	for range 3000 {
