@@ -59,15 +59,11 @@ func (p *player) votersAhead(candidate raft.ID, list string) (ids []raft.ID) {
 	return ids
 }
 
-// voteMessages returns the vote requests from a candidate to a voter in a term, and the replies, that are in flight or
-// have recently arrived.
-func (p *player) voteMessages(candidate, voter raft.ID, term raft.Term) (requests, refusals, votes int) {
+// voteReplies counts a voter's replies to a candidate in a term that are in flight or have recently arrived.
+func (p *player) voteReplies(candidate, voter raft.ID, term raft.Term) (refusals, votes int) {
 	count := func(from, to raft.ID, payload any) {
-		request, isRequest := payload.(*raft.RequestVote)
 		reply, isReply := payload.(*raft.RequestVoteReply)
 		switch {
-		case isRequest && from == candidate && to == voter && request.Term == term:
-			requests++
 		case !isReply || from != voter || to != candidate || reply.Term != term:
 		case reply.Granted:
 			votes++
@@ -83,7 +79,7 @@ func (p *player) voteMessages(candidate, voter raft.ID, term raft.Term) (request
 			count(raft.ID(r.Peer), raft.ID(r.Node), r.Payload)
 		}
 	}
-	return requests, refusals, votes
+	return refusals, votes
 }
 
 var electionClaims = []claim{
@@ -91,13 +87,13 @@ var electionClaims = []claim{
 		happened: func(p *player, m match) bool {
 			refused := 0
 			for _, voter := range p.votersAhead(m.server(1), m[2]) {
-				requests, refusals, votes := p.voteMessages(m.server(1), voter, p.sentence.About.Elected)
-				if votes > 0 || (m[2] != "" && requests+refusals == 0) {
+				refusals, votes := p.voteReplies(m.server(1), voter, p.sentence.About.Elected)
+				if votes > 0 || (m[2] != "" && refusals == 0) {
 					return false
 				}
-				refused += refusals
+				refused += min(refusals, 1)
 			}
-			return refused > 0
+			return refused >= max(m.number(3), 1)
 		},
 		holds: func(p *player, m match) bool {
 			return len(p.votersAhead(m.server(1), m[2])) >= max(len(serversIn(m[2])), m.number(3))

@@ -56,6 +56,42 @@ func (p *player) lastConfirmed(id raft.ID, event netsim.EventID) (last raft.Inde
 	return last
 }
 
+// copyOf may precede the name of a removed entry; see namesCopyRightly.
+const copyOf = `(?:an older copy of |another copy of )?`
+
+// namesCopyRightly reports whether the caption calls a removed entry a copy exactly if another entry with its operation
+// was applied, and "older" only if that entry has a later term. noun is the removed entry's name.
+func (p *player) namesCopyRightly(noun string, removed *raft.Entry) bool {
+	isCalledCopy := strings.Contains(p.statement, " copy of ")
+	command := facts.CommandOf(removed)
+	applied := p.view.Service.Find(command.Client, command.Seq)
+	if applied == nil || strings.HasPrefix(noun, "entry ") {
+		return !isCalledCopy
+	}
+
+	isOtherEntry := applied.Index != removed.Index || applied.Term != removed.Term
+	isCalledOlder := strings.Contains(p.statement, "an older copy")
+	return isCalledCopy == isOtherEntry && (!isCalledOlder || applied.Term > removed.Term)
+}
+
+// sentCompactedEntries reports whether a leader has sent a follower entries that its snapshot already covered.
+func (p *player) sentCompactedEntries(leader, follower raft.ID) bool {
+	wasCompacted := func(payload any, sentIn netsim.EventID) bool {
+		request, ok := payload.(*raft.AppendEntries)
+		if !ok || len(request.Entries) == 0 {
+			return false
+		}
+		compactedIn := p.compactedIn[logPlace{leader, request.Entries[0].Index}]
+		return compactedIn != 0 && compactedIn <= sentIn
+	}
+	inFlight := slices.ContainsFunc(p.view.InFlight, func(m cluster.MessageView) bool {
+		return m.From.Server == leader && m.To.Server == follower && wasCompacted(m.Payload, m.Cause)
+	})
+	return inFlight || slices.ContainsFunc(p.records, func(r netsim.Record) bool {
+		return r.Peer == netsim.NodeID(leader) && r.Node == netsim.NodeID(follower) && wasCompacted(r.Payload, r.Cause)
+	})
+}
+
 var logClaims = []claim{
 	{name: "commit", pattern: `S# committed NOUN when # of # UNIT(?:, a majority,)? had confirmed it(?:. ` + olderEntries + `)?`, count: 3,
 		happened: func(p *player, m match) bool {
@@ -120,10 +156,13 @@ var logClaims = []claim{
 			lackedNoMore := second.Raft.Last() >= lastMissing-m.index(6)
 			return leading(leader) && leader.Raft.Last() >= lastMissing && lackedNoMore && haveThem == (m[7] != "")
 		}},
-	{name: "overwrite", pattern: `S# overwrites NOUN with the leader's entry(. The old entry was never committed)?`,
+	{name: "overwrite", pattern: `S# overwrites ` + copyOf + `NOUN with the leader's entry(. (?:The old entry|That copy) was never committed)?`,
 		happened: func(p *player, m match) bool {
 			s, old := p.server(m.server(1)), p.subjectEntry(m[2])
 			if old == nil || has(s, old) || s.Raft.Last() < old.Index || m[3] != "" && !p.isSuperseded(old) {
+				return false
+			}
+			if !p.namesCopyRightly(m[2], old) {
 				return false
 			}
 			isOld := func(e raft.Entry) bool { return e.Index == old.Index && e.Term == old.Term }
@@ -133,16 +172,17 @@ var logClaims = []claim{
 				return a.PrevIndex < old.Index && old.Index <= a.PrevIndex+raft.Index(len(a.Entries))
 			}))
 		}},
-	{name: "removal of several", pattern: `S# removes # entries, including NOUN, to match the leader's log(. They were never committed)?`,
+	{name: "removal of several", pattern: `S# removes # (?:uncommitted )?entries, including ` + copyOf + `NOUN, to match the leader's log(. They were never committed)?`,
 		happened: func(p *player, m match) bool {
 			s, named := p.server(m.server(1)), p.subjectEntry(m[3])
-			if named == nil || has(s, named) {
+			if named == nil || has(s, named) || !p.namesCopyRightly(m[3], named) {
 				return false
 			}
 			row := p.rowWith(s, named)
 			isCommitted := func(e raft.Entry) bool { return p.view.Ledger.CommittedTerm(e.Index) == e.Term }
 			canNeverCommit := len(row) > 0 && p.isSuperseded(&row[0]) && !slices.ContainsFunc(row, isCommitted)
-			return len(row) == m.number(2) && (m[4] == "" || canNeverCommit)
+			deniesCommit := m[4] != "" || strings.Contains(m[0], "uncommitted")
+			return len(row) == m.number(2) && (!deniesCommit || canNeverCommit)
 		}},
 	{name: "removal", pattern: `S# removes its log entries from index # onward`,
 		happened: func(p *player, m match) bool {
@@ -175,6 +215,8 @@ var snapshotClaims = []claim{
 			s := p.server(m.server(1))
 			return s.Raft.Applied >= m.index(2) && (s.Raft.Snapshot.Index >= m.index(2) || s.Writing > 0)
 		}},
+	{name: "compacted entries", pattern: `S# sent S# compacted entries that it still had in memory. The paper's leader would send its snapshot`,
+		happened: func(p *player, m match) bool { return p.sentCompactedEntries(m.server(1), m.server(2)) }},
 	{name: "snapshot transfer", pattern: `S# is too far behind, so S# sends it a snapshot up to index #`,
 		happened: func(p *player, m match) bool {
 			return p.isRecent(delivered(p, m.server(2), m.server(1), func(s *raft.InstallSnapshot) bool { return s.LastIndex == m.index(3) }))

@@ -41,6 +41,11 @@ var stateClaims = []claim{
 			dissents := func(s *cluster.ServerView) bool { return s.Raft.Role == raft.Candidate || s.Raft.Term > m.term(2) }
 			return leadsItsTerm(p, m) && p.links(m.server(1), "reaches") == p.size() && p.view.Network.Loss == 0 && p.count(dissents) == 0
 		}},
+	{name: "leader under load", pattern: `S# leads term #. It commits each new entry once # of # UNIT(?:, a majority,)? have confirmed it`,
+		holds: func(p *player, m match) bool {
+			isSmallestMajority := p.isMajority(m.number(3)) && !p.isMajority(m.number(3)-1)
+			return leadsItsTerm(p, m) && isSmallestMajority && m.number(4) == p.size() && p.hasQuorum(p.server(m.server(1)))
+		}},
 	{name: "leader of a majority", pattern: `S# leads term #. It LINKS, which is a majority`,
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.linksAre(m.server(1), m, 3) && p.isMajority(m.number(4))

@@ -82,7 +82,13 @@ func (r *newsReader) readStates(in *RunState, q *newsQueue) {
 		return f.topic == splitVoteTopic && f.About.Elected != 0 && query.VotesArePending(run, f.About.Elected)
 	})
 
-	states := []fact{describeCannotCommit(run), describeSplitVote(run), tellLaggingCandidate(run), describeViolation(run, in.OmitsOldEntries)}
+	states := []fact{
+		describeCannotCommit(run),
+		describeSplitVote(run),
+		tellLaggingCandidate(run),
+		tellCompactedEntries(run, in.Notes),
+		describeViolation(run, in.OmitsOldEntries),
+	}
 	if run.Stats.Appends > r.earlierAppends {
 		states = append(states, describeAppends(run))
 	}

@@ -52,8 +52,18 @@ func (w newsWriter) tell(i int, before beforeNote) (f fact) {
 	case w.run.Server(n.Server) != nil:
 		f = w.tellServerEvent(i, before)
 	}
+	if w.namesPassingEntry(&f) {
+		f = f.untilNextCommit(w.run)
+	}
 	f.at = n.At
 	return f
+}
+
+// namesPassingEntry reports whether f is everyday news about one of a workload's entries. That entry would scroll out of
+// the logs before anyone has read the caption. describeWorkingLeader sums up such news instead.
+func (w newsWriter) namesPassingEntry(f *fact) bool {
+	isEveryday := f.rank == rankRoutine || f.rank == rankSilent
+	return isEveryday && f.Subject.Term != 0 && w.run.HasWorkload()
 }
 
 // isFirstBurst reports whether the only operations so far are those of the user's first "fire" action.

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/viz/internal/caption/voice/internal/query"
 )
 
@@ -63,6 +64,21 @@ func (notes noteList) predecessorsStepDown(i int) *cluster.Note {
 		break
 	}
 	return nil
+}
+
+// mayHaveCompactedAfter reports whether a server compacted its log in or after an event, or the notes don't reach back
+// far enough to tell.
+func (notes noteList) mayHaveCompactedAfter(id raft.ID, event netsim.EventID) bool {
+	for i := range slices.Backward(notes) {
+		n := &notes[i]
+		if n.ID < event {
+			return false
+		}
+		if n.Says == cluster.SaysCompaction && n.Server == id {
+			return true
+		}
+	}
+	return true
 }
 
 // lostQuorum reports whether n records check-quorum deposing an earlier leader, other than the winner in win.

@@ -17,7 +17,7 @@ import (
 
 // A retry can reach the new leader before that has repaired the log of the old one.
 func TestAnOverwriteIsReportedBeforeItsRetrysSuccess(t *testing.T) {
-	losesF := regexp.MustCompile(`overwrites F|removes \d+ entries, including F`).MatchString
+	losesF := regexp.MustCompile(`(?:overwrites|entries, including) ` + copyOf + `F`).MatchString
 	step := time.Duration(slow.Count(50, 10)) * time.Millisecond
 	for seed := range slow.Count(1, 2) {
 		for wait := 600 * time.Millisecond; wait < 700*time.Millisecond; wait += step {

@@ -56,6 +56,7 @@ type player struct {
 	entries       []raft.Entry                  // all that an AppendEntries has carried, or a log has had after a tick
 	held          map[raft.ID][]raft.Entry      // all that the log of each server has had after a tick
 	committedIn   map[raft.Index]netsim.EventID // the first event in which a leader has committed each index
+	compactedIn   map[logPlace]netsim.EventID   // the first event after which a leader's snapshot covered an index
 
 	sentence  voice.Caption
 	statement string      // the text of the sentence, without its proposal
@@ -66,6 +67,12 @@ type player struct {
 	match     match
 	used      map[string]int // the number of sentences, by claim
 	protocol  []string       // actions and sentences
+}
+
+// logPlace is an index in one server's log.
+type logPlace struct {
+	server raft.ID
+	index  raft.Index
 }
 
 // scope selects the sentences that a player checks.
@@ -106,6 +113,7 @@ func newPlayerOf(t *testing.T, header string, checks scope) *player {
 	p := &player{t: t, header: header, scope: checks, invite: true, servers: map[raft.ID]cluster.Glance{}, stuck: map[raft.ID]raft.Entry{}, used: map[string]int{}}
 	p.held, p.committedIn = map[raft.ID][]raft.Entry{}, map[raft.Index]netsim.EventID{}
 	p.candidates, p.hadFastClock = map[raft.Term][]raft.ID{}, map[raft.ID]bool{}
+	p.compactedIn = map[logPlace]netsim.EventID{}
 	if !strings.Contains(header, "workload") {
 		header = "workload none\n" + header
 	}
@@ -163,6 +171,7 @@ func (p *player) observe() {
 		}
 		if leads && now.Commit > was.Commit {
 			p.lastCommit = event.At
+			p.observeCompaction(id, event.ID)
 			for index := was.Commit + 1; index <= now.Commit; index++ {
 				p.committedIn[index] = cmp.Or(p.committedIn[index], event.ID)
 			}
@@ -190,6 +199,19 @@ func (p *player) observe() {
 			delete(p.stuck, id)
 		}
 		p.servers[id] = now
+	}
+}
+
+// observeCompaction records the indexes that a server's snapshot covers after an event.
+func (p *player) observeCompaction(id raft.ID, event netsim.EventID) {
+	if !strings.Contains(p.header, "snapshot") { // a view for each commit is slow
+		return
+	}
+	var view cluster.View
+	p.session.View(&view)
+	for index := range view.Server(id).Raft.Snapshot.Index {
+		place := logPlace{id, index + 1}
+		p.compactedIn[place] = cmp.Or(p.compactedIn[place], event)
 	}
 }
 

@@ -209,11 +209,16 @@ func TestCannotCommitEndsWhenALaterLeaderCommitsTheEntry(t *testing.T) {
 	expect.Equal(t, "the term of the entry that is committed at A's index", p.view.Ledger.CommittedTerm(2), 1)
 }
 
-func TestUnderLoadACommitNamesItsEntryByIndex(t *testing.T) {
+func TestUnderLoadAStepToACommitNamesItsEntryByIndex(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.invite = false
 	p.do("timeout s1; 200ms; load append")
 	p.play(500*time.Millisecond, 0)
+	for range 40 {
+		p.session.Step()
+		p.observe()
+		p.jump()
+	}
 	p.expectSaidInOrder(`S1 committed entry \d+ when 3 of 5 servers`)
 	expect.Equal(t, "a caption names a committed entry by its value", p.said(`committed "`), false)
 }

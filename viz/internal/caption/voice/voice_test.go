@@ -98,7 +98,7 @@ func (p *player) hasOnlyKnownFaults() bool {
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"several sides", "no two together", "win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason", "commit of an older entry", "two leaders of one term"}
+var rareClaims = []string{"several sides", "no two together", "win just before a step-down", "snapshot transfer", "compacted entries", "leader under load", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason", "commit of an older entry", "two leaders of one term"}
 
 func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0

@@ -137,8 +137,8 @@ func tellDecisiveElection(run *diagnosis.Run, notes noteList) fact {
 	return fact{}
 }
 
-// tellLaggingCandidate announces that voters are refusing a candidate because of its log (§5.4.1). It appears with the
-// first such refusal, while that is still in flight, and stays until some server wins.
+// tellLaggingCandidate announces that voters are refusing a candidate because of its log (§5.4.1). It appears once they
+// have all answered, while their refusals are still in flight, and stays until some server wins.
 func tellLaggingCandidate(run *diagnosis.Run) fact {
 	deposesLeader := func(m cluster.MessageView) bool {
 		request, ok := m.Payload.(*raft.RequestVote)
@@ -156,7 +156,7 @@ func tellLaggingCandidate(run *diagnosis.Run) fact {
 		if !ok || reply.Granted || s == nil || reply.Term != s.Raft.Term || !query.LagsTooFarToWin(run, s) {
 			continue
 		}
-		if refusalAwaitsDisk(run, s) { // the caption would leave that voter out
+		if refusalIsPending(run, s) { // the caption would leave that voter out
 			continue
 		}
 		if refusing := votersRefusingLog(run, s); slices.Contains(refusing, m.From.Server) {
@@ -166,21 +166,25 @@ func tellLaggingCandidate(run *diagnosis.Run) fact {
 	return fact{}
 }
 
-// refusalAwaitsDisk reports whether a voter with a more up-to-date log is still saving candidate s's term. Its reply
-// isn't in flight until that is done.
-func refusalAwaitsDisk(run *diagnosis.Run, s *cluster.ServerView) bool {
+// refusalIsPending reports whether a voter with a more up-to-date log has yet to answer candidate s, because the request
+// is still in flight, or because the voter is still saving its term.
+func refusalIsPending(run *diagnosis.Run, s *cluster.ServerView) bool {
 	return slices.ContainsFunc(run.Voters(s), func(id raft.ID) bool {
 		voter := run.Server(id)
 		if !run.Connected(s, voter) || voter.DiskFull {
 			return false
 		}
 		savesTerm := voter.Raft.Term == s.Raft.Term && voter.Saved.Term < s.Raft.Term && voter.Writing > 0
-		return savesTerm && facts.CompareLogs(voter, s) > 0
+		awaitsRequest := slices.ContainsFunc(run.InFlight, func(m cluster.MessageView) bool {
+			request, ok := m.Payload.(*raft.RequestVote)
+			return ok && request.Term == s.Raft.Term && m.From.Server == s.ID && m.To.Server == id
+		})
+		return (savesTerm || awaitsRequest) && facts.CompareLogs(voter, s) > 0
 	})
 }
 
-// votersRefusingLog returns the voters that have refused candidate s, or are about to, for no other reason than their
-// more up-to-date logs.
+// votersRefusingLog returns the voters whose refusals are on their way to candidate s, and have no other reason than
+// their more up-to-date logs.
 func votersRefusingLog(run *diagnosis.Run, s *cluster.ServerView) (ids []raft.ID) {
 	term := s.Raft.Term
 	for _, id := range run.Voters(s) {
@@ -188,17 +192,12 @@ func votersRefusingLog(run *diagnosis.Run, s *cluster.ServerView) (ids []raft.ID
 		if !run.Connected(s, voter) || voter.Raft.Sticky || facts.CompareLogs(voter, s) <= 0 {
 			continue
 		}
-		hasVoteLeft := voter.Raft.Term < term || (voter.Raft.Term == term && voter.Raft.Vote == raft.None)
-		isAsked := slices.ContainsFunc(run.InFlight, func(m cluster.MessageView) bool {
-			switch p := m.Payload.(type) {
-			case *raft.RequestVote:
-				return p.Term == term && m.From.Server == s.ID && m.To.Server == id
-			case *raft.RequestVoteReply:
-				return p.Term == term && m.From.Server == id && m.To.Server == s.ID
-			}
-			return false
+		hasVoteLeft := voter.Raft.Term == term && voter.Raft.Vote == raft.None
+		hasRefused := slices.ContainsFunc(run.InFlight, func(m cluster.MessageView) bool {
+			reply, ok := m.Payload.(*raft.RequestVoteReply)
+			return ok && reply.Term == term && m.From.Server == id && m.To.Server == s.ID
 		})
-		if hasVoteLeft && isAsked {
+		if hasVoteLeft && hasRefused {
 			ids = append(ids, id)
 		}
 	}

@@ -43,11 +43,11 @@ func stillLead(run *diagnosis.Run, old []raft.ID) phrase {
 }
 
 // describeCutOffCandidate describes a voter that is cut off, and whose failed elections have raised its term above the
-// leader's. That term can depose the leader when the network heals. The caption only appears while no client is
-// waiting.
+// leader's. That term can depose the leader when the network heals. The caption yields to the user's operations,
+// but not to a workload's.
 func describeCutOffCandidate(run *diagnosis.Run) fact {
 	leader := run.Leader()
-	if leader == nil || !facts.CoversFaults(run.View) || run.HasWorkload() || run.HasBusyClient() {
+	if leader == nil || !facts.CoversFaults(run.View) || followsOperations(run) {
 		return fact{}
 	}
 	for i := range run.Servers {
@@ -61,6 +61,9 @@ func describeCutOffCandidate(run *diagnosis.Run) fact {
 	}
 	return fact{}
 }
+
+// followsOperations reports whether clients are busy with operations that get captions, unlike a workload's.
+func followsOperations(run *diagnosis.Run) bool { return run.HasBusyClient() && !run.HasWorkload() }
 
 // describeNoLeader describes a cluster that is waiting for an election.
 func describeNoLeader(run *diagnosis.Run) fact {
@@ -123,7 +126,7 @@ func describeWorkingLeader(run *diagnosis.Run) fact {
 	leads := compose("%v leads term %v.", id, term)
 
 	// While clients are busy, their news is more informative, so this caption only fills the gaps.
-	if run.HasWorkload() || run.HasBusyClient() || !facts.AcceptsActions(run.View) {
+	if followsOperations(run) || !facts.AcceptsActions(run.View) {
 		f := stateFact(leads).aboutServer(id).withDisplay(displayAsFallback).dependsOn(id, term)
 		return f.trueWhile(func(run *diagnosis.Run) bool {
 			s := run.Server(id)
@@ -131,7 +134,7 @@ func describeWorkingLeader(run *diagnosis.Run) fact {
 		})
 	}
 
-	// In an idle cluster, a second sentence says why the leader keeps leading.
+	// Otherwise a second sentence says why the leader keeps leading, or what it does with a workload.
 	isStopped := func(s cluster.ServerView) bool { return !facts.IsRunning(&s) }
 	isIntact := len(run.Network.Cuts) == 0 && !slices.ContainsFunc(run.Servers, isStopped)
 	inJointConsensus := len(leader.Raft.Config.Outgoing) > 0 // one count can't describe two majorities
@@ -140,9 +143,26 @@ func describeWorkingLeader(run *diagnosis.Run) fact {
 		reach := run.Reach(leader)
 		text := compose("%v It %v %v of %v, which is a majority.", leads, reachVerb(reach), reach.TwoWay, voterTotal(reach.Voters))
 		return stateFact(text, leads).aboutServer(id).dependsOn(id, term, reach)
+	case run.HasWorkload():
+		return describeLeaderUnderLoad(run, leader, leads)
 	case isIntact && run.Network.Loss == 0 && len(run.Servers) > 1 && run.FollowsRaft() && run.HeartbeatsAreInTime(leader):
 		text := compose("%v Its heartbeats reset the other servers' timers.", leads)
 		return stateFact(text, leads).aboutServer(id).dependsOn(id, term, isIntact)
 	}
 	return stateFact(leads).aboutServer(id).dependsOn(id, term)
+}
+
+// describeLeaderUnderLoad sums up a workload's commits, which get no captions during playback. leads is the first
+// sentence.
+func describeLeaderUnderLoad(run *diagnosis.Run, leader *cluster.ServerView, leads phrase) fact {
+	id, term := leader.ID, leader.Raft.Term
+	voters := run.Reach(leader).Voters
+	hasOneMajority := len(leader.Raft.Config.Outgoing) == 0 && voters.Size > 1
+	if !hasOneMajority || !run.FollowsRaft() {
+		return stateFact(leads).aboutServer(id).dependsOn(id, term)
+	}
+
+	commits := compose("%v It commits each new entry once %v of %v", leads, raft.Quorum(voters.Size), voterTotal(voters))
+	f := stateFact(compose("%v, a majority, have confirmed it.", commits), compose("%v have confirmed it.", commits), leads)
+	return f.aboutServer(id).dependsOn(id, term, voters)
 }

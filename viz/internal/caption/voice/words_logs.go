@@ -11,7 +11,7 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// This file holds the captions for log changes: commits, rejected and overwritten entries, and snapshots. The view may
+// This file holds the captions for log changes: commits, and rejected and overwritten entries. The view may
 // be ahead of a note, so anything read from it must be checked against the event.
 
 // tellCommit announces that a leader has committed an entry. Commits in the same term share a topic, so playback only
@@ -143,7 +143,8 @@ func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 	}
 	leader := n.Server
 	importance := rankMinor
-	if run.HasBusyClient() && !run.HasWorkload() { // the clients' commits matter more
+	// The clients' commits matter more. Under a workload, the index would also scroll away too soon.
+	if run.HasBusyClient() || run.HasWorkload() {
 		importance = rankSilent
 	}
 	text := compose("%v refused an AppendEntries, so %v went back to index %v to retry.", n.Peer, leader, n.Index)
@@ -161,7 +162,7 @@ func tellCatchUp(run *diagnosis.Run, n *cluster.Note) fact {
 		leader, s := run.Server(leaderID), run.Server(id)
 		return diagnosis.LeadsTerm(leader, term) && run.Connected(leader, s) && s.Raft.Term == term && !s.DiskFull
 	}
-	if !run.FollowsFigure2() || !canCatchUp(run) || !query.NeedsCatchUp(run, run.Server(id)) {
+	if !run.FollowsFigure2() || !canCatchUp(run) || !isFarBehind(run, run.Server(id)) {
 		return fact{}
 	}
 	leader, s := run.Server(leaderID), run.Server(id)
@@ -181,7 +182,7 @@ func tellCatchUp(run *diagnosis.Run, n *cluster.Note) fact {
 	}
 
 	importance := rankMajor
-	if run.HasBusyClient() { // the clients' commits matter more
+	if followsOperations(run) { // the clients' commits matter more
 		importance = rankMinor
 	}
 	tell := func(run *diagnosis.Run) fact {
@@ -195,6 +196,16 @@ func tellCatchUp(run *diagnosis.Run, n *cluster.Note) fact {
 	f := tell(run)
 	f.rebuild = tell
 	return f.trueWhile(canCatchUp)
+}
+
+// isFarBehind is like [query.NeedsCatchUp], but also covers a workload. Each client may then have an entry on its way to
+// a follower, so s must lack many more than that.
+func isFarBehind(run *diagnosis.Run, s *cluster.ServerView) bool {
+	if !run.HasWorkload() {
+		return query.NeedsCatchUp(run, s)
+	}
+	const entriesPerClient = 3
+	return s.Raft.Last()+raft.Index(entriesPerClient*len(run.Clients)) <= run.Stats.Committed
 }
 
 // reachesIndex reports whether s's log ends at or after index. s may be nil.
@@ -257,59 +268,79 @@ func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, b
 		return newsFact(rankMajor, t, text).aboutServer(s.ID).inColumn(noun{index: n.Index}).withTone(Warning)
 	}
 
-	old := entryNoun(&before[i]).asShownInLogs(run)
+	r := removal{server: s.ID, topic: t, count: 1, first: before[i], named: entryNoun(&before[i]).asShownInLogs(run)}
 	if isSeveral {
-		text := compose("%v removes %v entries, including %v, to match the leader's log.", s.ID, count, old)
-		return tellRemovedEntries(run, t, text, &row[0]).aboutServer(s.ID).about(old)
+		r.count = count
+		r.first = row[0]
 	}
-	overwrites := compose("%v overwrites %v with the leader's entry", s.ID, old)
-	plain := compose("%v.", overwrites)
-	// Say "entry", because a retry may have committed the same operation at another index.
-	f := newsFact(rankMajor, t, compose("%v. The old entry was never committed.", overwrites), plain).withTone(Warning)
-	// f assumes that a different entry is committed at this index. The switch handles the other cases.
-	committed := facts.CommittedTerm(run.View, before[i].Index)
-	switch {
-	case committed == before[i].Term:
-		f = newsFact(rankMajor, t, compose("%v, although it was committed.", overwrites)).withTone(Violated)
-	case committed == 0 || !run.Verdict.Safety: // another server's copy may yet commit, or already has
-		f = newsFact(rankMajor, t, plain).withTone(Warning)
-	}
-	return f.aboutServer(s.ID).about(old)
+	return r.fact(run).rewordedWhenShown(r.fact) // a retry may commit while this news is waiting
 }
 
-// tellRemovedEntries announces the removal of several entries, starting at first. If it's certain that they were never
-// committed, it appends that to plain.
-func tellRemovedEntries(run *diagnosis.Run, t topic, plain phrase, first *raft.Entry) fact {
+// removal holds what's needed to describe a follower's removed entries after the view has moved on.
+type removal struct {
+	server raft.ID
+	topic  topic
+	count  int
+	first  raft.Entry
+	named  noun // the entry that the caption names
+}
+
+// fact announces the removal. If it's certain that the entries were never committed, it says so.
+func (r removal) fact(run *diagnosis.Run) fact {
+	name, isCopy := r.name(run)
+	plain, neverCommitted := r.wordings(name, isCopy)
+
 	// Committing any of the entries would also have committed the first one (section 5.3).
-	committed := facts.CommittedTerm(run.View, first.Index)
+	committed := facts.CommittedTerm(run.View, r.first.Index)
+	var f fact
 	switch {
-	case committed == first.Term:
-		return newsFact(rankMajor, t, plain).withTone(Violated)
-	case committed == 0 || !run.Verdict.Safety:
-		return newsFact(rankMajor, t, plain).withTone(Warning)
+	case committed == r.first.Term && r.count == 1:
+		text := compose("%v overwrites %v with the leader's entry, although it was committed.", r.server, r.named)
+		f = newsFact(rankMajor, r.topic, text).withTone(Violated)
+	case committed == r.first.Term:
+		f = newsFact(rankMajor, r.topic, plain).withTone(Violated)
+	case committed == 0 || !run.Verdict.Safety: // another server's copy may yet commit, or already has
+		f = newsFact(rankMajor, r.topic, plain).withTone(Warning)
+	default:
+		f = newsFact(rankMajor, r.topic, neverCommitted, plain).withTone(Warning)
 	}
-	return newsFact(rankMajor, t, compose("%v They were never committed.", plain), plain).withTone(Warning)
+	return f.aboutServer(r.server).about(r.named)
 }
 
-func tellCompaction(n *cluster.Note) fact {
-	text := compose("%v compacts its log up to index %v into a snapshot.", n.Server, n.Index)
-	return newsFact(rankMinor, topic{kind: topicCompaction}, text).aboutServer(n.Server)
+// name returns the name for the removed entry. If its operation has taken effect through another entry, that's "an
+// older copy of F", because the logs show F as committed, and an earlier caption may have said so.
+func (r removal) name(run *diagnosis.Run) (name phrase, isCopy bool) {
+	op := r.named.operation()
+	applied := run.Service.Find(op.Client, op.Seq)
+	isNamedByIndex := run.HasWorkload() // see asShownInLogs
+	switch {
+	case op.Seq == 0 || applied == nil || isNamedByIndex:
+		return r.named.phrase(), false
+	case applied.Term > r.named.term:
+		return compose("an older copy of %v", r.named), true
+	case applied.Term != r.named.term || applied.Index != r.named.index:
+		return compose("another copy of %v", r.named), true
+	}
+	return r.named.phrase(), false
 }
 
-// tellSnapshotTransfer announces that a follower has started receiving a snapshot.
-func tellSnapshotTransfer(n *cluster.Note) fact {
-	id, index := n.Server, n.Index
-	text := compose("%v is too far behind, so %v sends it a snapshot up to index %v.", id, n.Peer, index)
-	return newsFact(rankMajor, topic{kind: topicSnapshot, server: id}, text).aboutServer(id).trueWhile(func(run *diagnosis.Run) bool {
-		s := run.Server(id)
-		isReceiving := s != nil && s.Up && s.Raft.Incoming.Index == index
-		return isReceiving && s.Raft.Last() < index
-	})
-}
+// wordings returns the caption without and with the statement that the entries were never committed. That statement is
+// about an "entry" or a "copy", because a retry may commit the same operation at another index.
+func (r removal) wordings(name phrase, isCopy bool) (plain, neverCommitted phrase) {
+	if r.count == 1 {
+		plain = compose("%v overwrites %v with the leader's entry.", r.server, name)
+		if isCopy {
+			return plain, compose("%v That copy was never committed.", plain)
+		}
+		return plain, compose("%v The old entry was never committed.", plain)
+	}
 
-func tellInstalledSnapshot(n *cluster.Note) fact {
-	text := compose("%v installs a snapshot up to index %v.", n.Server, n.Index)
-	return newsFact(rankMajor, topic{kind: topicSnapshot, server: n.Server, index: n.Index}, text).aboutServer(n.Server)
+	const removes = "%v removes %v %v, including %v, to match the leader's log."
+	plain = compose(removes, r.server, r.count, "entries", name)
+	if isCopy { // a second sentence wouldn't fit
+		return plain, compose(removes, r.server, r.count, "uncommitted entries", name)
+	}
+	return plain, compose("%v They were never committed.", plain)
 }
 
 // storesDurably is like [facts.Stores], but requires e to be on disk. A snapshot counts, because e is committed.

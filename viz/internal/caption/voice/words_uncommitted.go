@@ -158,10 +158,10 @@ func ownTermRemedy(run *diagnosis.Run, leader *cluster.ServerView) Step {
 }
 
 // describeReplication describes the oldest operation that the leader has not committed, if its entry is from the
-// leader's own term.
+// leader's own term. A workload's entries pass too quickly for that.
 func describeReplication(run *diagnosis.Run) fact {
 	leader := run.Leader()
-	if leader == nil || !run.FollowsRaft() {
+	if leader == nil || !run.FollowsRaft() || run.HasWorkload() {
 		return fact{}
 	}
 	e := query.FirstUncommittedCommand(leader)
