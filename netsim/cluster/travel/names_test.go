@@ -99,6 +99,37 @@ func checkName(t *testing.T, r *Run, f *Future) int {
 	return total
 }
 
+// checkContrast checks that Contrast lists each action that only one future has, and that its title hides none.
+func checkContrast(t *testing.T, r *Run, f *Future) {
+	t.Helper()
+	title, differences := r.Contrast(f, r.Current())
+	wanted := slices.Sorted(slices.Values(wantedClauses(f, r.Current())))
+	if got := slices.Sorted(slices.Values(differences)); !slices.Equal(got, wanted) {
+		t.Fatalf("the differences are %q, want %q", got, wanted)
+	}
+
+	wantedTitle := futureNumber.ReplaceAllString(r.Name(f), "")
+	if f.Parent() == nil {
+		wantedTitle = "the original run"
+	} else if len(differences) > 1 {
+		wantedTitle = fmt.Sprintf("what if %s, and %d more", differences[0], len(differences)-1)
+	}
+	equal(t, "the future's title", title, wantedTitle)
+}
+
+func TestAFutureDoesNotBecomeTheOriginalRunWhenThatIsDeleted(t *testing.T) {
+	r := open(t, "workload none")
+	original := play(r, second).Current()
+	goTo(r, 500*ms)
+	act(t, r, "crash s1")
+	if err := r.Delete(original); err != nil {
+		t.Fatalf("deleting the original run: %v", err)
+	}
+
+	title, _ := r.Contrast(r.Current(), r.Current())
+	equal(t, "the remaining future's title", title, "this future")
+}
+
 func TestFutureNameListsOrCountsEachDifferingAction(t *testing.T) {
 	lines := slices.Sorted(maps.Keys(clauses))
 	most := 0
@@ -123,6 +154,7 @@ func TestFutureNameListsOrCountsEachDifferingAction(t *testing.T) {
 				for _, f := range r.tree.futures {
 					if f != r.Current() {
 						most = max(most, checkName(t, r, f))
+						checkContrast(t, r, f)
 					}
 				}
 			}

@@ -29,6 +29,7 @@ func newTree(branches []script.Future, faults []script.Step, goalOf func(script.
 			// User actions are saved with their event numbers. A file without branches counts as a plain scenario.
 			f.byUser[k] = len(branches) > 1 && st.Event != 0
 		}
+		f.isOriginal = i == 0
 		if i > 0 {
 			f.parent = t.futures[b.Parent]
 			f.pending = newPendingFork(t.plan(f), t.plan(f.parent))

@@ -26,7 +26,7 @@ var (
 	}
 	FutureNamePrompt = Prompt{
 		Title: "Name this future",
-		Help:  "If you leave this empty, the name says how this future differs from the current one.",
+		Help:  "If you leave this empty, the future gets an automatic name, such as “what if S3 had crashed”.",
 		OK:    "Rename",
 	}
 )

@@ -60,10 +60,11 @@ func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Ti
 // returns true. mid is the strip's y coordinate, and left and right are its ends.
 func (tc *timeChart) drawFutureName(area draw.Rect, mid, left, right float32, name string) (above bool) {
 	gap := tc.Pt(10)
-	// Truncate a long name rather than crowd the strips, provided that enough of it remains.
+	// Truncate a long name rather than crowd the strips, provided that enough of it remains. Its end stays, because it
+	// says that there are more differences.
 	const readableWidth = 300
 	if beside := max(left-area.X, area.X+area.W-right) - 2*gap - 1; beside >= tc.Pt(readableWidth) {
-		name = tc.Fit(name, draw.Sans, canvas.Small, beside)
+		name = tc.FitEnds(name, draw.Sans, canvas.Small, beside)
 	}
 	name = tc.FitEnds(name, draw.Sans, canvas.Small, area.W-2*gap)
 	w := tc.Width(name, draw.Sans, canvas.Small)

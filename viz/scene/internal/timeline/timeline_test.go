@@ -179,7 +179,7 @@ func TestAFuturesNameDoesNotCoverItsStrip(t *testing.T) {
 }
 
 func TestALongNameOfAFutureStaysBesideItsStrip(t *testing.T) {
-	name := "what if " + strings.Repeat("S1 had crashed at 1.761s, ", 12) + "and 2 more actions had differed"
+	name := "what if " + strings.Repeat("S1 had crashed at 1.761s, ", 12) + "and 2 more"
 	p := scenetest.Take(&scenetest.PartitionView().View, 1440, 844, scenetest.Options(&ui.Dark, scene.Thing{}), new(scene.Scratch))
 	f := &p.Frame
 	strip := f.Timeline(p.Areas["timeline"], &p.Outline, 0)
@@ -192,7 +192,10 @@ func TestALongNameOfAFutureStaysBesideItsStrip(t *testing.T) {
 	if end := label.Rect.X + label.Rect.W; end > strip.X(from) {
 		t.Errorf("the name ends at x = %v, want it before the strip at x = %v", end, strip.X(from))
 	}
-	if !strings.HasSuffix(label.Text, "…") {
+	if !strings.Contains(label.Text, "…") {
 		t.Errorf("the name is drawn as %q, want it shortened with an ellipsis", label.Text)
+	}
+	if !strings.HasSuffix(label.Text, "more") {
+		t.Errorf("the name is drawn as %q, want it to still say that there are more differences", label.Text)
 	}
 }
