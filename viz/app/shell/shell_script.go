@@ -59,6 +59,7 @@ func (s *Shell) pass(d time.Duration, events int) error {
 		m.player.Halt()
 	}
 
+	defer m.recordWatched()
 	to := m.player.World.Now().Add(d)
 	if !m.player.AdvanceTo(to, events) {
 		return errors.New(playback.Unreached(to, m.player.World.Now()))
@@ -117,6 +118,7 @@ func (s *Shell) SeekEvent(n float64) error {
 func (s *Shell) seekNow(to widget.Visit) error {
 	m := &s.model
 	s.dirty = true
+	defer m.recordWatched()
 	m.player.Jump(func() {
 		startSeek(m.travel, to)
 		m.travel.Work(playback.MaxEvents)

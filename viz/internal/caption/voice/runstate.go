@@ -18,6 +18,9 @@ type RunState struct {
 
 	// ProposesSteps lets the caption end by suggesting the user's next action.
 	ProposesSteps bool
+	// IsDecided means that the user is rewatching the past, or that scripted actions are still to come. The caption then
+	// proposes no step, or it would say "Press Heal" just before the run heals by itself.
+	IsDecided bool
 	// NoStepsAhead means that the scenario has no steps left, so the user is waiting on their own actions.
 	NoStepsAhead bool
 	// WaitsAfterPartition means that Auto has paused after a partition, until the user acts or presses Play.
