@@ -12,6 +12,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -29,7 +30,10 @@ var experimentRules = strings.Fields(`election-restriction truncate-on-conflict 
 	one-vote-per-term majority-to-win step-down-on-higher-term refuse-stale-appends append-consistency-check
 	majority-to-commit current-term-commit persistent-vote persistent-log session-table reads-through-log leader-noop`)
 
-var propertyInCaption = regexp.MustCompile(`violates the property “(.*?)”`)
+var (
+	propertyInCaption = regexp.MustCompile(`violates the property “(.*?)”`)
+	proposedAction    = regexp.MustCompile(`Press (Fire|Partition|Heal|Crash|Lose)|Restart S\d`)
+)
 
 // student switches off one rule, and then acts at random.
 type student struct {
@@ -39,6 +43,8 @@ type student struct {
 	rule   raft.Rule
 	stops  []check.Violation // the violations that have stopped Play
 	faults map[string]bool   // those already reported
+
+	rewound bool
 }
 
 func newStudent(t *testing.T, seed uint64, name string) *student {
@@ -80,6 +86,24 @@ func (s *student) look() {
 	s.forbid("the extensions are offered after damage", offersExtensions && isDamaged)
 	s.forbid("the extensions are offered while a safety rule is off", offersExtensions && lacksRule)
 	s.forbid("a violation stands beside the paper's name", isViolated && strings.Contains(s.wordsOf(rulesID), "Raft of the paper"))
+
+	inPast := s.wordsOf("past") != ""
+	isDecided := inPast || len(s.player.World.Ahead()) > 0
+	s.forbid("the screen speaks of the past without a rewind", inPast && !s.rewound)
+	s.forbid("the caption proposes an action before a recorded one", isDecided && proposedAction.MatchString(s.wordsOf("sentence/text")))
+}
+
+// rewatch goes back to a random instant, watches for a while, and returns.
+func (s *student) rewatch() {
+	end := s.player.Playhead()
+	s.rewound = true
+	s.player.JumpToTime(netsim.Time(s.dice.Int64N(int64(end.At.At))), playback.Arrival{Plays: true})
+	for range 6 {
+		s.tick(10)
+		s.look()
+	}
+	s.player.JumpTo(end, playback.Arrival{})
+	s.settle()
 }
 
 // readStop checks the card of the violation that has stopped Play, and follows its buttons.
@@ -169,6 +193,7 @@ func (s *student) replay() {
 	s.Apply(tips.Close{})
 	s.pressNodes("violation/replay")
 	s.settle()
+	s.rewound = false // the new future has no past yet
 	expect.DeepEqual(s.t, "the replay's actions", actions(), want)
 	for s.currentTip().Next.Label != "Compare the two futures" {
 		if s.player.Alarm || s.view.Now > first.At.Add(2*time.Second) {
@@ -208,6 +233,7 @@ func TestNothingMisleadsAStudentWhoSwitchesOffARule(t *testing.T) {
 			}
 			s.watch(1) // the last tick may have stopped the run
 			s.forbid("a violation never stops the run", len(s.stops) == 0 && s.player.Violations > 0 && !s.player.Alarm)
+			s.rewatch()
 			if len(s.stops) > 0 {
 				damaged++
 				t.Logf("%d violations, %d stops", s.player.Violations, len(s.stops))
