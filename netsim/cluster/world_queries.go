@@ -207,6 +207,41 @@ func (w *World) Holds(f script.Fact) (ok bool, actual string) {
 	return violates(list, f.Property) != f.Not, violationsText(list)
 }
 
+// meetsExpectation is like Holds. But at the very end of the run, a fact about a violation includes those that only the
+// final verdict reports, such as a lost write or a lasting stall.
+func (w *World) meetsExpectation(f script.Fact) (ok bool, actual string) {
+	isAtEnd := w.cfg.For > 0 && w.Now() == netsim.Time(w.cfg.For)
+	if !isAtEnd || f.Kind != script.FactViolation || violates(w.judge.Quick().Violations, f.Property) {
+		return w.Holds(f)
+	}
+	list := w.finalViolations()
+	return violates(list, f.Property) != f.Not, violationsText(list)
+}
+
+// finalViolations returns the violations that [Session.Final] would report now. It works on a copy of the checkers,
+// because their findings enter the digest.
+func (w *World) finalViolations() []check.Violation {
+	judge := w.judge.Clone()
+	for i := range w.servers {
+		s := &w.servers[i]
+		var st kv.ServerStatus
+		if s.up && callMachine("Inspect", func() { s.kv.Inspect(&st) }) == "" {
+			judge.Store(s.id, &st)
+		}
+	}
+	return judge.FinalWith(w.ending()).Violations
+}
+
+// ending describes the state in which the run would end now.
+func (w *World) ending() check.Ending {
+	ending := w.progress.monitor.Ending(w.progress.describe(&w.system), w.committedAt)
+	if r := w.operator.oldestWaiting(); r != nil {
+		ending.ChangeWaited = w.Now().Sub(r.at)
+		ending.ChangeObstacle = changeBlocker(&w.system, w.servers.leader(), r)
+	}
+	return ending
+}
+
 // Busy reports whether a client has an operation outstanding or waiting.
 func (w *World) Busy(id kv.ClientID) bool { return w.clients.has(id) && w.clients[id-1].busy() }
 
