@@ -46,13 +46,12 @@ func failEarlyResult(f *findings, committed *committedLog, w *unappliedWrite) {
 	f.fail(AckDurable, raft.None, "%s", w.describe(committed, "no server has applied it")).setKey(w.op.Key)
 }
 
-// lostWrites returns up to limit violations, one for each acknowledged write that was never applied.
-func lostWrites(all []client, committed *committedLog, limit int) (found []Violation) {
+// lostWrites returns a violation for each acknowledged write that was never applied, ordered by client. It omits those
+// that no verdict has room for, because their client alone has MaxViolations earlier ones.
+func lostWrites(all []client, committed *committedLog) (found []Violation) {
 	for k := range all {
-		for _, w := range all[k].unappliedWrites {
-			if len(found) >= limit {
-				return found
-			}
+		writes := all[k].unappliedWrites
+		for _, w := range writes[:min(len(writes), MaxViolations)] {
 			text := w.describe(committed, "no server ever applied it")
 			found = append(found, Violation{Property: ExactlyOnce, At: w.returned.At, Event: w.returned.Event, Key: w.op.Key, Text: text, Missing: true})
 		}

@@ -192,8 +192,8 @@ type Verdict struct {
 	Judged []Property
 }
 
-// Add counts violations against v, and lists the new ones in time order, as far as there is room. Use it to tell an
-// earlier verdict what a later one has revealed. It doesn't modify the old slice.
+// Add counts violations against v, and lists the new ones in time order. A full list keeps those that stop a test, and
+// the earliest others. Use it to tell an earlier verdict what a later one has revealed. It doesn't modify the old slice.
 func (v *Verdict) Add(found ...Violation) {
 	list := slices.Clip(v.Violations)
 	for _, x := range found {
@@ -207,14 +207,29 @@ func (v *Verdict) Add(found ...Violation) {
 		default:
 			v.Safety = false
 		}
-		if len(list) < MaxViolations && !slices.ContainsFunc(list, x.isSame) {
+		if !slices.ContainsFunc(list, x.isSame) {
 			list = append(list, x)
 		}
 	}
 	if !slices.IsSortedFunc(list, compareTime) {
 		list = slices.SortedStableFunc(slices.Values(list), compareTime)
 	}
-	v.Violations = list
+	v.Violations = trimViolations(list)
+}
+
+// trimViolations shortens a list in time order to MaxViolations, without modifying it. It drops the latest violations,
+// but those from the checkers only if no others are left.
+func trimViolations(list []Violation) []Violation {
+	if len(list) <= MaxViolations {
+		return list
+	}
+	list = slices.Clone(list)
+	for i := len(list) - 1; i >= 0 && len(list) > MaxViolations; i-- {
+		if list[i].source != fromChecker {
+			list = slices.Delete(list, i, i+1)
+		}
+	}
+	return list[:MaxViolations]
 }
 
 // Judges reports whether a property was checked.
