@@ -235,7 +235,7 @@ func TestPlainSearchStaysUnknownAfterBursts(t *testing.T) {
 func TestATruncatedHistoryCanBeRefutedButNotAccepted(t *testing.T) {
 	for result, want := range map[string]Answer{"a": No, "b": Unknown} {
 		p := led()
-		p.j.service.wrong.fruitlessSearches = maxEarlySearches
+		p.j.service.wrong.fruitlessCost = fruitlessBudget
 		for _, value := range []string{"a", "b"} {
 			p.invoke(1, put("x", value))
 			p.result(1, "")

@@ -8,10 +8,17 @@ import (
 	"raftarium/netsim"
 )
 
+// Searches that find no wrong result share a budget, which counts Porcupine's steps and copied operations. It pays for
+// hundreds of searches of a short history, and for maxEarlySearches in any case.
+const (
+	maxSearchCost   = 2 * earlySearchSteps // Porcupine and the orderSearch both reach their limits
+	fruitlessBudget = maxEarlySearches * maxSearchCost
+)
+
 // wrongResults looks for each key's first result that no order explains. It searches as soon as a suspect key returns a
 // result, so that the verdict for any moment includes it. Correct machines have no suspect keys, and pay nothing.
 type wrongResults struct {
-	fruitlessSearches int // searches that found an order, or hit their limit
+	fruitlessCost int // of the searches that found an order, or hit their limit
 	// firstUndecided is the first event that returned a result which only the final search can judge, or 0.
 	firstUndecided netsim.EventID
 }
@@ -23,16 +30,22 @@ func (w *wrongResults) leaveUndecided(f *findings) {
 
 // canAfford reports whether the limits allow another search of a key.
 func (w *wrongResults) canAfford(f *findings, state *keyState) bool {
-	return w.fruitlessSearches < maxEarlySearches && state.records <= earlySearchOperations && len(f.wrongResults) < MaxViolations
+	return w.fruitlessCost < fruitlessBudget && state.records <= earlySearchOperations && len(f.wrongResults) < MaxViolations
 }
 
-// search looks for a wrong result among a key's operations, and reports whether it reached an answer.
-func (w *wrongResults) search(f *findings, key int, search *keySearch) (decided bool) {
-	result := search.decide(false, newSearchBudget(earlySearchSteps))
-	if result == porcupine.Illegal {
+// search looks for a wrong result among a key's operations, and reports whether it reached an answer. copied is the
+// number of operations, on all keys, that the caller copied to prepare the search.
+func (w *wrongResults) search(f *findings, key int, search *keySearch, copied int) (decided bool) {
+	budget := newSearchBudget(earlySearchSteps)
+	result := search.decide(false, budget)
+	switch {
+	case result == porcupine.Illegal:
 		f.addWrongResult(search.violation(), key)
-	} else {
-		w.fruitlessSearches++
+	case search.plain: // a graded test fails on whatever a search proves, so more searches could lower grades
+		w.fruitlessCost += maxSearchCost
+	default:
+		stepsLeft := budget.porcupine + budget.ordering/orderingStepsPerStep
+		w.fruitlessCost += min(maxSearchCost-stepsLeft+copied, maxSearchCost)
 	}
 	return result != porcupine.Unknown
 }

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -39,4 +40,47 @@ func TestAWrongResultStillCountsOnceTheHistoryIsTooLongToSearch(t *testing.T) {
 		p.do(1, 1, put("x", "a"), "")
 	}
 	expect.Equal(t, "linearizable in the final verdict", p.j.Final().Linearizable, No)
+}
+
+// staleAfterLegalReads makes a key suspect with the given number of legal reads, and then plays a stale read of it.
+func staleAfterLegalReads(p *play, reads int) {
+	commit(p, p.invoke(3, put("x", "a"))) // it never returns, so a Get may miss it
+	for range reads {
+		p.invoke(2, get("x"))
+		p.result(2, "")
+	}
+	write(p, put("x", "b"))
+	p.invoke(2, get("x"))
+	p.result(2, "")
+}
+
+func TestCheapSearchesDoNotUseUpTheBudget(t *testing.T) {
+	for _, reads := range []int{maxEarlySearches - 1, maxEarlySearches, 500} {
+		p := led()
+		staleAfterLegalReads(p, reads)
+		expect.Len(t, fmt.Sprintf("wrong results after %d legal reads", reads), p.j.WrongResults(), 1)
+	}
+}
+
+// Each search copies the history of all keys, so these count as expensive.
+func TestTheBudgetAllowsAFixedNumberOfExpensiveSearches(t *testing.T) {
+	for reads, want := range map[int]int{maxEarlySearches - 1: 1, maxEarlySearches: 0} {
+		p := led()
+		for i := range maxSearchCost {
+			p.invoke(4, get(fmt.Sprint("k", i%100)))
+			p.result(4, "")
+		}
+		staleAfterLegalReads(p, reads)
+		expect.Len(t, fmt.Sprintf("wrong results after %d legal reads", reads), p.j.WrongResults(), want)
+	}
+}
+
+// A graded test fails on whatever a search proves, so more searches could lower grades.
+func TestThePlainSearchRunsOnlyAFixedNumberOfTimes(t *testing.T) {
+	for reads, want := range map[int]int{maxEarlySearches - 1: 1, maxEarlySearches: 0} {
+		p := led()
+		p.j.service.plainSearch = true
+		staleAfterLegalReads(p, reads)
+		expect.Len(t, fmt.Sprintf("wrong results after %d legal reads", reads), p.j.WrongResults(), want)
+	}
 }
