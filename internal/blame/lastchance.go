@@ -29,6 +29,7 @@ func Approach(ctx context.Context, s *cluster.Session, v *check.Violation) error
 // start is the run at its beginning, or anywhere up to the horizon. It must keep a trace, and isn't advanced.
 func LastChance(start *cluster.Session, v *check.Violation) (d cluster.Difference, ok bool) {
 	s := NewSearch(start, v)
+	s.mayBlock = true
 	s.finish()
 	return s.Result()
 }
@@ -48,11 +49,15 @@ func Avoids(start *cluster.Session, v *check.Violation, rule string, from netsim
 
 // Search is [LastChance] in small steps. Call Work until it returns true, and then [Search.Result].
 //
+// Unlike LastChance, it finds nothing for a wrong result that only the final verdict proves. Each replay would have to
+// repeat that proof, which can take a second and can't pause.
+//
 // It replays the events before the violation with one disabled rule switched on. Each rule goes through scanBack,
 // bisect, confirm and classify, any of which may drop the rule and continue with examineNextRule.
 type Search struct {
 	worker
 	violation *check.Violation
+	mayBlock  bool // the caller draws no frames, so a step may take any time
 
 	// Results of survey.
 	// checkpoints begin at the horizon, and each halves the distance to the violation. The last is one event before it.
@@ -69,12 +74,12 @@ type Search struct {
 func NewSearch(start *cluster.Session, v *check.Violation) *Search {
 	s := &Search{violation: v}
 	if !IsStall(v.Property) && start.Config().Bug == "" {
-		s.survey(start, s.examineNextRule)
+		s.survey(start, s.examineRules)
 	}
 	return s
 }
 
-// Result returns what [LastChance] would.
+// Result returns the last chance, like [LastChance].
 func (s *Search) Result() (d cluster.Difference, ok bool) {
 	for _, chances := range [][]cluster.Difference{s.prevent, s.delay} {
 		if len(chances) > 0 {
@@ -122,6 +127,13 @@ func (s *Search) addSuspects(run *cluster.Session) {
 		if !known && mayCause(rule.Kind, s.violation.Property) {
 			s.suspects = append(s.suspects, rule)
 		}
+	}
+}
+
+func (s *Search) examineRules() {
+	needsFinalSearch := s.needsFinal && s.violation.Property == check.Linearizability
+	if s.mayBlock || !needsFinalSearch {
+		s.examineNextRule()
 	}
 }
 
@@ -251,7 +263,7 @@ func (s *Search) replayWithRule(from *cluster.Session, end netsim.Time, then fun
 	run := s.clone(from)
 	s.start(obey(run, s.rule.Name).stepsUntil(end), func() {
 		if s.needsFinal {
-			then(s.final(run))
+			then(s.final(run, s.violation.Property))
 		} else {
 			then(run.Judge().Quick().Violations)
 		}

@@ -3,6 +3,7 @@ package blame
 import (
 	"math"
 
+	"raftarium/internal/searchwork"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -26,7 +27,10 @@ type worker struct {
 // Work replays about the given number of events, and reports whether the result is ready.
 func (w *worker) Work(events int) (done bool) {
 	for w.budget = events; w.budget > 0 && w.step != nil; w.budget-- {
-		if !w.step() {
+		var more bool
+		searchCost := searchwork.Events(func() { more = w.step() })
+		w.budget -= searchCost
+		if !more {
 			w.step = nil
 			w.then()
 		}
@@ -52,8 +56,13 @@ func (w *worker) clone(s *cluster.Session) *cluster.Session {
 	return s.Checkpoint()
 }
 
-// final returns the violations in s's final verdict, and charges for the search.
-func (w *worker) final(s *cluster.Session) []check.Violation {
+// final returns a list that includes the violations of p in s's final verdict, and charges for it. s must not be used
+// afterwards.
+func (w *worker) final(s *cluster.Session, p check.Property) []check.Violation {
+	if p != check.Linearizability {
+		// The search for a linearization can take a second. The checkers skip it if they already know the answer.
+		s.Judge().Report(check.Violation{Property: check.Linearizability})
+	}
 	w.budget -= finalCost
 	return s.Final().Violations
 }

@@ -134,7 +134,7 @@ func TestAWrongResultCitesOnlyAnOperationThatConflictsWithIt(t *testing.T) {
 		if seen[cited.kind] {
 			t.Fatalf("seed %d: %q cites %q, want an operation that the result lacks", seed, v.Text, v.Against.Text)
 		}
-		if got, _ := linearize(relaxed, finalSteps); got != porcupine.Illegal {
+		if got, _ := linearize(relaxed, finalSteps, nil); got != porcupine.Illegal {
 			t.Fatalf("seed %d: %q cites %q, but Porcupine's verdict on the two is %s, want Illegal", seed, v.Text, v.Against.Text, got)
 		}
 	}

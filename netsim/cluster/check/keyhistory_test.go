@@ -128,7 +128,7 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 	for seed := range uint64(slow.Count(300, 800)) {
 		j := guesses(rand.New(rand.NewPCG(seed, 2)))
 		h := keyHistory(j, "x")
-		want, _ := linearize(firstKeyOps(j), finalSteps)
+		want, _ := linearize(firstKeyOps(j), finalSteps, nil)
 		if h.Linearizable != map[porcupine.CheckResult]Answer{porcupine.Ok: Yes, porcupine.Illegal: No}[want] {
 			t.Fatalf("seed %d: linearizable is %s (%s), want it to agree with Porcupine's %s", seed, h.Linearizable, h.Reason, want)
 		}
@@ -151,7 +151,7 @@ func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 			}
 			relaxed = append(relaxed, &r)
 		}
-		got, _ := linearize(relaxed, finalSteps)
+		got, _ := linearize(relaxed, finalSteps, nil)
 		if strings.Contains(h.Reason, "nearest operations are marked") {
 			t.Fatalf("seed %d, proof %v (%s): it only marks the nearest operations, want a counterexample", seed, h.Proof, h.Reason)
 		}

@@ -6,6 +6,8 @@ import (
 	"sort"
 
 	"github.com/anishathalye/porcupine"
+
+	"raftarium/internal/searchwork"
 )
 
 // keySearch decides whether one key's operations are linearizable.
@@ -16,7 +18,8 @@ type keySearch struct {
 	key     *keyState
 	ops     []*historyOp // in return order; see byKey
 	clients *clients
-	plain   bool // see Config.PlainSearch
+	plain   bool              // see Config.PlainSearch
+	pacer   *searchwork.Pacer // may be nil
 
 	suspects suspects // set when decide returns Illegal
 }
@@ -39,6 +42,9 @@ type searchBudget struct{ porcupine, ordering int }
 // orderingStepsPerStep is how many of an orderSearch's steps are allowed for each of Porcupine's, which are much slower.
 const orderingStepsPerStep = 16
 
+// scannedCallsPerStep is roughly how many calls a proof can scan during one of Porcupine's steps.
+const scannedCallsPerStep = 256
+
 func newSearchBudget(steps int) *searchBudget {
 	return &searchBudget{porcupine: steps, ordering: steps * orderingStepsPerStep}
 }
@@ -48,7 +54,7 @@ func newSearchBudget(steps int) *searchBudget {
 func (s *keySearch) decide(accepted bool, budget *searchBudget) porcupine.CheckResult {
 	s.suspects = anyReturn
 	if !accepted && !s.plain {
-		answer, found := searchOrders(s.key, s.ops, &budget.ordering)
+		answer, found := searchOrders(s.key, s.ops, &budget.ordering, s.pacer)
 		isWholeHistory := s.key.cutoff == noCutoff
 		switch {
 		case answer == No:
@@ -58,7 +64,7 @@ func (s *keySearch) decide(accepted bool, budget *searchBudget) porcupine.CheckR
 			return porcupine.Ok
 		}
 	}
-	return searchKey(s.ops, s.clients, accepted, &budget.porcupine)
+	return searchKey(s.ops, s.clients, accepted, &budget.porcupine, s.pacer)
 }
 
 // violation binary-searches for the first return that makes the history non-linearizable, and describes it. decide must
@@ -83,17 +89,17 @@ func (s *keySearch) refutesUpTo(n int) bool {
 	ops := historyUpTo(s.ops, n)
 	budget := newSearchBudget(maxSteps(s.ops))
 	if !s.plain {
-		if answer, _ := searchOrders(s.key, ops, &budget.ordering); answer != Unknown {
+		if answer, _ := searchOrders(s.key, ops, &budget.ordering, s.pacer); answer != Unknown {
 			return answer == No
 		}
 	}
-	result, _ := linearize(ops, budget.porcupine)
+	result, _ := linearize(ops, budget.porcupine, s.pacer)
 	return result == porcupine.Illegal
 }
 
 // searchOrders runs an orderSearch of a key's operations, and deducts its steps from budget. It returns
 // suspects only with the answer No.
-func searchOrders(key *keyState, ops []*historyOp, budget *int) (answer Answer, found suspects) {
+func searchOrders(key *keyState, ops []*historyOp, budget *int, pacer *searchwork.Pacer) (answer Answer, found suspects) {
 	amended := make([]*historyOp, len(ops))
 	calls := make([]Call, len(ops))
 	for i, r := range ops {
@@ -106,7 +112,7 @@ func searchOrders(key *keyState, ops []*historyOp, budget *int) (answer Answer, 
 	observed := observedBy(pr)
 	if observed == nil { // see lengths.go
 		steps := min(*budget/orderingStepsPerStep/2, maxSteps(ops)) // leave half for the orderSearch
-		refuted, used := refuteByLengths(amended, steps)
+		refuted, used := refuteByLengths(amended, steps, pacer)
 		*budget -= used * orderingStepsPerStep
 		if refuted {
 			return No, anyReturn
@@ -114,10 +120,12 @@ func searchOrders(key *keyState, ops []*historyOp, budget *int) (answer Answer, 
 	}
 
 	search := newOrderSearch(calls, observed)
-	for answer == undecided && *budget > 0 {
+	goOn := pacer.Spend(len(ops)) // for the preparations above
+	for goOn && answer == undecided && *budget > 0 {
 		var cost int
-		answer, _, cost = search.stepOrProve(pr)
+		answer, cost = search.run(pr, min(*budget, batchSteps*orderingStepsPerStep))
 		*budget -= cost
+		goOn = pacer.Spend(cost / orderingStepsPerStep)
 	}
 	switch answer {
 	case Yes:
@@ -130,6 +138,9 @@ func searchOrders(key *keyState, ops []*historyOp, budget *int) (answer Answer, 
 	for i := range calls {
 		if pr.proveIfStale(i) != nil {
 			return No, suspectsFor(calls, i)
+		}
+		if !pacer.Spend(len(calls) / scannedCallsPerStep) {
+			break
 		}
 	}
 	return Unknown, found

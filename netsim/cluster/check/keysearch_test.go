@@ -102,14 +102,14 @@ func TestOrderSearchAgreesWithPorcupine(t *testing.T) {
 		if seed%4 == 0 {
 			search.key.rejectedResults = nil // leaves some long results unknown
 		}
-		result, _ := linearize(search.ops, finalSteps)
+		result, _ := linearize(search.ops, finalSteps, nil)
 		want := answers[result]
 		counts[want]++
 
-		if refuted, _ := refuteByLengths(search.ops, finalSteps); refuted && want == Yes {
+		if refuted, _ := refuteByLengths(search.ops, finalSteps, nil); refuted && want == Yes {
 			t.Fatalf("seed %d: the lengths refute a history that Porcupine accepts", seed)
 		}
-		got, _ := searchOrders(search.key, search.ops, new(finalSteps))
+		got, _ := searchOrders(search.key, search.ops, new(finalSteps), nil)
 		if got != want {
 			t.Fatalf("seed %d: the orderSearch answers %q, want Porcupine's %q", seed, got, want)
 		}

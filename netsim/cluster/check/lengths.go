@@ -3,6 +3,7 @@ package check
 import (
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/searchwork"
 	"raftarium/kv"
 )
 
@@ -18,8 +19,8 @@ const anyLength = ^uint64(0)
 
 // refuteByLengths reports whether no order of ops explains the lengths of their results. It uses at most the given
 // number of Porcupine's steps, and returns how many.
-func refuteByLengths(ops []*historyOp, steps int) (refuted bool, used int) {
-	result, used := runPorcupine(ops, invocationTick, stepLength, steps)
+func refuteByLengths(ops []*historyOp, steps int, pacer *searchwork.Pacer) (refuted bool, used int) {
+	result, used := runPorcupine(ops, invocationTick, stepLength, steps, pacer)
 	return result == porcupine.Illegal, used
 }
 

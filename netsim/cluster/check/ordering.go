@@ -54,6 +54,16 @@ func newOrderSearch(calls []Call, observed observedValues) *orderSearch {
 	return &orderSearch{partialOrder: empty, failedStates: map[uint64]bool{}, blocked: noCall}
 }
 
+// run calls stepOrProve until there is an answer, or the cost has reached limit.
+func (s *orderSearch) run(pr prover, limit int) (answer Answer, cost int) {
+	for answer == undecided && cost < limit {
+		var stepCost int
+		answer, _, stepCost = s.stepOrProve(pr)
+		cost += stepCost
+	}
+	return answer, cost
+}
+
 // stepOrProve is like step, but whenever the search gets stuck on a new operation, it tries to refute that operation
 // directly, which saves trying every other order. If that succeeds, it returns No and the proof.
 func (s *orderSearch) stepOrProve(pr prover) (answer Answer, p *proof, cost int) {

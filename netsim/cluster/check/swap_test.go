@@ -35,7 +35,7 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 	for seed := range uint64(slow.Count(600, 1500)) {
 		j := guessedSwaps(rand.New(rand.NewPCG(seed, 3)))
 		h := keyHistory(j, "x")
-		found, _ := linearize(firstKeyOps(j), finalSteps)
+		found, _ := linearize(firstKeyOps(j), finalSteps, nil)
 		want := found == porcupine.Ok
 		if h.Linearizable != map[bool]Answer{true: Yes, false: No}[want] {
 			t.Fatalf("seed %d: Porcupine says %s, but KeyHistory says %s (%s); want them to agree", seed, found, h.Linearizable, h.Reason)
@@ -58,7 +58,7 @@ func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 			}
 			relaxed = append(relaxed, &r)
 		}
-		if got, _ := linearize(relaxed, finalSteps); got != porcupine.Illegal {
+		if got, _ := linearize(relaxed, finalSteps, nil); got != porcupine.Illegal {
 			t.Fatalf("seed %d: Porcupine's verdict on the counterexample alone (operations %v: %s) is %s, want Illegal", seed, h.Proof, h.Reason, got)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/searchwork"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -148,7 +149,8 @@ func (t *Teller) Work(events int) (done bool) {
 		return t.tracer.work(t, events)
 	}
 	for ; events > 0 && !t.watcher.over(); events-- {
-		r := t.step()
+		var r *netsim.Record
+		events -= searchwork.Events(func() { r = t.step() })
 		if r == nil {
 			return true
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftarium/internal/blame"
+	"raftarium/internal/searchwork"
 	"raftarium/internal/violation"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -37,10 +38,11 @@ type violationTracer struct {
 
 	inChains map[netsim.EventID]bool // the events in either chain, for the marking pass
 
-	search    *blame.Search    // for the searching pass
-	selection *blame.Selection // for the selecting pass
+	finalCheck *searchwork.Job[[]check.Violation] // for the judging pass
+	search     *blame.Search                      // for the searching pass
+	selection  *blame.Selection                   // for the selecting pass
 
-	// Results of those two passes.
+	// Results of the last two passes.
 	lastChance cluster.Difference   // see blame.LastChance; zero if there is none
 	blamed     []cluster.Difference // the last chance, or the differences that led to a stall
 }
@@ -50,6 +52,7 @@ type pass uint8
 // The passes, in order.
 const (
 	finding    pass = iota // runs up to the violation
+	judging                // runs the final check, if the violation's number depends on it
 	collecting             // traces the violation's causes
 	searching              // finds the last chance to obey a disabled rule; not for a stall
 	marking                // finds the events that a disabled rule would have changed; only for a stall
@@ -61,24 +64,12 @@ func newViolationTracer(s *cluster.Session) *violationTracer {
 	return &violationTracer{checkpoints: []*cluster.Session{s.Clone()}, hasDisabledRule: len(s.Config().Without) > 0}
 }
 
-// work implements Teller.Work. find, collect and mark each handle one event, and the passes in package blame get all the
-// remaining ones. Each returns the pass to run next.
+// work implements Teller.Work.
 func (vt *violationTracer) work(t *Teller, events int) (done bool) {
 	for events > 0 && vt.pass != concluded {
-		cost := 1
-		switch vt.pass {
-		case finding:
-			vt.pass = vt.find(t)
-		case collecting:
-			vt.pass = vt.collect(t)
-		case marking:
-			vt.pass, cost = vt.mark(t)
-		case searching:
-			vt.pass, cost = vt.searchLastChance(t, events), events
-		case selecting:
-			vt.pass, cost = vt.selectMarks(t, events), events
-		}
-		events -= cost
+		var cost int
+		searchCost := searchwork.Events(func() { vt.pass, cost = vt.advance(t, events) })
+		events -= cost + searchCost
 	}
 	if vt.pass != concluded {
 		return false
@@ -87,21 +78,74 @@ func (vt *violationTracer) work(t *Teller, events int) (done bool) {
 	return true
 }
 
+// advance continues the current pass, and returns the pass to run next, and its cost without any searches. find,
+// collect and mark each handle one event, and the other passes may use all the remaining ones.
+func (vt *violationTracer) advance(t *Teller, events int) (next pass, cost int) {
+	switch vt.pass {
+	case finding:
+		return vt.find(t), 1
+	case judging:
+		return vt.judge(t, events), 1
+	case collecting:
+		return vt.collect(t), 1
+	case marking:
+		return vt.mark(t)
+	case searching:
+		return vt.searchLastChance(t, events), events
+	}
+	return vt.selectMarks(t, events), events
+}
+
 func (vt *violationTracer) find(t *Teller) (next pass) {
-	list := listIfSettled(t.session.Judge(), t.session.Events(), t.about)
-	if list == nil {
-		if r := t.step(); r != nil {
-			if _, off := r.Payload.(script.Without); off {
-				vt.hasDisabledRule = true
-			}
-			if r.ID%causeWindow == 0 {
-				vt.checkpoints = append(vt.checkpoints, t.cloneSession())
-			}
-			return finding
-		}
-		list, vt.provisional = lastList(t.session)
+	if list := listIfSettled(t.session.Judge(), t.session.Events(), t.about); list != nil {
+		return vt.choose(t, list)
+	}
+	r := t.step()
+	if r == nil {
+		return vt.findInLastList(t)
 	}
 
+	if _, off := r.Payload.(script.Without); off {
+		vt.hasDisabledRule = true
+	}
+	if r.ID%causeWindow == 0 {
+		vt.checkpoints = append(vt.checkpoints, t.cloneSession())
+	}
+	return finding
+}
+
+// findInLastList continues once the Teller may not step any further. At the end of the scenario, the violations include
+// those that only the final check finds.
+func (vt *violationTracer) findInLastList(t *Teller) (next pass) {
+	s := t.session
+	list := s.Judge().Quick().Violations
+	end := netsim.Time(s.Config().For)
+	if s.Now() > end {
+		return vt.choose(t, list)
+	}
+	if reachedEnd := s.AdvanceWithin(end, 1); !reachedEnd {
+		vt.provisional = true
+		return vt.choose(t, list)
+	}
+
+	vt.finalCheck = searchwork.Start(func(p *searchwork.Pacer) []check.Violation {
+		s.Judge().Pace(p)
+		return s.Final().Violations
+	})
+	return judging
+}
+
+// judge spends up to the given number of events on the final check.
+func (vt *violationTracer) judge(t *Teller, events int) (next pass) {
+	list, done := vt.finalCheck.Work(events)
+	if !done {
+		return judging
+	}
+	return vt.choose(t, list)
+}
+
+// choose selects the violation to explain from the run's list.
+func (vt *violationTracer) choose(t *Teller, list []check.Violation) (next pass) {
 	i := violation.Find(list, t.about.Violation, t.about.Event)
 	if i < 0 {
 		return concluded // the run has no such violation
@@ -130,20 +174,6 @@ func listIfSettled(judge *check.Judge, now netsim.EventID, about Subject) []chec
 		return list
 	}
 	return nil
-}
-
-// lastList returns the violations of a session that the Teller may not step any further. At the end of the scenario,
-// they include those that only the final check finds.
-func lastList(s *cluster.Session) (list []check.Violation, endsLater bool) {
-	list = s.Judge().Quick().Violations
-	end := netsim.Time(s.Config().For)
-	if s.Now() > end {
-		return list, false
-	}
-	if reachedEnd := s.AdvanceWithin(end, 1); !reachedEnd {
-		return list, true
-	}
-	return s.Final().Violations, false
 }
 
 func (vt *violationTracer) rewind(t *Teller) { t.session = vt.checkpointBeforeCauses().Clone() }
