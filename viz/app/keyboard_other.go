@@ -16,6 +16,7 @@ import (
 // keyboard polls the window's keys. Within a tick, Ebitengine preserves the order of characters but not of keys.
 type keyboard struct {
 	strokes []stroke // not yet handled
+	held    heldKeys
 	repeats characterRepeats
 
 	// Scratch buffers for read.
@@ -23,12 +24,6 @@ type keyboard struct {
 	named []ui.Key
 	runes []rune
 }
-
-// A held key repeats after repeatDelay ticks, then every repeatInterval ticks.
-const (
-	repeatDelay    = 24
-	repeatInterval = 4
-)
 
 // read collects this tick's keys and characters.
 func (b *keyboard) read() {
@@ -40,7 +35,7 @@ func (b *keyboard) read() {
 	b.keys = inpututil.AppendPressedKeys(b.keys[:0])
 	for _, k := range b.keys {
 		heldTicks := inpututil.KeyPressDuration(k)
-		repeat := heldTicks >= repeatDelay && (heldTicks-repeatDelay)%repeatInterval == 0
+		repeat := b.held.repeats(k, heldTicks)
 		justPressed := heldTicks == 1
 		if !justPressed && !repeat {
 			continue
