@@ -16,14 +16,24 @@ import (
 // The methods in this file read a world, or select its output. None of them changes the course of the run.
 
 // View fills v with the current state of the world. It reuses the memory of v.
-func (w *World) View(v *View) {
+func (w *World) View(v *View) { w.fillView(v, w.viewFiller()) }
+
+// ViewLogEnds is like [World.View], but a server's Raft.Log may lack its older entries, as if they had been compacted.
+// Use it for a second view of a long run, because the run's memory limit allows for only one copy of each log.
+func (w *World) ViewLogEnds(v *View) {
+	filler := w.viewFiller()
+	filler.onlyLogEnds = true
+	w.fillView(v, filler)
+}
+
+func (w *World) fillView(v *View, filler *viewFiller) {
 	v.source.set(w)
 	v.Digest = w.Digest()
 	v.Stats = w.Stats()
 	v.Hidden = w.scriptState.hidden
 
 	w.flights = w.sim.InFlight(w.flights[:0])
-	w.viewFiller().fill(v, w.flights)
+	filler.fill(v, w.flights)
 }
 
 func (w *World) viewFiller() *viewFiller {

@@ -21,7 +21,7 @@ func (ts *timelines) observe(f *travel.Future, s *cluster.Session, notes []clust
 	for i := range notes {
 		t.Add(notes[i])
 	}
-	s.View(&ts.view)
+	s.ViewLogEnds(&ts.view)
 	t.Observe(&ts.view)
 }
 
