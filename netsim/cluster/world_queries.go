@@ -16,14 +16,24 @@ import (
 // The methods in this file read a world, or select its output. None of them changes the course of the run.
 
 // View fills v with the current state of the world. It reuses the memory of v.
-func (w *World) View(v *View) {
+func (w *World) View(v *View) { w.fillView(v, w.viewFiller()) }
+
+// ViewLogEnds is like [World.View], but a server's Raft.Log may lack its older entries, as if they had been compacted.
+// Use it for a second view of a long run, because the run's memory limit allows for only one copy of each log.
+func (w *World) ViewLogEnds(v *View) {
+	filler := w.viewFiller()
+	filler.onlyLogEnds = true
+	w.fillView(v, filler)
+}
+
+func (w *World) fillView(v *View, filler *viewFiller) {
 	v.source.set(w)
 	v.Digest = w.Digest()
 	v.Stats = w.Stats()
 	v.Hidden = w.scriptState.hidden
 
 	w.flights = w.sim.InFlight(w.flights[:0])
-	w.viewFiller().fill(v, w.flights)
+	filler.fill(v, w.flights)
 }
 
 func (w *World) viewFiller() *viewFiller {
@@ -205,6 +215,41 @@ func (w *World) Holds(f script.Fact) (ok bool, actual string) {
 		list = w.judge.Clone().Final().Violations // some cases need a search of the history
 	}
 	return violates(list, f.Property) != f.Not, violationsText(list)
+}
+
+// meetsExpectation is like Holds. But at the very end of the run, a fact about a violation includes those that only the
+// final verdict reports, such as a lost write or a lasting stall.
+func (w *World) meetsExpectation(f script.Fact) (ok bool, actual string) {
+	isAtEnd := w.cfg.For > 0 && w.Now() == netsim.Time(w.cfg.For)
+	if !isAtEnd || f.Kind != script.FactViolation || violates(w.judge.Quick().Violations, f.Property) {
+		return w.Holds(f)
+	}
+	list := w.finalViolations()
+	return violates(list, f.Property) != f.Not, violationsText(list)
+}
+
+// finalViolations returns the violations that [Session.Final] would report now. It works on a copy of the checkers,
+// because their findings enter the digest.
+func (w *World) finalViolations() []check.Violation {
+	judge := w.judge.Clone()
+	for i := range w.servers {
+		s := &w.servers[i]
+		var st kv.ServerStatus
+		if s.up && callMachine("Inspect", func() { s.kv.Inspect(&st) }) == "" {
+			judge.Store(s.id, &st)
+		}
+	}
+	return judge.FinalWith(w.ending()).Violations
+}
+
+// ending describes the state in which the run would end now.
+func (w *World) ending() check.Ending {
+	ending := w.progress.monitor.Ending(w.progress.describe(&w.system), w.committedAt)
+	if r := w.operator.oldestWaiting(); r != nil {
+		ending.ChangeWaited = w.Now().Sub(r.at)
+		ending.ChangeObstacle = changeBlocker(&w.system, w.servers.leader(), r)
+	}
+	return ending
 }
 
 // Busy reports whether a client has an operation outstanding or waiting.
