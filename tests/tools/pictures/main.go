@@ -58,6 +58,7 @@ var shots = []shot{
 	{name: "partition-wide-dark", steps: burst + partition, until: 1500 * time.Millisecond, press: "tab/cluster"},
 	{name: "details-wide-light", steps: burst + "at 555ms crash leader\n", until: 900 * time.Millisecond, press: "button/details"},
 	{name: "healed-wide-light", steps: burst + partition + "at 1.5s heal\n", until: 2500 * time.Millisecond, press: "tab/cluster"},
+	{name: "step-wide-light", steps: burst + partition + "at 1.5s heal\n", until: 1555 * time.Millisecond, press: "button/step"},
 	{name: "answer-wide-light", address: link.Start{Scenario: examLogs}.Encode(), press: "cell/1/2"},
 	{name: "editor-wide-light", address: link.Start{Scenario: examLogs}.Encode(), key: "@"},
 	{name: "written-wide-light", address: link.Start{History: examHistory}.Encode()},

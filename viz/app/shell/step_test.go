@@ -225,9 +225,9 @@ func TestNoStepGivesAwayALessonsAnswer(t *testing.T) {
 
 func TestAStepBetweenALessonsNotesHasItsCardBesideNext(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := lessonStop(t, size, "lesson-6", 1)
+		r := lessonStop(t, size, "lesson-2", 1)
 		stage := r.areas.Stage
-		r.stepUntil("crashes")
+		r.stepUntil("'s AppendEntries")
 
 		card, next := r.node("step").Rect, r.node("stops/next").Rect
 		if overlap := card.Intersect(next); !overlap.Empty() {

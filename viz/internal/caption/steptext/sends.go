@@ -65,7 +65,7 @@ func sendFormat(payload any) string {
 	case *raft.AppendEntriesReply:
 		return either(m.Success, "sends its confirmation to %s", "sends its refusal to %s")
 	case *raft.PreVote:
-		return fmt.Sprint("asks %s for a pre-vote for term ", m.Term+1)
+		return fmt.Sprintf("asks %%s for a pre-vote for term %d", m.Term+1)
 	case *raft.InstallSnapshot:
 		isWhole := uint64(len(m.Data)) == m.Size
 		return either(isWhole, "sends its snapshot to %s", "sends part of its snapshot to %s")
