@@ -85,7 +85,7 @@ func playSteps(t *testing.T, code cluster.Code, scenario string, counts map[stri
 var rareRuns = map[string]string{
 	"a leader yields to its stalled disk": "at 1ms timeout s1\nat 100ms disk s1 10s\nat 100ms disk s2 10s\nat 100ms disk s3 10s\n" +
 		"at 100ms append c1 x A via s1\nat 4s heal\n",
-	"a copy of an installed snapshot": "clients 5\nsnapshot 100\nduplicate 50%\nat 1ms timeout s1\nat 50ms crash s3\nat 700ms fire 5 x\n" +
+	"a copy of an installed snapshot": "clients 5\nsnapshot 100\nduplicate 100%\nat 1ms timeout s1\nat 50ms crash s3\nat 700ms fire 5 x\n" +
 		"at 800ms fire 5 x\nat 900ms restart s3\nat 1.2s heal\n",
 	"a late refusal of an old term": paper + "at 1ms timeout s1\nat 50ms isolate s1\nat 60ms timeout s2\nat 100ms heal\n" +
 		"at 200ms timeout s1\nat 300ms resend s1 -> s2\nat 400ms heal\n",
