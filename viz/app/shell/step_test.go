@@ -310,3 +310,25 @@ func TestAClickNearAnActionsDiamondGoesToThatAction(t *testing.T) {
 		t.Errorf("a drag to x=%v ends at x=%v, want it to follow the pointer", want, got)
 	}
 }
+
+func TestTheLongestStepCardsAreDrawnWhole(t *testing.T) {
+	const header = "servers 3\nclients 5\nlatency 8ms..16ms\nworkload none\nsnapshot 100\n" +
+		"without pre-vote leader-stickiness check-quorum election-restriction\nat 1ms timeout s1\n"
+	for name, steps := range map[string]string{
+		"commits with snapshots": "at 100ms fire 5 x\nat 200ms fire 5 x\n",
+		"a repair":               "at 100ms isolate s1\nat 100ms fire 5 x\nat 110ms timeout s2\nat 200ms heal\n",
+		"a wrong vote":           "at 50ms crash s3\nat 100ms append c1 x A via s1\nat 200ms restart s3\nat 200ms timeout s3\n",
+	} {
+		for _, size := range laptopAndPhone {
+			r := open(t, size)
+			r.Apply(Open{Name: "long.txt", Text: header + steps})
+			r.must(r.SeekEvent(20))
+			for r.view.Now.Duration() < 300*time.Millisecond {
+				r.key("ArrowRight")
+				if text := r.stepText(); text != "" && !r.showsWhole(text) {
+					t.Errorf("%s, %s: the card is cut off, want all of %q", r.where(), name, text)
+				}
+			}
+		}
+	}
+}

@@ -56,9 +56,11 @@ func serversAfterAction(e *event) (text string, marks []scene.Thing) {
 		l := line{subject: words.Name(server.ID)}
 		switch {
 		case d.was.up && !server.Up:
-			l.state("%s's disk keeps %s", l.subject, diskNoun(server))
+			l.state("%s's disk keeps %s", l.subject, persistentNoun(server.ID, server.Saved, server.Durable))
 			l.state("The rest of its state is lost")
 		case !d.was.up && server.Up:
+			state := raft.HardState{Term: server.Raft.Term, Vote: server.Raft.Vote}
+			l.does("starts with " + persistentNoun(server.ID, state, server.Raft.Last()))
 			l.does(fmt.Sprintf("is a %s, and its commitIndex is %d", server.Raft.Role, server.Raft.Commit))
 		case server.Up:
 			all := d.effects()
@@ -80,16 +82,16 @@ func serversAfterAction(e *event) (text string, marks []scene.Thing) {
 	return strings.Join(told, " "), marks
 }
 
-// diskNoun lists the persistent state (Figure 2) on a crashed server's disk.
-func diskNoun(s *cluster.ServerView) string {
-	nouns := []string{fmt.Sprint("term ", s.Saved.Term)}
-	if vote := s.Saved.Vote; vote != raft.None {
-		nouns = append(nouns, "its vote for "+either(vote == s.ID, "itself", words.Name(vote)))
+// persistentNoun lists a server's persistent state (Figure 2). last is its log's last index.
+func persistentNoun(id raft.ID, state raft.HardState, last raft.Index) string {
+	nouns := []string{fmt.Sprint("term ", state.Term)}
+	if state.Vote != raft.None {
+		nouns = append(nouns, "its vote for "+either(state.Vote == id, "itself", words.Name(state.Vote)))
 	}
-	if s.Durable == 0 {
+	if last == 0 {
 		return words.List(append(nouns, "an empty log"))
 	}
-	return words.List(append(nouns, fmt.Sprint("its log up to entry ", s.Durable)))
+	return words.List(append(nouns, fmt.Sprint("its log up to entry ", last)))
 }
 
 // clientsAfterAction tells and marks the requests that the action made clients send.

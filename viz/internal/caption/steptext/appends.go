@@ -48,18 +48,18 @@ func tellCheck(s *serverStep, d *cluster.RequestDecision) (passes bool) {
 	default:
 		s.state("The request's prevLogIndex is %d, but %s's entry %[1]d is from term %[3]d, not %d", d.Index, s.name, d.OwnLogTerm, d.LogTerm)
 	}
-	s.pointOutMissingRefusal(d)
+	s.pointOutMissingRefusal(d, "append-consistency-check")
 	return false
 }
 
 func passedCheck(s *serverStep, d *cluster.RequestDecision) string {
 	switch {
 	case d.Index == 0:
-		return "There's no previous entry to check"
+		return "The request's prevLogIndex is 0, which always matches"
 	case d.Compacted:
 		return fmt.Sprintf("Entry %d is in %s's snapshot", d.Index, s.name)
 	}
-	return fmt.Sprintf("Entry %d matches", d.Index)
+	return fmt.Sprintf("Entry %d matches prevLogTerm", d.Index)
 }
 
 // tellEntries gives the reason why a follower deletes entries, or appends none.
@@ -74,22 +74,37 @@ func tellEntries(s *serverStep, m *raft.AppendEntries) {
 	}
 
 	ownTerm := s.was.termAt(conflict.Index)
-	reason := fmt.Sprintf("Entry %d conflicts (term %d, not %d)", conflict.Index, ownTerm, conflict.Term)
+	reason := fmt.Sprintf("%s's entry %d (term %d) conflicts with %s's (term %d)", s.name, conflict.Index, ownTerm, s.peer, conflict.Term)
 	kept := s.now.Raft.Entry(conflict.Index)
 	switch {
 	case s.firstDeleted == conflict.Index:
 		s.because(reason, s.untold.take(onLog)...)
+		if conflict.Index <= s.was.commit {
+			s.state("Entry %d was committed, and Raft must never lose it", conflict.Index)
+		}
 	case kept != nil && kept.Term == ownTerm:
 		s.state("%s, yet %s keeps it", reason, s.name)
 		s.markCells(conflict.Index, conflict.Index)
 	}
 }
 
-// tellLeaderCommit gives the reason why a follower raises its commit index, if there's no other news.
+// tellLeaderCommit gives the reason for a follower's commit index, if there's no other news. That index is the minimum of
+// leaderCommit and the request's last index.
 func tellLeaderCommit(s *serverStep, m *raft.AppendEntries) {
+	if s.firstNew != 0 || s.firstDeleted != 0 {
+		return
+	}
+
 	commit := s.now.Raft.Commit
-	followsLeader := commit > s.was.commit && commit <= m.Commit
-	if followsLeader && s.firstNew == 0 && s.firstDeleted == 0 {
+	last := m.PrevIndex + raft.Index(len(m.Entries))
+	switch {
+	case commit == last && last < m.Commit:
+		results := s.untold.take(onCommit, onService)
+		if len(results) == 0 {
+			results = []string{fmt.Sprint("keeps its commitIndex at ", commit)}
+		}
+		s.because(fmt.Sprintf("The request's leaderCommit is %d, but it ends at index %d", m.Commit, last), results...)
+	case commit > s.was.commit && commit <= m.Commit:
 		s.because(fmt.Sprint("The request's leaderCommit is ", m.Commit), s.untold.take(onCommit, onService)...)
 	}
 }

@@ -104,13 +104,13 @@ var eventClaims = map[string]claim{
 		}
 		return len(w.sent) == number(m[0]) && w.sentTo(m[1], that[*kv.Request](nil))
 	},
-	`ME's disk keeps term #(?:, its vote for <s>)? and (?:an empty log|its log up to entry #)`: func(w *witness, m []string) bool {
-		disk := &w.now.Raft // a crashed server shows its disk
-		hasVote := (m[1] == "" && disk.Vote == raft.None) || (m[1] != "" && disk.Vote == w.endpoint(m[1]).Server)
-		return !w.now.Up && disk.Term == term(m[0]) && hasVote && disk.Last() == index(m[2])
+	`(ME's disk keeps|starts with) term #(?:, its vote for <s>)? and (?:an empty log|its log up to entry #)`: func(w *witness, m []string) bool {
+		state := &w.now.Raft // a crashed server shows its disk
+		hasVote := (m[2] == "" && state.Vote == raft.None) || (m[2] != "" && state.Vote == w.endpoint(m[2]).Server)
+		return w.now.Up == (m[0] == "starts with") && state.Term == term(m[1]) && hasVote && state.Last() == index(m[3])
 	},
 	`The rest of its state is lost`: func(w *witness, _ []string) bool { return w.was.Up && !w.now.Up },
-	`ME is a (\w+), and its commitIndex is #`: func(w *witness, m []string) bool {
+	`is a (\w+), and its commitIndex is #`: func(w *witness, m []string) bool {
 		return w.now.Up && w.now.Raft.Role.String() == m[0] && w.now.Raft.Commit == index(m[1])
 	},
 
@@ -118,7 +118,8 @@ var eventClaims = map[string]claim{
 		return is[*raft.PreVote](w, nil) || is[*raft.PreVoteReply](w, nil) || len(w.now.Raft.PreVotes) > 0
 	},
 	`Figure 2 has no snapshots`: func(w *witness, _ []string) bool {
-		return is[*raft.InstallSnapshot](w, nil) || is[*raft.InstallSnapshotReply](w, nil) || w.event.Kind == netsim.Written
+		isTransfer := is[*raft.InstallSnapshot](w, nil) || is[*raft.InstallSnapshotReply](w, nil)
+		return isTransfer || w.event.Kind == netsim.Written || w.sentTo("PEER", that[*raft.InstallSnapshot](nil))
 	},
 	`Figure 2 has no leadership transfers`: func(w *witness, _ []string) bool {
 		return is[*raft.TimeoutNow](w, nil) || w.isTimer(raft.TimerTransfer)
@@ -299,7 +300,10 @@ var answerClaims = map[string]claim{
 	`Term # is old: ME is in term #`: func(w *witness, m []string) bool {
 		return w.term() == term(m[0]) && w.was.Raft.Term == term(m[1]) && w.term() < w.was.Raft.Term
 	},
-	`Raft requires a refusal here`: func(w *witness, _ []string) bool {
+	`Raft requires a refusal here(?:, but ([a-z-]+) is off)?`: func(w *witness, off []string) bool {
+		if off[0] != "" && !slices.Contains(w.after.Without, off[0]) {
+			return false
+		}
 		was := &w.was.Raft
 		mustRefuse := w.term() < was.Term
 		switch m := w.event.Payload.(type) {
@@ -371,8 +375,8 @@ var voteClaims = map[string]claim{
 		votes := w.withSender(w.was.Raft.PreVotes)
 		return w.hasShare(m[0], votes) && w.isMajority(votes)
 	},
-	`sets each nextIndex to #`: func(w *witness, m []string) bool {
-		return !slices.ContainsFunc(w.now.Raft.Peers, func(p raft.PeerStatus) bool { return p.Next != index(m[0]) })
+	`sets each nextIndex to # and each matchIndex to 0`: func(w *witness, m []string) bool {
+		return !slices.ContainsFunc(w.now.Raft.Peers, func(p raft.PeerStatus) bool { return p.Next != index(m[0]) || p.Match != 0 })
 	},
 	`has already won`: func(w *witness, _ []string) bool {
 		return w.was.Raft.Role == raft.Leader && w.was.Raft.Term == w.term()
@@ -390,10 +394,10 @@ var appendClaims = map[string]claim{
 		isFromLeader := is[*raft.AppendEntries](w, nil) || is[*raft.InstallSnapshot](w, nil)
 		return isFromLeader && w.term() == term(m[0])
 	},
-	`There's no previous entry to check`: func(w *witness, _ []string) bool {
+	`The request's prevLogIndex is 0, which always matches`: func(w *witness, _ []string) bool {
 		return is(w, func(r *raft.AppendEntries) bool { return r.PrevIndex == 0 })
 	},
-	`Entry # matches`: func(w *witness, m []string) bool {
+	`Entry # matches prevLogTerm`: func(w *witness, m []string) bool {
 		return is(w, func(r *raft.AppendEntries) bool {
 			return r.PrevIndex == index(m[0]) && r.PrevTerm == termAt(w.was, r.PrevIndex)
 		})
@@ -406,7 +410,7 @@ var appendClaims = map[string]claim{
 		namesRequest := is(w, func(r *raft.AppendEntries) bool { return r.PrevIndex == index(m[0]) && r.PrevTerm == term(m[3]) })
 		return namesRequest && m[0] == m[1] && termAt(w.was, index(m[0])) == term(m[2]) && m[2] != m[3]
 	},
-	`Entry # conflicts \(term #, not #\)(, yet ME keeps it)?`: func(w *witness, m []string) bool {
+	`ME's entry # \(term #\) conflicts with PEER's \(term #\)(, yet ME keeps it)?`: func(w *witness, m []string) bool {
 		i := index(m[0])
 		request := w.event.Payload.(*raft.AppendEntries)
 		conflicts := termAt(w.was, i) == term(m[1]) && request.Entries[i-request.PrevIndex-1].Term == term(m[2]) && m[1] != m[2]
@@ -414,6 +418,17 @@ var appendClaims = map[string]claim{
 			return conflicts && termAt(w.now, i) == term(m[1])
 		}
 		return conflicts && w.firstChange() == i
+	},
+	`Entry # was committed, and Raft must never lose it`: func(w *witness, m []string) bool {
+		return w.was.Raft.Commit >= index(m[0]) && w.firstChange() == index(m[0])
+	},
+	`The request's leaderCommit is #, but it ends at index #`: func(w *witness, m []string) bool {
+		return w.now.Raft.Commit == index(m[1]) && is(w, func(r *raft.AppendEntries) bool {
+			return r.Commit == index(m[0]) && int(r.PrevIndex)+len(r.Entries) == number(m[1]) && r.Commit > index(m[1])
+		})
+	},
+	`keeps its commitIndex at #`: func(w *witness, m []string) bool {
+		return w.was.Raft.Commit == index(m[0]) && w.now.Raft.Commit == index(m[0])
 	},
 	`already has <entries>`: func(w *witness, m []string) bool {
 		lacks := func(e raft.Entry) bool { return termAt(w.was, e.Index) != e.Term }
@@ -428,7 +443,7 @@ var leaderClaims = map[string]claim{
 	`ME gets a refusal from PEER`: func(w *witness, _ []string) bool {
 		return is(w, func(r *raft.AppendEntriesReply) bool { return !r.Success }) || is(w, (*raft.InstallSnapshotReply).RefusesTerm)
 	},
-	`ME hears that PEER (?:has stored|still has) (the log up to )?<entries>`: func(w *witness, m []string) bool {
+	`ME hears that PEER (?:has stored|still has|has) (everything up to )?<entries>`: func(w *witness, m []string) bool {
 		return is(w, func(r *raft.AppendEntriesReply) bool { return r.Success && w.namesOwn(m[1], r.Index, r.Index) })
 	},
 	`ME hears that PEER is still writing to its disk`: func(w *witness, _ []string) bool {
@@ -454,13 +469,24 @@ var leaderClaims = map[string]claim{
 	`The check at entry # failed`: func(w *witness, m []string) bool {
 		return is(w, func(r *raft.AppendEntriesReply) bool { return !r.Success && r.Index == index(m[0]) })
 	},
-	`lowers its nextIndex for PEER from # to #( \(the reply's hint\))?`: func(w *witness, m []string) bool {
+	`lowers its nextIndex for PEER from # to #`: func(w *witness, m []string) bool {
 		was, now := w.follower()
-		isHint := w.event.Payload.(*raft.AppendEntriesReply).ConflictIndex == now.Next
-		return was.Next == index(m[0]) && now.Next == index(m[1]) && now.Next < was.Next && (m[2] == "" || isHint)
+		return was.Next == index(m[0]) && now.Next == index(m[1]) && now.Next < was.Next
 	},
+	`The reply's hint lets it skip entries \(not in Figure 2\)`: func(w *witness, _ []string) bool {
+		_, now := w.follower()
+		return is(w, func(r *raft.AppendEntriesReply) bool {
+			return r.ConflictIndex != 0 && r.ConflictIndex <= now.Next && now.Next < r.Index
+		})
+	},
+	`keeps that matchIndex`: func(w *witness, _ []string) bool {
+		was, now := w.follower()
+		return was.Match == now.Match
+	},
+	`has compacted its log up to entry #`:          func(w *witness, m []string) bool { return w.now.Raft.Snapshot.Index >= index(m[0]) },
+	`Earlier entries commit with it`:               func(w *witness, _ []string) bool { return w.now.Raft.Commit > w.was.Raft.Commit+1 },
 	`The refused request was from an earlier term`: func(w *witness, _ []string) bool { return is(w, (*raft.AppendEntriesReply).RefusesTerm) },
-	`has since heard that PEER has entry #`: func(w *witness, m []string) bool {
+	`has (?:since|already) heard that PEER has entry #`: func(w *witness, m []string) bool {
 		was, _ := w.follower()
 		return was.Match >= index(m[0])
 	},
@@ -536,12 +562,12 @@ var snapshotClaims = map[string]claim{
 }
 
 var timerClaims = map[string]claim{
-	`ME's ([a-z ]+) runs out`: func(w *witness, m []string) bool {
+	`ME's ([a-z -]+) runs out`: func(w *witness, m []string) bool {
 		keys := map[string][]raft.TimerKey{
 			"election timer":                   {raft.TimerElection},
 			"heartbeat timer":                  {raft.TimerHeartbeat},
 			"timer for counting replies":       {raft.TimerQuorum},
-			"minimum election timeout":         {raft.TimerStickiness},
+			"leader-stickiness timer":          {raft.TimerStickiness},
 			"time for the leadership transfer": {raft.TimerTransfer},
 			"lease timer":                      {raft.TimerLeaseA, raft.TimerLeaseB},
 		}
@@ -590,7 +616,7 @@ var diskClaims = map[string]claim{
 	`(?:ME's disk completes a write|ME completes a write|The write is complete)`: func(w *witness, _ []string) bool {
 		return w.event.Kind == netsim.Written
 	},
-	`(?:ME's disk|ME) stores (?:term #)?(?:(?:, | and )?its vote for <s>)?(?:(?:, | and )?(?:<entries>|its log up to entry #))?`: func(w *witness, m []string) bool {
+	`(?:ME's disk|ME) stores (?:term #)?(?:(?:, | and )?its vote for <s>)?(?:(?:, | and )?(?:<entries>|everything up to entry #))?`: func(w *witness, m []string) bool {
 		was, now := w.onDisk(w.earlier), w.onDisk(w.run)
 		if wasRemoved := was == nil || now == nil; wasRemoved { // it leaves the network when it crashes
 			return w.now.Durable != w.was.Durable || w.now.Saved != w.was.Saved
@@ -617,7 +643,7 @@ var diskClaims = map[string]claim{
 		wasRemoved := s == nil
 		return wasRemoved || (s.Raft.Term == w.now.Saved.Term && s.Raft.Vote == w.now.Saved.Vote && s.Raft.Last() == w.now.Durable)
 	},
-	`ME's own copy counts from now on`: func(w *witness, _ []string) bool {
+	`ME's own copy now counts towards a majority`: func(w *witness, _ []string) bool {
 		return w.now.Raft.Role == raft.Leader && w.now.Durable > w.was.Durable
 	},
 }
@@ -643,7 +669,7 @@ var requestClaims = map[string]claim{
 		isCompacted := entry == nil
 		return i == w.was.Raft.Last()+1 && i == w.now.Raft.Last() && (isCompacted || facts.CommandOf(entry).Op == w.request().Op)
 	},
-	`(?:<s> doesn't get|(No follower) gets|The rest don't get) the entry yet, because earlier ones are unconfirmed`: func(w *witness, m []string) bool {
+	`(?:<s> doesn't get|(No follower) gets|The rest don't get) the entry yet, because ME first waits for earlier replies \(not in Figure 2\)`: func(w *witness, m []string) bool {
 		leftOut := slices.DeleteFunc(slices.Clone(w.now.Raft.Peers), func(p raft.PeerStatus) bool {
 			return slices.ContainsFunc(w.sent, func(m *cluster.MessageView) bool { return m.To.Server == p.ID })
 		})

@@ -36,7 +36,7 @@ func tellWrite(s *serverStep) {
 		s.does(released...)
 	case len(stored) == 0:
 	case countsOwnCopy && len(released) == 0 && s.followsRaft():
-		s.state("%s's own copy counts from now on", s.name)
+		s.state("%s's own copy now counts towards a majority", s.name)
 		tellCount(s, durable)
 	case countsOwnCopy && len(released) == 0: // it may have counted its copy all along
 		tellCount(s, durable)
@@ -68,8 +68,8 @@ func storedNouns(s *serverStep) (nouns []string, isPlural bool) {
 	case first <= last && showsDisk:
 		nouns = append(nouns, s.entries(first, last))
 		s.markCells(first, last)
-	case first <= last:
-		nouns = append(nouns, fmt.Sprint("its log up to entry ", last))
+	case first <= last: // it may be a snapshot
+		nouns = append(nouns, fmt.Sprint("everything up to entry ", last))
 	case len(nouns) == 0 && s.now.Raft.Snapshot.Index > 0 && s.followsRaft() && s.now.LastOverwrite.Event != s.ID:
 		nouns = append(nouns, "a snapshot") // our Raft writes nothing else
 		s.notInFigure2 = "snapshots"

@@ -15,7 +15,7 @@ type line struct {
 	followsSubject bool // the previous sentence began with the subject
 }
 
-// comfortableWords is the length beyond which a line takes no asides.
+// comfortableWords is the length beyond which a line omits minor details.
 const comfortableWords = 22
 
 func (l *line) isEmpty() bool { return len(l.sentences) == 0 }
@@ -54,12 +54,9 @@ func (l *line) becauseIt(reason string, results ...string) {
 	l.does(reason)
 }
 
-// aside is like does, but for details that are only worth reading in a short line.
-func (l *line) aside(predicates ...string) {
-	length := len(strings.Fields(l.String() + " It " + joinPredicates(predicates)))
-	if length <= comfortableWords {
-		l.does(predicates...)
-	}
+// hasRoomFor reports whether the line would still be short with a sentence that lists the predicates.
+func (l *line) hasRoomFor(predicates []string) bool {
+	return len(strings.Fields(l.String()+" It "+joinPredicates(predicates))) <= comfortableWords
 }
 
 // joinPredicates joins predicates with "and". Only a very short first one goes without a comma, since predicates can

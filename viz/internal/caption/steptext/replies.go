@@ -29,6 +29,18 @@ func tellAppendReply(s *serverStep, m *raft.AppendEntriesReply) {
 		tellRefusal(s, m, was, now)
 	}
 	tellCommit(s)
+	tellSnapshotNeed(s)
+}
+
+// tellSnapshotNeed gives the reason why a leader follows up a reply with its snapshot.
+func tellSnapshotNeed(s *serverStep) {
+	if len(s.sent) != 1 || len(s.untold[toServers]) == 0 {
+		return
+	}
+	if m, ok := s.sent[0].Payload.(*raft.InstallSnapshot); ok {
+		s.becauseIt(fmt.Sprint("has compacted its log up to entry ", m.LastIndex), s.untold.take(toServers)...)
+		s.notInFigure2 = "snapshots"
+	}
 }
 
 // tellOutdatedReply tells about a reply that ends the server's leadership, or that the server ignores because it
@@ -67,11 +79,15 @@ func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.
 		s.stored = storedNoun(s, was.Match, m.Index)
 		s.setBold("%s hears that %s has stored %s", s.name, s.peer, s.stored)
 	default:
-		s.setBold("%s hears that %s still has entry %d", s.name, s.peer, m.Index)
+		s.setBold("%s hears that %s %s entry %d", s.name, s.peer, either(m.Index == was.Match, "still has", "has"), m.Index)
 	}
 
 	if now.Match == was.Match {
-		if !tellReads(s) {
+		switch {
+		case tellReads(s):
+		case m.Index < was.Match:
+			s.becauseIt(fmt.Sprintf("has already heard that %s has entry %d", s.peer, was.Match), "keeps that matchIndex")
+		default:
 			s.state("%s's matchIndex for %s stays at %d", s.name, s.peer, now.Match)
 		}
 		s.routine = len(s.sent) == 0
@@ -97,7 +113,7 @@ func storedNoun(s *serverStep, known, last raft.Index) string {
 	if last == known+1 {
 		return s.entries(last, last)
 	}
-	return fmt.Sprint("the log up to entry ", last)
+	return fmt.Sprint("everything up to entry ", last)
 }
 
 // tellReads tells that a reply has confirmed the leadership for waiting reads, and reports whether it has.
@@ -128,15 +144,15 @@ func tellRefusal(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.PeerS
 	}
 
 	lowers := fmt.Sprintf("lowers its nextIndex for %s from %d to %d", s.peer, was.Next, now.Next)
-	if now.Next == m.ConflictIndex && now.Next < m.Index {
-		lowers += " (the reply's hint)"
-	}
 	results := append([]string{lowers}, s.untold.take(toServers)...)
 	if m.Index == 0 {
 		s.does(results...)
 		return
 	}
 	s.because(fmt.Sprintf("The check at entry %d failed", m.Index), results...)
+	if now.Next < m.Index && m.ConflictIndex != 0 && now.Next >= m.ConflictIndex {
+		s.state("The reply's hint lets it skip entries (not in Figure 2)")
+	}
 }
 
 // countAt returns the leader's count for its entry at index, and shows it. ok is false if the run lacks the facts.
@@ -189,6 +205,9 @@ func tellCommit(s *serverStep) {
 	case followsRule || hadMajority || hadBothMajorities:
 		majority := either(t.isJoint() || hadBothMajorities, "both majorities", "a majority")
 		s.state("%s counts %s for entry %d, which is from the current term, so commitIndex becomes %[3]d", s.name, majority, commit)
+		if commit > s.was.commit+1 {
+			s.state("Earlier entries commit with it")
+		}
 	case !hasCount:
 		s.does(raises...)
 	case !t.isMajority():

@@ -70,7 +70,7 @@ func tellProposal(s *serverStep) {
 	leftOut := slices.DeleteFunc(slices.Clone(st.Peers), func(p raft.PeerStatus) bool { return !isLeftOut(p) })
 	owesNoReply := func(p raft.PeerStatus) bool { return p.InFlight == 0 }
 	if len(leftOut) > 0 && !slices.ContainsFunc(leftOut, owesNoReply) {
-		s.state("%s the entry yet, because earlier ones are unconfirmed", leftOutNoun(leftOut, len(st.Peers)))
+		s.state("%s the entry yet, because %s first waits for earlier replies (not in Figure 2)", leftOutNoun(leftOut, len(st.Peers)), s.name)
 	}
 }
 

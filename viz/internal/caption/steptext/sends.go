@@ -2,6 +2,7 @@ package steptext
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftarium/internal/words"
@@ -49,7 +50,12 @@ func sendEffects(d *difference) []string {
 // the last thing that the card has named.
 func sendsNewEntries(d *difference, request *raft.AppendEntries) bool {
 	last := request.Entries[len(request.Entries)-1].Index
-	onlyAppends := d.now.Raft.Commit == d.was.commit && d.now.Raft.ConfigIndex == d.was.configIndex
+	hasNoEntries := func(m *cluster.MessageView) bool {
+		_, isAppend := m.Payload.(*raft.AppendEntries)
+		return !isAppend || isHeartbeat(m.Payload)
+	}
+	keepsRest := d.now.Raft.Commit == d.was.commit && d.now.Raft.ConfigIndex == d.was.configIndex
+	onlyAppends := keepsRest && !slices.ContainsFunc(d.sent, hasNoEntries)
 	return onlyAppends && request.Entries[0].Index == d.firstNew && last == d.now.Raft.Last()
 }
 

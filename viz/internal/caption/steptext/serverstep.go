@@ -71,8 +71,8 @@ type serverStep struct {
 	bold string
 	// stored names the entries that the bold line says were stored, or is "".
 	stored string
-	// asides are predicates for the end of the line, which a long line omits.
-	asides []string
+	// reply is a predicate about the reply to a request, or "". A long line omits it.
+	reply string
 	// notInFigure2 names the extension that the event belongs to, such as "pre-votes", or is "".
 	notInFigure2 string
 	// routine means that the event is no news, unless it changes the server's state.
@@ -137,8 +137,6 @@ func (s *serverStep) tellTerm(term raft.Term) (isNewer bool) {
 		s.does(fmt.Sprintf("stays in term %d, although the message is from term %d", st.Term, term))
 	case st.Term != term || s.startsElection() || s.wins():
 		// The server went further, which the remaining effects tell.
-	case !isReplyType(s.Payload) && s.was.role == raft.Follower:
-		s.does(s.untold.take(onRole)...) // the answer is the main news, so keep this short
 	default:
 		s.becauseIt("sees a newer term", s.untold.take(onRole)...)
 	}
@@ -157,13 +155,10 @@ func (s *serverStep) showDecision(d *cluster.RequestDecision) {
 	c, _ := entrytext.CompareRequest(s.view, d)
 	s.compare(c)
 
-	if s.restartsElectionTimer() {
-		s.asides = append(s.asides, "restarts its election timer")
-	}
 	if slices.ContainsFunc(s.sent, s.isReply) {
-		s.asides = append(s.asides, "replies")
+		s.reply = "replies"
 	} else if s.now.Writing > 0 {
-		s.asides = append(s.asides, "waits for its disk before replying")
+		s.reply = "waits for its disk before replying"
 	}
 }
 
@@ -173,14 +168,18 @@ func (s *serverStep) tellOldTerm(d *cluster.RequestDecision) (isOld bool) {
 		return false
 	}
 	s.state("Term %d is old: %s is in term %d", d.Term, s.name, d.OwnTerm)
-	s.pointOutMissingRefusal(d)
+	s.pointOutMissingRefusal(d, either(d.Kind == raft.KindAppendEntries, "refuse-stale-appends", ""))
 	return true
 }
 
 // pointOutMissingRefusal follows a reason for a refusal. If the server said yes, it keeps the reader from taking the
-// bug for the rule.
-func (s *serverStep) pointOutMissingRefusal(d *cluster.RequestDecision) {
-	if d.Yes {
+// bug for the rule. ruleName is the switch for that refusal, or "".
+func (s *serverStep) pointOutMissingRefusal(d *cluster.RequestDecision, ruleName string) {
+	switch {
+	case !d.Yes:
+	case slices.Contains(s.view.Without, ruleName):
+		s.state("Raft requires a refusal here, but %s is off", ruleName)
+	default:
 		s.state("Raft requires a refusal here")
 	}
 }
@@ -209,13 +208,26 @@ func (s *serverStep) markCells(first, last raft.Index) {
 	}
 }
 
+// tellTimerAndReply ends the line. It never omits a restarted election timer after a request or a timeout, because the
+// reader would conclude that the timer kept running.
+func (s *serverStep) tellTimerAndReply() {
+	var predicates []string
+	if s.restartsElectionTimer() && (s.reply != "" || s.startsElection()) {
+		predicates = append(predicates, "restarts its election timer")
+	}
+	if withReply := append(predicates, s.reply); s.reply != "" && s.hasRoomFor(withReply) {
+		predicates = withReply
+	}
+	s.does(predicates...)
+}
+
 // finish tells the remaining effects, and returns the card.
 func (s *serverStep) finish() Card {
 	s.does(s.untold.takeAll()...)
-	if s.isEmpty() && len(s.asides) == 0 {
+	s.tellTimerAndReply()
+	if s.isEmpty() {
 		s.state("%s's term, log and commitIndex stay as they are", s.name)
 	}
-	s.aside(s.asides...)
 	if s.notInFigure2 != "" {
 		s.state("Figure 2 has no %s", s.notInFigure2)
 	}

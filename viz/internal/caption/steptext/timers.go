@@ -34,7 +34,7 @@ func tellTimer(s *serverStep) {
 // timerNames holds the timers whose names in the trace wouldn't mean anything to a reader of the paper.
 var timerNames = map[raft.TimerKey]string{
 	raft.TimerQuorum:     "timer for counting replies",
-	raft.TimerStickiness: "minimum election timeout",
+	raft.TimerStickiness: "leader-stickiness timer",
 	raft.TimerTransfer:   "time for the leadership transfer",
 	raft.TimerLeaseA:     "lease timer",
 	raft.TimerLeaseB:     "lease timer",

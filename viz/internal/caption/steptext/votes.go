@@ -28,7 +28,7 @@ func tellVoteRequest(s *serverStep, term raft.Term) {
 	case d.OtherVote != raft.None:
 		rival := either(d.OtherVote == d.Server, "itself", words.Name(d.OtherVote))
 		s.does(fmt.Sprintf("has already voted for %s in term %d", rival, d.Term))
-		s.pointOutMissingRefusal(&d)
+		s.pointOutMissingRefusal(&d, "one-vote-per-term")
 	case tellBetterLog(s, &d):
 	case d.Yes:
 		s.does(freeVote(s, &d) + ", and " + s.peer + "'s log is at least as up-to-date as its own")
@@ -60,7 +60,7 @@ func tellBetterLog(s *serverStep, d *cluster.RequestDecision) bool {
 	default:
 		return false
 	}
-	s.pointOutMissingRefusal(d)
+	s.pointOutMissingRefusal(d, "election-restriction")
 	return true
 }
 
@@ -148,9 +148,9 @@ func tellWin(s *serverStep, granted bool) {
 		s.does("has " + t.share("vote") + either(t.isMajority(), ", a majority", ", although Raft requires a majority"))
 	}
 
-	differs := func(p raft.PeerStatus) bool { return p.Next != st.Peers[0].Next }
+	differs := func(p raft.PeerStatus) bool { return p.Next != st.Peers[0].Next || p.Match != 0 }
 	if len(st.Peers) > 0 && !slices.ContainsFunc(st.Peers, differs) {
-		s.untold[onRole] = []string{fmt.Sprint("sets each nextIndex to ", st.Peers[0].Next)}
+		s.untold[onRole] = []string{fmt.Sprintf("sets each nextIndex to %d and each matchIndex to 0", st.Peers[0].Next)}
 	}
 }
 
