@@ -1,4 +1,4 @@
-// Package searchwork keeps the checkers' searches for a linearization from holding up a frame.
+// Package searchwork spreads a check of linearizability over several frames, so that the visualizer doesn't freeze.
 //
 // Code that spreads a replay over several frames has a budget of events. But an event in which a suspect key returns a
 // result may include a search that takes as long as a thousand others, so such code uses [Events] to charge for it. The

@@ -11,7 +11,7 @@ func Replace(text, name, part string) (string, error) {
 	before, rest, _ := strings.Cut(text, "<!-- begin "+name+" -->")
 	_, after, found := strings.Cut(rest, "<!-- end "+name+" -->")
 	if !found {
-		return "", fmt.Errorf("the marks of the part %q are missing", name)
+		return "", fmt.Errorf("found no `<!-- begin %s -->` followed by `<!-- end %[1]s -->`; put both comments back", name)
 	}
 	return before + part + after, nil
 }
