@@ -59,7 +59,7 @@ func passedCheck(s *serverStep, d *cluster.RequestDecision) string {
 	case d.Compacted:
 		return fmt.Sprintf("Entry %d is in %s's snapshot", d.Index, s.name)
 	}
-	return fmt.Sprintf("Entry %d matches prevLogTerm", d.Index)
+	return fmt.Sprintf("Entry %d's term matches prevLogTerm", d.Index)
 }
 
 // tellEntries gives the reason why a follower deletes entries, or appends none.
@@ -80,7 +80,7 @@ func tellEntries(s *serverStep, m *raft.AppendEntries) {
 	case s.firstDeleted == conflict.Index:
 		s.because(reason, s.untold.take(onLog)...)
 		if conflict.Index <= s.was.commit {
-			s.state("Entry %d was committed, and Raft must never lose it", conflict.Index)
+			s.state("Entry %d was committed, so this breaks Raft's safety", conflict.Index)
 		}
 	case kept != nil && kept.Term == ownTerm:
 		s.state("%s, yet %s keeps it", reason, s.name)
@@ -103,7 +103,7 @@ func tellLeaderCommit(s *serverStep, m *raft.AppendEntries) {
 		if len(results) == 0 {
 			results = []string{fmt.Sprint("keeps its commitIndex at ", commit)}
 		}
-		s.because(fmt.Sprintf("The request's leaderCommit is %d, but it ends at index %d", m.Commit, last), results...)
+		s.because(fmt.Sprintf("The request has leaderCommit %d, but only reaches index %d", m.Commit, last), results...)
 	case commit > s.was.commit && commit <= m.Commit:
 		s.because(fmt.Sprint("The request's leaderCommit is ", m.Commit), s.untold.take(onCommit, onService)...)
 	}

@@ -397,7 +397,7 @@ var appendClaims = map[string]claim{
 	`The request's prevLogIndex is 0, which always matches`: func(w *witness, _ []string) bool {
 		return is(w, func(r *raft.AppendEntries) bool { return r.PrevIndex == 0 })
 	},
-	`Entry # matches prevLogTerm`: func(w *witness, m []string) bool {
+	`Entry #'s term matches prevLogTerm`: func(w *witness, m []string) bool {
 		return is(w, func(r *raft.AppendEntries) bool {
 			return r.PrevIndex == index(m[0]) && r.PrevTerm == termAt(w.was, r.PrevIndex)
 		})
@@ -419,10 +419,10 @@ var appendClaims = map[string]claim{
 		}
 		return conflicts && w.firstChange() == i
 	},
-	`Entry # was committed, and Raft must never lose it`: func(w *witness, m []string) bool {
+	`Entry # was committed, so this breaks Raft's safety`: func(w *witness, m []string) bool {
 		return w.was.Raft.Commit >= index(m[0]) && w.firstChange() == index(m[0])
 	},
-	`The request's leaderCommit is #, but it ends at index #`: func(w *witness, m []string) bool {
+	`The request has leaderCommit #, but only reaches index #`: func(w *witness, m []string) bool {
 		return w.now.Raft.Commit == index(m[1]) && is(w, func(r *raft.AppendEntries) bool {
 			return r.Commit == index(m[0]) && int(r.PrevIndex)+len(r.Entries) == number(m[1]) && r.Commit > index(m[1])
 		})
@@ -443,7 +443,11 @@ var leaderClaims = map[string]claim{
 	`ME gets a refusal from PEER`: func(w *witness, _ []string) bool {
 		return is(w, func(r *raft.AppendEntriesReply) bool { return !r.Success }) || is(w, (*raft.InstallSnapshotReply).RefusesTerm)
 	},
-	`ME hears that PEER (?:has stored|still has|has) (everything up to )?<entries>`: func(w *witness, m []string) bool {
+	`ME hears again that PEER has entry #`: func(w *witness, m []string) bool {
+		was, _ := w.follower()
+		return was.Match >= index(m[0]) && is(w, func(r *raft.AppendEntriesReply) bool { return r.Success && r.Index == index(m[0]) })
+	},
+	`ME hears that PEER has stored (everything up to )?<entries>`: func(w *witness, m []string) bool {
 		return is(w, func(r *raft.AppendEntriesReply) bool { return r.Success && w.namesOwn(m[1], r.Index, r.Index) })
 	},
 	`ME hears that PEER is still writing to its disk`: func(w *witness, _ []string) bool {
@@ -473,7 +477,7 @@ var leaderClaims = map[string]claim{
 		was, now := w.follower()
 		return was.Next == index(m[0]) && now.Next == index(m[1]) && now.Next < was.Next
 	},
-	`The reply's hint lets it skip entries \(not in Figure 2\)`: func(w *witness, _ []string) bool {
+	`The reply's hint lets it go back several entries at once \(not in Figure 2\)`: func(w *witness, _ []string) bool {
 		_, now := w.follower()
 		return is(w, func(r *raft.AppendEntriesReply) bool {
 			return r.ConflictIndex != 0 && r.ConflictIndex <= now.Next && now.Next < r.Index

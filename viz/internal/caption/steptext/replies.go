@@ -79,7 +79,7 @@ func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.
 		s.stored = storedNoun(s, was.Match, m.Index)
 		s.setBold("%s hears that %s has stored %s", s.name, s.peer, s.stored)
 	default:
-		s.setBold("%s hears that %s %s entry %d", s.name, s.peer, either(m.Index == was.Match, "still has", "has"), m.Index)
+		s.setBold("%s hears again that %s has entry %d", s.name, s.peer, m.Index)
 	}
 
 	if now.Match == was.Match {
@@ -151,7 +151,7 @@ func tellRefusal(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.PeerS
 	}
 	s.because(fmt.Sprintf("The check at entry %d failed", m.Index), results...)
 	if now.Next < m.Index && m.ConflictIndex != 0 && now.Next >= m.ConflictIndex {
-		s.state("The reply's hint lets it skip entries (not in Figure 2)")
+		s.state("The reply's hint lets it go back several entries at once (not in Figure 2)")
 	}
 }
 

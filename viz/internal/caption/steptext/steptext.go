@@ -5,7 +5,7 @@
 // the outcome. Its second line gives the deciding reason and then the results, in the order in which they happened:
 //
 //	S2 accepts AppendEntries from S3.
-//	Entry 3 matches prevLogTerm. S2's entry 4 (term 1) conflicts with S3's (term 2), so S2 deletes entries 4 and 5, …
+//	Entry 3's term matches prevLogTerm. S2's entry 4 (term 1) conflicts with S3's (term 2), so S2 deletes entry 4, …
 //
 // The card must be true of any Raft, including a faulty one. So the results are never predicted from a rule. They're
 // the differences between a server's state before and after the event, plus the messages that it sent (difference.go). A
