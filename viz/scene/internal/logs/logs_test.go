@@ -329,6 +329,22 @@ func TestALeaderSaysWhyItCannotCommit(t *testing.T) {
 	}
 }
 
+func TestALeaderThatNeedsNoMajorityIsNotSaidToWaitForOne(t *testing.T) {
+	for off, wantNote := range map[string]bool{"majority-to-commit": false, "both-majorities": false, "majority-to-win": true} {
+		f := scenetest.New(3, 0, 0)
+		f.Log(1, scenetest.Log("1:no-op 1:x+=A"), 1)
+		f.Lead(1, 1)
+		f.Server(1).Quorum = false
+		f.Server(1).Raft.Config = raft.Config{Voters: []raft.ID{1, 2}, Outgoing: []raft.ID{1, 3}}
+		f.View.Without = []string{off}
+
+		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+		if row := fr.Tree.Find("log/1").Value; strings.Contains(row, "waits for a majority") != wantNote {
+			t.Errorf("without %s, the leader's row says %q, want a note about its wait: %t", off, row, wantNote)
+		}
+	}
+}
+
 func TestTheLegendOfALiveRunStandsStillDuringACommit(t *testing.T) {
 	placeOfLastItem := func(commit int) draw.Point {
 		f := scenetest.New(1, 1, 0)
