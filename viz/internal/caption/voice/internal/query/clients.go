@@ -73,7 +73,8 @@ func ResultIsInFlight(run *diagnosis.Run, c *cluster.ClientView) bool {
 	})
 }
 
-// KeptExactlyOnce reports whether the checkers confirm that no operation was executed twice.
+// KeptExactlyOnce reports whether the checkers confirm that no operation was executed twice. After another violation of
+// safety, servers may have executed an operation at different indexes, so that says too little.
 func KeptExactlyOnce(run *diagnosis.Run) bool {
-	return run.Verdict.ExactlyOnce && run.Verdict.Judges(check.ExactlyOnce)
+	return run.Verdict.Safety && run.Verdict.ExactlyOnce && run.Verdict.Judges(check.ExactlyOnce)
 }
