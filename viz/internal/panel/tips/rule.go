@@ -20,13 +20,8 @@ type RuleReplay struct {
 	Start     netsim.Time     // the time of that event
 }
 
-// FollowRuleReplay opens the tip that narrates r.
-func (p *Panel) FollowRuleReplay(r RuleReplay) {
-	p.open = openTip{since: r.Since, awaitsResult: true, content: func(in In) Tip { return in.ruleReplayTip(r) }}
-}
-
-// ruleReplayTip claims a result only after the replay has had time to go as wrong as the original.
-func (in In) ruleReplayTip(r RuleReplay) (t Tip) {
+// tip claims a result only after the replay has had time to go as wrong as the original.
+func (r RuleReplay) tip(in In) (t Tip) {
 	const margin = 2 // in election timeouts
 	isViolated := len(in.View.Verdict.Violations) > 0
 	switch {
@@ -42,17 +37,17 @@ func (in In) ruleReplayTip(r RuleReplay) (t Tip) {
 
 	t.Verdict = "With " + r.Rule + " on, there is no violation so far."
 	t.Reason = fmt.Sprintf("Without it, the run violated “%s” at %s.", r.Violation.Property, words.Clock(r.Violation.At.Duration()))
-	if skipped := in.skippedSince(r.Start); skipped > 0 {
+	if skipped := r.skippedActions(in); skipped > 0 {
 		t.Reason += " The replay skipped " + words.Count(skipped, "action") + " that no longer applied."
 	}
 	t.Next = compareFutures
 	return t
 }
 
-// skippedSince counts the actions from the given time on that the cluster has refused.
-func (in In) skippedSince(start netsim.Time) (count int) {
+// skippedActions counts the replay's actions that the cluster has refused.
+func (r RuleReplay) skippedActions(in In) (count int) {
 	for _, skipped := range in.World.Skipped() {
-		if skipped.Step.At >= start && !script.Commentary(skipped.Step.Action) {
+		if skipped.Step.At >= r.Start && !script.Commentary(skipped.Step.Action) {
 			count++
 		}
 	}
