@@ -294,3 +294,24 @@ at 4s get c1 bad`
 		})
 	}
 }
+
+func TestEntriesThatAServerContradictsInADamagedRunAreNotShared(t *testing.T) {
+	var healthy cluster.View
+	open("clients 1\nfor 0", second, travel.Options{}).Session().View(&healthy)
+	committed := healthy.Stats.Committed
+	if committed < 5 {
+		t.Fatalf("the run has committed %d entries, want at least 5", committed)
+	}
+
+	const wrong = 3
+	damaged := healthy
+	damaged.Servers = slices.Clone(healthy.Servers)
+	log := &damaged.Servers[0].Raft
+	log.Log = slices.Clone(log.Log)
+	log.Entry(wrong).Term++
+	views := [2]*cluster.View{&healthy, &damaged}
+	expect.Equal(t, "shared entries while the run is safe", sharedEntries(views, committed), committed)
+
+	damaged.Verdict.Safety = false
+	expect.Equal(t, "shared entries after a violation", sharedEntries(views, committed), wrong-1)
+}
