@@ -130,6 +130,21 @@ func TestAFutureDoesNotBecomeTheOriginalRunWhenThatIsDeleted(t *testing.T) {
 	equal(t, "the remaining future's title", title, "this future")
 }
 
+func TestARuleThatIsOnInsteadOfOffIsOneDifference(t *testing.T) {
+	r := open(t, "workload none")
+	play(r, 500*ms)
+	act(t, r, "without election-restriction")
+	original := play(r, second).Current()
+	goTo(r, 400*ms)
+	act(t, r, "crash s1")
+	play(r, 500*ms)
+	act(t, r, "with election-restriction")
+
+	_, differences := r.Contrast(r.Current(), original)
+	want := "S1 had crashed at 400ms; election-restriction had not been off at 500ms"
+	equal(t, "the differences", strings.Join(differences, "; "), want)
+}
+
 func TestFutureNameListsOrCountsEachDifferingAction(t *testing.T) {
 	lines := slices.Sorted(maps.Keys(clauses))
 	most := 0
