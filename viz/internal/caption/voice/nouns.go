@@ -100,8 +100,11 @@ func isToken(s string) bool {
 	return s[0] >= 'A' && s[0] <= 'Z' && (len(s) == 1 || hasLowerTail)
 }
 
+// plainEntry names an entry that holds nothing to name it by, as in a scenario that sets up logs.
+const plainEntry = "an entry"
+
 func entryNoun(e *raft.Entry) noun {
-	n := noun{name: "an entry", link: "Explain", subject: query.SubjectOf(e)}
+	n := noun{name: plainEntry, link: "Explain", subject: query.SubjectOf(e)}
 	switch {
 	case e.Kind == raft.EntryNoOp:
 		n.name = "a no-op"

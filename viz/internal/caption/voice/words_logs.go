@@ -1,6 +1,7 @@
 package voice
 
 import (
+	"fmt"
 	"slices"
 
 	"raftarium/netsim/cluster"
@@ -272,6 +273,9 @@ func tellOverwrite(run *diagnosis.Run, n *cluster.Note, s *cluster.ServerView, b
 	if isSeveral {
 		r.count = count
 		r.first = row[0]
+		if r.named.name == plainEntry { // "including an entry" says nothing
+			r.named.name = fmt.Sprint("entry ", r.named.index)
+		}
 	}
 	return r.fact(run).rewordedWhenShown(r.fact) // a retry may commit while this news is waiting
 }
