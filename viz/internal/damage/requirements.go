@@ -12,7 +12,7 @@ var requirements = map[check.Property]string{
 	check.LeaderCompleteness: "a new leader must have every committed entry",
 	check.StateMachineSafety: "servers must apply the same entry at each index",
 	check.CommitMonotonic:    "a commit index must never decrease",
-	check.AckDurable:         "a reply must wait for the disk, and a commit for a majority",
+	check.AckDurable:         "acknowledged data must be on enough disks",
 	check.Contract:           "code must not panic or break the simulator's rules",
 	check.LeaderTruth:        "a follower must have all entries up to matchIndex",
 	check.ExactlyOnce:        "each operation must take effect only once",

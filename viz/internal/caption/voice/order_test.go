@@ -38,6 +38,13 @@ func TestAnOverwriteIsReportedBeforeItsRetrysSuccess(t *testing.T) {
 	}
 }
 
+func TestARemovalNamesAPresetEntryByItsIndex(t *testing.T) {
+	p := newPlayer(t, figure2+"servers 3\nlog s1 1 3\nlog s2 1 3\nlog s3 1 2 2 2\n")
+	p.do("timeout s1")
+	p.play(time.Second, 0)
+	p.expectSaid("including entry 2")
+}
+
 func TestTheResultOfAGetIsTheNextCaptionOnceItArrives(t *testing.T) {
 	for _, tick := range []time.Duration{0, time.Millisecond, 5 * time.Millisecond} {
 		t.Run(fmt.Sprint("ticks of ", tick), func(t *testing.T) {
