@@ -12,7 +12,7 @@ import (
 // Any two crashes are a right answer to lesson 1's task. If the Append takes longer than its turn, the narration must
 // lead the student on to the goal.
 func TestEveryRightAnswerToLesson1WinsOrSaysToWait(t *testing.T) {
-	const advice, maxWaits = "Choose “Wait”", 8
+	const advice, maxWaits = "choose “Wait”", 8
 	task := taskIn(t, mustFind(t, "lesson-1"))
 	for first := 1; first <= 5; first++ {
 		for second := 1; second <= 5; second++ {
