@@ -91,6 +91,34 @@ func (r *rig) playStretch() (s stretch) {
 	return s
 }
 
+func TestALessonShowsARepairBeforeTheNextThingHappens(t *testing.T) {
+	r := lessonStop(t, laptop, "intro", 14)
+	r.Apply(navigation.Next{})
+	for len(r.view.Network.Cuts) > 0 {
+		r.Elapse()
+	}
+
+	var shown time.Duration
+	for ; len(r.view.InFlight) == 0; shown += tickTime {
+		r.Elapse()
+	}
+	if want := 500 * time.Millisecond; shown < want {
+		t.Errorf("S3 asks for votes %v after the repair, want at least %v", shown, want)
+	}
+}
+
+func TestALessonAboutVotesShowsNoRefusedEntries(t *testing.T) {
+	for name, step := range map[string]int{"intro": 15, "lesson-5": 5} {
+		r := lessonStop(t, laptop, name, step)
+		r.Apply(navigation.Next{})
+		for r.tick(1); r.guide.PlaysToStop(); r.tick(3) {
+			if rows := r.wordsOf("log/"); strings.Contains(rows, "Refused") {
+				t.Fatalf("%s: the logs say %q, want no refused entries", r.where(), rows)
+			}
+		}
+	}
+}
+
 func TestALessonsEventsComeAfterTheirCaptionAndWithoutLongWaits(t *testing.T) {
 	const (
 		earliestEvent = 900 * time.Millisecond

@@ -133,8 +133,15 @@ func (p *Picture) Omitted() scene.LogParts {
 		return omittedInCase
 	}
 	style, _ := p.pos.lessonStyle()
-	return style.omitsAt(p.styledStop())
+	omitted := style.omitsAt(p.styledStop())
+	isExperiment := p.pos.InUnscriptedFuture() && p.turns.Attempt() == nil
+	if style.explainsOnlyRefusedVotes() && !isExperiment && slices.ContainsFunc(p.player.View.Servers, hasRefusedEntries) {
+		omitted.Refusals = true // "Refused" would read as a refused vote
+	}
+	return omitted
 }
+
+func hasRefusedEntries(s cluster.ServerView) bool { return s.Refusal.PrevIndex > 0 }
 
 // OverwriteRows returns how many rows to reserve for overwritten entries, so that an overwrite doesn't resize the
 // cells. Turn-based tasks get the default, since their needs depend on the user's moves.

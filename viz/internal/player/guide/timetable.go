@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"
 )
@@ -31,16 +32,18 @@ type period struct {
 	from, to netsim.Time
 	// hop is the latency of the fastest message with news that is in flight. It is 0 in a wait, which has no such
 	// message.
-	hop   time.Duration
-	ticks float64 // its length in real time
+	hop          time.Duration
+	followsFault bool    // it begins with a fault or a repair
+	ticks        float64 // its length in real time
 }
 
 // The real time that a timetable gives out, in ticks.
 const (
 	ticksPerHop     = 0.7 * playback.TicksPerSecond // for a message's trip
-	maxMessageTicks = 3.0 * playback.TicksPerSecond // for all trips together
+	maxMessageTicks = 2.8 * playback.TicksPerSecond // for all trips together
 	maxWaitTicks    = 1.1 * playback.TicksPerSecond // for one wait, enough to see a timer run out
 	lastWaitTicks   = 0.3 * playback.TicksPerSecond // between the last event and the next note
+	faultTicks      = 0.6 * playback.TicksPerSecond // the least time between a fault or repair and what follows
 )
 
 // The time that a caption gets, in ticks.
@@ -75,10 +78,10 @@ func newTimetable(world *cluster.Session, stop travel.Moment, caption string) *t
 // findPeriods advances s to stop, and records the periods and the first event. An action ends a wait.
 func (t *timetable) findPeriods(s *cluster.Session, stop travel.Moment) {
 	var view cluster.View
-	followsAction := false
+	followsAction, followsFault := false, false
 	for s.Events() < stop.Events {
 		s.View(&view)
-		next := period{from: view.Now, hop: fastestNews(&view)}
+		next := period{from: view.Now, hop: fastestNews(&view), followsFault: followsFault}
 		ahead := s.Ahead()
 		if !s.Step() {
 			return
@@ -90,11 +93,12 @@ func (t *timetable) findPeriods(s *cluster.Session, stop travel.Moment) {
 		}
 		if next.to > next.from {
 			t.add(next, followsAction)
-			followsAction = false
+			followsAction, followsFault = false, false
 		}
 		if len(s.Ahead()) < len(ahead) && isVisible(ahead[0]) {
 			t.firstEvent = min(t.firstEvent, next.to)
 			followsAction = true
+			followsFault = isFaultOrRepair(ahead[0])
 		}
 	}
 }
@@ -128,6 +132,9 @@ func (t *timetable) assignTicks() {
 			p.ticks = lastWaitTicks
 		default:
 			p.ticks = min(length/float64(waitPerTick), maxWaitTicks)
+		}
+		if p.followsFault {
+			p.ticks = max(p.ticks, faultTicks)
 		}
 	}
 }
@@ -166,6 +173,16 @@ func (t *timetable) periodsTick(now netsim.Time) time.Duration {
 		at = p.to
 	}
 	return max(at.Sub(now), time.Nanosecond)
+}
+
+// isFaultOrRepair reports whether step changes the picture at a stroke. A timeout or a client's operation sends messages
+// instead, which get their own time.
+func isFaultOrRepair(step script.Step) bool {
+	switch script.Final(step.Action).(type) {
+	case script.Crash, script.Restart, script.Partition, script.Isolate, script.Bridge, script.Cut, script.Heal:
+		return true
+	}
+	return false
 }
 
 // fastestNews returns the shortest latency among the messages in flight that bring news, or 0 if there are none.
