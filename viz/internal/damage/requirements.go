@@ -6,7 +6,7 @@ import "raftarium/netsim/cluster/check"
 func Requirement(p check.Property) string { return requirements[p] }
 
 var requirements = map[check.Property]string{
-	check.ElectionSafety:     "a term must have at most one leader",
+	check.ElectionSafety:     "a term allows one leader, and one vote per server",
 	check.LeaderAppendOnly:   "a leader must never change or delete its entries",
 	check.LogMatching:        "logs that share an entry must match up to that entry",
 	check.LeaderCompleteness: "a new leader must have every committed entry",
