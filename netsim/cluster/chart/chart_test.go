@@ -235,6 +235,18 @@ func TestPairComparesFuturesThatForkAtTheFirstEvent(t *testing.T) {
 	}
 }
 
+func TestTheLeaderRowNamesEveryLeaderOfTheHighestTerm(t *testing.T) {
+	const header = `servers 4
+workload none
+election 1h..2h
+without majority-to-win pre-vote
+at 0s partition s1 s2 | s3 s4
+at 1ms timeout s1 s3`
+	var v cluster.View
+	open(header, second/10, travel.Options{}).Session().View(&v)
+	expect.Equal(t, "the leaders", leaderOf(&v).Text, "S1 and S3, term 1")
+}
+
 func TestASplitHasTheCutLinksOfEveryClient(t *testing.T) {
 	for _, id := range []kv.ClientID{1, 7, script.MaxClients} {
 		t.Run(fmt.Sprintf("cut s1 -> c%d", id), func(t *testing.T) {

@@ -219,6 +219,8 @@ func (s *student) replay() {
 	s.Layout()
 	expect.Equal(s.t, "the view after the tip's button", nameOf(s.screen.Tab()), nameOf(onscreen.TabFutures))
 	expect.Equal(s.t, "the original future is kept", slices.Contains(s.travel.Futures(), original), true)
+	s.tick(1)
+	expect.Contains(s.t, "the notice below the caption", s.wordsOf("described"), "describe only future B")
 }
 
 func TestNothingMisleadsAStudentWhoSwitchesOffARule(t *testing.T) {
