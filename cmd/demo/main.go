@@ -65,9 +65,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		fmt.Fprintf(stderr, "demo: %v\n\n%s", err, usage)
 		return statusMisuse
 	}
-	work, release := webstart.WithCompilers(ctx)
-	defer release()
-	err = start(work, o, stdout, stderr)
+	err = start(ctx, o, stdout, stderr)
 	if err == nil || ctx.Err() != nil {
 		return 0
 	}

@@ -57,8 +57,11 @@ func NewProgress(w io.Writer) *Progress {
 }
 
 // Run runs "go build" or "go list -export", and returns its error output. cmd should contain just the subcommand and
-// its own flags. Run appends target, which holds the build flags followed by the package.
+// its own flags. Run appends target, which holds the build flags followed by the package. cmd must use ctx, and
+// cancelling ctx also kills its compilers.
 func (p *Progress) Run(ctx context.Context, cmd *exec.Cmd, target []string) (diagnostics string, err error) {
+	KillCompilersOnCancel(cmd)
+
 	var text strings.Builder
 	if p == nil {
 		cmd.Args = append(cmd.Args, target...)

@@ -3,20 +3,25 @@
 package webstart
 
 import (
-	"os"
 	"os/exec"
 	"strconv"
 	"strings"
 	"syscall"
 )
 
-// killGoCommands kills the go commands that this process has started, and their descendants. It spares
-// other children, such as a browser.
+// KillCompilersOnCancel makes the go command cmd take its compilers with it when its context is cancelled. They would
+// otherwise keep running. cmd must come from [exec.CommandContext], and must not have started.
 //
-// A process group for each command would be simpler, but Ctrl+Z and a closed terminal would not reach it.
-func killGoCommands() {
-	for _, pid := range suspendAll(children(os.Getpid(), "-x", "go")) {
-		_ = syscall.Kill(pid, syscall.SIGKILL) // it may have already exited
+// A process group for the command would be simpler, but Ctrl+Z and a closed terminal would not reach it.
+func KillCompilersOnCancel(cmd *exec.Cmd) {
+	cmd.Cancel = func() error {
+		if err := cmd.Process.Signal(syscall.SIGSTOP); err != nil {
+			return err
+		}
+		for _, pid := range suspendAll(children(cmd.Process.Pid)) {
+			_ = syscall.Kill(pid, syscall.SIGKILL) // it may have already exited
+		}
+		return cmd.Process.Kill()
 	}
 }
 
@@ -31,11 +36,10 @@ func suspendAll(pids []int) (all []int) {
 	return all
 }
 
-// children lists parent's child processes, passing filter as extra pgrep arguments. If pgrep isn't installed it finds
-// none, and each compiler is left to finish its package.
-func children(parent int, filter ...string) (pids []int) {
-	args := append([]string{"-P", strconv.Itoa(parent)}, filter...)
-	out, _ := exec.Command("pgrep", args...).Output() // it also fails if nothing matches
+// children lists parent's child processes. If pgrep isn't installed it finds none, and each compiler is left to finish
+// its package.
+func children(parent int) (pids []int) {
+	out, _ := exec.Command("pgrep", "-P", strconv.Itoa(parent)).Output() // it also fails if nothing matches
 	for word := range strings.FieldsSeq(string(out)) {
 		if pid, err := strconv.Atoi(word); err == nil && pid > 1 {
 			pids = append(pids, pid)

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftarium/cmd/internal/site/manual"
+	"raftarium/internal/webstart"
 )
 
 const bookPackage = "./cmd/demo/internal/book"
@@ -112,10 +113,13 @@ func (b *backgroundPage) start() *renderJob {
 }
 
 // goRunRenderer returns a renderFunc that invokes `go run` on bookPackage. It serialises calls, so that only the first
-// has to compile the program.
-func goRunRenderer(ctx context.Context, dir string) renderFunc {
+// has to compile the program. Call stop before the process exits: it ends the current call and waits for it, so that no
+// compiler is left running.
+func goRunRenderer(ctx context.Context, dir string) (render renderFunc, stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
 	var oneAtATime sync.Mutex
-	return func(name string) ([]byte, error) {
+
+	render = func(name string) ([]byte, error) {
 		oneAtATime.Lock()
 		defer oneAtATime.Unlock()
 
@@ -123,10 +127,17 @@ func goRunRenderer(ctx context.Context, dir string) renderFunc {
 		cmd := exec.CommandContext(ctx, "go", "run", bookPackage, name)
 		cmd.Dir = dir
 		cmd.Stderr = &messages
+		webstart.KillCompilersOnCancel(cmd)
 		page, err := cmd.Output()
 		if err != nil {
 			return nil, fmt.Errorf("go run %s: %w\n%s", bookPackage, err, bytes.TrimSpace(messages.Bytes()))
 		}
 		return page, nil
 	}
+	stop = func() {
+		cancel()
+		oneAtATime.Lock()
+		defer oneAtATime.Unlock()
+	}
+	return render, stop
 }
