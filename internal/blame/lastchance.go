@@ -94,7 +94,7 @@ func (s *Search) survey(start *cluster.Session, then func()) {
 	s.cloneAfter(start, horizon(s.violation), func(run *cluster.Session) {
 		run.Compare(nil)
 		s.addSuspects(run)
-		s.start(func() bool { return s.surveyEvent(run) }, func() {
+		s.start(run, func() bool { return s.surveyEvent(run) }, func() {
 			s.end = run
 			s.needsFinal = !slices.ContainsFunc(run.Judge().Quick().Violations, s.isSame)
 			then()
@@ -261,7 +261,7 @@ func (s *Search) happensSoon(from *cluster.Session, then func(bool)) {
 // replayWithRule runs a copy of from until end with the rule on, and passes its violations to then.
 func (s *Search) replayWithRule(from *cluster.Session, end netsim.Time, then func([]check.Violation)) {
 	run := s.clone(from)
-	s.start(obey(run, s.rule.Name).stepsUntil(end), func() {
+	s.start(run, obey(run, s.rule.Name).stepsUntil(end), func() {
 		if s.needsFinal {
 			then(s.final(run, s.violation.Property))
 		} else {

@@ -19,18 +19,20 @@ const (
 // the last, so each one is started with a function that takes its result. That function starts at most one more replay,
 // and the work is done if it starts none.
 type worker struct {
-	step   func() (more bool) // runs the current replay's next event; nil once the work is done
+	run    *cluster.Session   // the current replay
+	step   func() (more bool) // runs its next event; nil once the work is done
 	then   func()             // is called when step returns false
 	budget int                // the events left in the current call of Work
 }
 
 // Work replays about the given number of events, and reports whether the result is ready.
 func (w *worker) Work(events int) (done bool) {
-	for w.budget = events; w.budget > 0 && w.step != nil; w.budget-- {
+	for w.budget = events; w.budget > 0 && w.step != nil; {
 		var more bool
-		searchCost := searchwork.Events(func() { more = w.step() })
-		w.budget -= searchCost
+		cost := searchwork.Cost(w.run.Judge(), func() { more = w.step() })
+		w.budget -= cost
 		if !more {
+			w.run = nil
 			w.step = nil
 			w.then()
 		}
@@ -44,8 +46,9 @@ func (w *worker) finish() {
 	}
 }
 
-// start starts a replay, which ends when step returns false.
-func (w *worker) start(step func() (more bool), then func()) {
+// start starts a replay of run, which ends when step returns false.
+func (w *worker) start(run *cluster.Session, step func() (more bool), then func()) {
+	w.run = run
 	w.step = step
 	w.then = then
 }
@@ -71,5 +74,5 @@ func (w *worker) final(s *cluster.Session, p check.Property) []check.Violation {
 func (w *worker) cloneAfter(s *cluster.Session, event netsim.EventID, then func(*cluster.Session)) {
 	c := w.clone(s)
 	step := func() bool { return c.Events() < event && c.Step() }
-	w.start(step, func() { then(c) })
+	w.start(c, step, func() { then(c) })
 }

@@ -148,9 +148,9 @@ func (t *Teller) Work(events int) (done bool) {
 	if t.tracer != nil {
 		return t.tracer.work(t, events)
 	}
-	for ; events > 0 && !t.watcher.over(); events-- {
+	for events > 0 && !t.watcher.over() {
 		var r *netsim.Record
-		events -= searchwork.Events(func() { r = t.step() })
+		events -= searchwork.Cost(t.session.Judge(), func() { r = t.step() })
 		if r == nil {
 			return true
 		}

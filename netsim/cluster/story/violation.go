@@ -68,8 +68,8 @@ func newViolationTracer(s *cluster.Session) *violationTracer {
 func (vt *violationTracer) work(t *Teller, events int) (done bool) {
 	for events > 0 && vt.pass != concluded {
 		var cost int
-		searchCost := searchwork.Events(func() { vt.pass, cost = vt.advance(t, events) })
-		events -= cost + searchCost
+		replayCost := searchwork.Cost(t.session.Judge(), func() { vt.pass, cost = vt.advance(t, events) })
+		events -= max(cost, replayCost)
 	}
 	if vt.pass != concluded {
 		return false
@@ -85,7 +85,7 @@ func (vt *violationTracer) advance(t *Teller, events int) (next pass, cost int) 
 	case finding:
 		return vt.find(t), 1
 	case judging:
-		return vt.judge(t, events), 1
+		return vt.judge(t, events), events
 	case collecting:
 		return vt.collect(t), 1
 	case marking:

@@ -3,6 +3,7 @@
 //
 // A future is just a list of steps, from which [cluster.Open] can compute all its events. Everything else is a cache or
 // a check. Long computations take an event budget, so that an interface can spread them over several frames.
+// An event in which the checkers search for a wrong result counts as several; see check.Judge.Work.
 //
 // The package uses these terms:
 //   - A position ([Moment]) is an event count plus a time.

@@ -1,11 +1,15 @@
 package travel
 
-import "raftarium/netsim/cluster"
+import (
+	"raftarium/internal/searchwork"
+	"raftarium/netsim/cluster"
+)
 
 // engine creates cursors and moves them forward for the playhead and all background work. Along the way it stores new
 // events in their futures, verifies replayed events, resolves pending forks and takes checkpoints.
 //
-// Each event or skipped step costs one unit of the caller's budget. Moving the clock is free.
+// Each event or skipped step costs one unit of the caller's budget, or more if the checkers search in it. Moving the
+// clock is free.
 type engine struct {
 	setup       *setup
 	tree        *tree
@@ -116,14 +120,15 @@ func (e *engine) computeEvents(c *cursor, t *target, budget *int) outcome {
 			continue
 		}
 
-		progress := t.approach(s)
+		var progress approachResult
+		cost := searchwork.Cost(s.Judge(), func() { progress = t.approach(s) })
 		switch progress {
 		case nothingLeft:
 			return arrived
 		case noSuchEvent: // looking for it consumed paused servers' timers ahead of the clock
 			return overshot
 		}
-		*budget--
+		*budget -= cost
 		if progress == skippedStep {
 			continue
 		}
@@ -266,5 +271,6 @@ func (e *engine) testClone(f *Future) {
 		return // restore found a fingerprint mismatch and called wrongClone
 	}
 	t := eventTarget(min(first.event()+nearEvery, f.End().Events))
-	e.drive(c, &t, new(unlimited)) // calls blameMismatch for an event that differs
+	budget := 2 * nearEvery // enough for all those events, unless the checkers search in them
+	e.drive(c, &t, &budget) // calls blameMismatch for an event that differs
 }

@@ -5,6 +5,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/cases"
+	"raftarium/internal/searchwork"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -52,8 +53,8 @@ func (t *thumbnails) work(code cluster.Code) (changed bool) {
 		}
 
 		s := t.session
-		before := s.Events()
-		arrived := s.AdvanceWithin(t.until, netsim.EventID(left))
+		var arrived bool
+		left -= searchwork.Cost(s.Judge(), func() { arrived = s.AdvanceWithin(t.until, 1) })
 		// Stop at the target time, or earlier if the run is too long or hits its memory limit.
 		if arrived || s.Events() >= eventsPerThumbnail || s.Full() != nil {
 			t.views[t.name] = new(cluster.View)
@@ -61,7 +62,6 @@ func (t *thumbnails) work(code cluster.Code) (changed bool) {
 			changed = true
 			s.View(t.views[t.name])
 		}
-		left -= int(s.Events() - before)
 	}
 	return changed
 }
