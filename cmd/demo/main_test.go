@@ -15,6 +15,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/usercache"
 	"raftarium/internal/webstart"
 	"raftarium/web/gotool"
 )
@@ -25,6 +26,7 @@ func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
 		t.Fatalf("occupying a port: %v", err)
 	}
 	defer taken.Close()
+	usercache.Replace(t)
 	t.Setenv("PATH", t.TempDir()) // so the build fails at once
 
 	for _, c := range []struct {

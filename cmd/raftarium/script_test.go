@@ -34,6 +34,8 @@ func TestScripts(t *testing.T) {
 			// Without a display, no test can open a window by accident.
 			e.Setenv("DISPLAY", "")
 			e.Setenv("WAYLAND_DISPLAY", "")
+			// The default home folder is /no-home, which only root could create.
+			e.Setenv("HOME", filepath.Join(e.WorkDir, ".home"))
 			// BIN contains only the command.
 			path, err := exec.LookPath("raftarium")
 			e.Setenv("BIN", filepath.Dir(path))

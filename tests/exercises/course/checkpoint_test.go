@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/usercache"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 )
@@ -20,10 +21,7 @@ type learner struct {
 }
 
 func newLearner(t *testing.T) *learner {
-	cache := t.TempDir()
-	for _, variable := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
-		t.Setenv(variable, cache)
-	}
+	usercache.Replace(t)
 	classroom(t, map[string]string{"01-election/node.go": ownRaft}, "01-election", "02-replication")
 	steps := ladder.Of(twoSteps())
 	return &learner{t, stepper{ladder: steps, exercise: steps.Exercise(), dir: lab.Folder("02-replication")}}

@@ -1,12 +1,17 @@
 package course
 
 import (
+	"os"
 	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/usercache"
 	"raftarium/tests/exercises/lab"
 )
+
+// The commands start and next keep checkpoints in the cache folder.
+func TestMain(m *testing.M) { os.Exit(usercache.Run(m)) }
 
 func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
 	results := []lab.Result{
