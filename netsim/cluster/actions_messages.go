@@ -2,10 +2,12 @@ package cluster
 
 import (
 	"fmt"
-	"strconv"
 
+	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // messageVerbs are the actions that delay, drop and duplicate messages.
@@ -21,9 +23,28 @@ func planDrop(sys *system, a script.Drop) (actionFunc, error) {
 		return nil, fmt.Errorf("message %d is not the one that was dropped when the run was saved", a.Message)
 	}
 	return func(w *World) string {
+		name := messageName(w.sim, a.Message)
 		w.sim.Drop(a.Message)
-		return "Message " + strconv.FormatUint(uint64(a.Message), 10) + " is dropped"
+		return name + " is dropped"
 	}, nil
+}
+
+// messageName identifies an in-flight message for a reader, as in "Message 15 (AppendEntries from S1 to S2)".
+func messageName(sim *netsim.Sim, number netsim.EventID) string {
+	for f := range sim.Flights {
+		if f.Number != number {
+			continue
+		}
+		kind := "reply"
+		switch m := f.Payload.(type) {
+		case raft.Message:
+			kind = m.Kind().String()
+		case *kv.Request:
+			kind = "request"
+		}
+		return fmt.Sprintf("Message %d (%s from %s to %s)", number, kind, endpointName(mark.Endpoint(f.From)), endpointName(mark.Endpoint(f.To)))
+	}
+	return fmt.Sprintf("Message %d", number)
 }
 
 // messageChecksum returns a checksum that identifies an in-flight message across runs, or 0 if there is no such
