@@ -23,7 +23,12 @@ const testIndent = 8
 // Report saves a failed test's scenario and returns a failure report. The report's link and command use program to open
 // the run just before the first violation, or at its end if there is none. hint is optional.
 func Report(program, test, hint string, code cluster.Code, sc *script.Scenario, violations []check.Violation) string {
-	file, err := Store(sc, fmt.Sprintf("%s-seed%d", test, sc.Config.Seed))
+	return ReportIn("", program, test, hint, code, sc, violations)
+}
+
+// ReportIn is like [Report], but saves its files in the folder dir. If dir is "", it uses the temporary folder.
+func ReportIn(dir, program, test, hint string, code cluster.Code, sc *script.Scenario, violations []check.Violation) string {
+	file, err := storeIn(dir, sc, fmt.Sprintf("%s-seed%d", test, sc.Config.Seed))
 	var text strings.Builder
 	if err == nil {
 		_, err = sc.WriteTo(&text)
@@ -69,8 +74,10 @@ func savePictures(code cluster.Code, sc *script.Scenario, file string, n int, un
 }
 
 // Store writes sc to a new temporary file prefixed with name, and returns its path.
-func Store(sc *script.Scenario, name string) (string, error) {
-	file, err := os.CreateTemp("", name+"-*.raft")
+func Store(sc *script.Scenario, name string) (string, error) { return storeIn("", sc, name) }
+
+func storeIn(dir string, sc *script.Scenario, name string) (string, error) {
+	file, err := os.CreateTemp(dir, name+"-*.raft")
 	if err != nil {
 		return "", err
 	}
