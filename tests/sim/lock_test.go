@@ -4,9 +4,12 @@ import (
 	"context"
 	"errors"
 	"runtime"
+	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	"raftarium/internal/testutil/expect"
 )
 
 // intruding is a context whose method Err, which a wait calls after each event, lets a second goroutine
@@ -74,6 +77,55 @@ func TestACallDuringAnotherGoroutinesWaitIsAnError(t *testing.T) {
 			}
 		})
 	}
+}
+
+// overlap makes a second goroutine call f during a wait, and returns once that goroutine has ended.
+func overlap(c *TestCluster, f func()) error {
+	var intruder sync.WaitGroup
+	defer intruder.Wait()
+	intrude := sync.OnceFunc(func() {
+		intruder.Go(f)
+		for !c.concurrent.Load() {
+			runtime.Gosched()
+		}
+	})
+	return c.Cluster.Wait(intruding{context.Background(), intrude}, time.Second)
+}
+
+func TestOverlappingCallsFinishAndThenFailTheirTest(t *testing.T) {
+	emptyTempFolder(t)
+	log := new(recorder)
+	c := Test(log)
+	ck := c.Client()
+
+	err := overlap(c, func() { ck.Put("x", "a") })
+	expect.Equal(t, "the error of the overlapped wait", err, nil)
+	expect.Equal(t, "x after the overlapping Put", ck.Get("x"), "a")
+
+	log.cleanup()
+	expect.Equal(t, "the inner test failed", log.failed, true)
+	expect.Equal(t, "how often its log names the overlap", strings.Count(log.String(), errConcurrent.Error()), 1)
+}
+
+func TestAGoroutineThatOutlivesAnOverlapEndsSilently(t *testing.T) {
+	emptyTempFolder(t)
+	log := new(recorder)
+	c := Test(log)
+	if err := overlap(c, c.Heal); err != nil {
+		t.Fatalf("the overlapped wait returns %v, want no error", err)
+	}
+	log.cleanup()
+	log.Reset()
+
+	returned := false
+	var late sync.WaitGroup
+	late.Go(func() {
+		c.Restart(9)
+		returned = true
+	})
+	late.Wait()
+	expect.Equal(t, "the late call returned", returned, false)
+	expect.Equal(t, "the log after the end of the test", log.String(), "")
 }
 
 func TestGoroutinesNeverCauseAViolation(t *testing.T) {

@@ -2,12 +2,13 @@ package sim
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"regexp"
+	"runtime"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"raftarium/netsim/cluster"
@@ -31,13 +32,22 @@ type TB interface {
 // embedded Cluster's method. [TestClient] and [TestCall] work the same way.
 type TestCluster struct {
 	*Cluster
-	t     TB
-	fatal string // the error that ended the test
+	t TB
+
+	// reporting guards the fields below, because a test may call the cluster from several goroutines by mistake.
+	reporting         sync.Mutex
+	fatal             string // the error that ended the test
+	endedAfterOverlap bool   // the test has ended, and has failed because calls overlapped
 }
 
 // Test starts a cluster like [New] and logs its seed. The RAFTARIUM_SEED environment variable overrides the default
-// seed. All checkers run when the test ends. If it failed for any reason, Test saves the run and logs the command that
-// opens it in the visualizer.
+// seed.
+//
+// All checkers run when the test ends. If it failed or panicked, Test saves the run and logs the command that opens it
+// in the visualizer. The file goes into the temporary folder, or with `go test -artifacts` into the test's ArtifactDir.
+// If the test passed, Test logs what it left untested, such as random faults that never began.
+//
+// If calls from two goroutines overlap, they run one after the other, and the test fails when it ends.
 func Test(t TB, options ...Option) *TestCluster {
 	t.Helper()
 	if text := os.Getenv("RAFTARIUM_SEED"); text != "" {
@@ -50,6 +60,7 @@ func Test(t TB, options ...Option) *TestCluster {
 	started, err := New(options...)
 	c := &TestCluster{Cluster: started, t: t}
 	c.must(err)
+	c.postponesOverlap = true
 	t.Logf("seed %d", c.config.Seed)
 	c.logFaults()
 	t.Cleanup(c.finish)
@@ -71,12 +82,17 @@ func (c *TestCluster) logFaults() {
 	c.t.Logf("random faults and loss end at %v", end)
 }
 
+// must ends the test if err is not nil. It also ends a goroutine that has outlived a test with overlapping calls,
+// because reporting to a completed test would panic.
 func (c *TestCluster) must(err error) {
+	c.reporting.Lock()
+	defer c.reporting.Unlock()
+	if c.endedAfterOverlap {
+		runtime.Goexit()
+	}
 	if err != nil {
 		c.t.Helper()
-		if !errors.Is(err, errConcurrent) { // several goroutines get this error at once
-			c.fatal = err.Error()
-		}
+		c.fatal = err.Error()
 		c.t.Fatalf("%v", err)
 	}
 }
@@ -84,38 +100,42 @@ func (c *TestCluster) must(err error) {
 // unsafeInFileName matches the parts of a test's name that a file name or a shell may not accept.
 var unsafeInFileName = regexp.MustCompile(`\W+`)
 
-// finish runs the checkers and reports a failed test.
+// finish runs the checkers, and reports a failed test or the gaps in a passed one.
 func (c *TestCluster) finish() {
 	c.t.Helper()
-	if err := c.Check(); err != nil && !strings.Contains(c.fatal, err.Error()) {
+	c.reporting.Lock()
+	defer c.reporting.Unlock()
+	defer c.lock()()
+
+	verdict := c.run.Final()
+	if c.concurrent.Load() {
+		c.endedAfterOverlap = true
+		c.t.Errorf("%v", errConcurrent)
+	}
+	if err := c.finalFailure(&verdict); err != nil && !strings.Contains(c.fatal, err.Error()) {
 		c.t.Errorf("%v", err)
 	}
-	c.logUndone()
-	if !c.t.Failed() {
+
+	for _, line := range undoneActions(c.run.Session) {
+		c.t.Logf("%s", line)
+	}
+	if c.t.Failed() || isPanicking() {
+		c.t.Logf("%s", c.report(&verdict))
 		return
 	}
+	for _, line := range untested(c.run.Session, &verdict) {
+		c.t.Logf("%s", line)
+	}
+}
+
+// report saves the run of a failed test, and describes the failure.
+func (c *TestCluster) report(verdict *check.Verdict) string {
 	program, hint := "raftarium", ""
 	if c.customCode {
 		program, hint = "PROGRAM", "PROGRAM is a main package that passes your machines to command.Main: see docs/own-raft.md"
 	}
 	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
-	c.t.Logf("%s", driver.Report(program, name, hint, c.code, c.Scenario(), check.ByPriority(c.run.Final().Violations)))
-}
-
-// logUndone logs the actions that were accepted but never took effect, because the test may have passed only for lack
-// of them.
-func (c *TestCluster) logUndone() {
-	c.t.Helper()
-	for _, t := range c.run.Triggers() {
-		if t.Event == 0 {
-			c.t.Logf("never triggered: at %v %v", t.Since, t.When)
-		} else if t.Err != nil {
-			c.t.Logf("not done: at %v %v: %v", t.Since, t.When, t.Err)
-		}
-	}
-	for _, change := range c.run.Unfinished() {
-		c.t.Logf("not done: at %v %v: %v", change.Step.At, change.Step.Action, change.Err)
-	}
+	return driver.ReportIn(artifactDir(c.t), program, name, hint, c.code, c.run.Recorded(), check.ByPriority(verdict.Violations))
 }
 
 // Do performs an action line. See [Cluster.Do].

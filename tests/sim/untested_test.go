@@ -1,0 +1,92 @@
+package sim
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/secondnode"
+)
+
+// idle is a Raft that ignores every event.
+type idle struct{ raft.Machine }
+
+func (idle) Step(raft.Event, *raft.Effects) {}
+func (m idle) Clone() raft.Machine          { return m }
+
+const (
+	noFault     = "no random fault happened"
+	noProgress  = "progress not judged: "
+	noOperation = "no operation completed"
+)
+
+// finalLog returns the lines that a passing test logs at its end.
+func finalLog(t *testing.T, steps func(*TestCluster), options ...Option) string {
+	t.Helper()
+	log := new(recorder)
+	steps(Test(log, options...))
+	log.Reset()
+	log.cleanup()
+	if log.failed {
+		t.Fatalf("the inner test failed, want a pass; its output: %v", log)
+	}
+	return log.String()
+}
+
+func TestLogNamesAnEmptyPass(t *testing.T) {
+	idleRaft := Raft(raft.Implementation{Name: "idle", New: func() raft.Machine { return idle{secondnode.Implementation().New()} }})
+	put := func(c *TestCluster) { c.Client().Put("x", "a") }
+	for _, c := range []struct {
+		name    string
+		options []Option
+		steps   func(*TestCluster)
+		want    []string
+	}{
+		{"a completed Put", nil, put, nil},
+		{"loss without faults", []Option{Set("loss", "1%"), Set("for", "60s")}, put, []string{noProgress + "1% of messages are lost"}},
+		{"a run too short for faults", []Option{Set("faults", "crash"), Set("for", "2s")}, put, nil},
+		{"no steps", nil, func(*TestCluster) {}, []string{noProgress}},
+		{"an operation without a wait", nil, func(c *TestCluster) { c.Client().StartGet("x") }, []string{noProgress, noOperation}},
+		{"an operation without a majority", nil, func(c *TestCluster) {
+			c.Crash(1, 2)
+			c.Client().StartPut("x", "a")
+			c.Wait(5 * time.Second)
+		}, []string{noProgress, noOperation}},
+		{"one operation of two", nil, func(c *TestCluster) {
+			put(c)
+			c.Client().StartGet("x")
+		}, nil},
+		{
+			"a workload on an idle Raft", []Option{idleRaft, Set("loss", "1%"), Set("workload", "mixed"), Set("clients", "2")},
+			func(c *TestCluster) { c.Wait(5 * time.Second) }, []string{noProgress, noOperation},
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			log := finalLog(t, c.steps, c.options...)
+			expect.Contains(t, "the log", log, c.want...)
+			expect.Equal(t, fmt.Sprintf("the number of lines in the log %q", log), strings.Count(log, "\n"), len(c.want))
+		})
+	}
+}
+
+func TestLogSaysThatNoFaultHappenedExactlyIfNoneDid(t *testing.T) {
+	seen := map[bool]int{}
+	for seed := range uint64(40) {
+		var faults []script.Step
+		log := finalLog(t, func(c *TestCluster) {
+			c.Wait(800 * time.Millisecond)
+			faults = c.Scenario().Steps
+		}, Seed(seed), Set("faults", "crash,partition,pause"), Set("for", "60s"))
+
+		saysNone := strings.Contains(log, noFault)
+		seen[saysNone]++
+		expect.Equal(t, fmt.Sprintf("seed %d, after the faults %v: the log %q says that none happened", seed, faults, log), saysNone, len(faults) == 0)
+	}
+	expect.Len(t, "the outcomes among all seeds", slices.Collect(maps.Keys(seen)), 2)
+}
