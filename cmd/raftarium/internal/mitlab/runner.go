@@ -144,7 +144,7 @@ func (r *runner) runOnce(ctx context.Context, s runSpec, memory uint64) (*outcom
 	o := &outcome{
 		runSpec: s, Verdict: verdict, events: shown.events, groups: len(groups),
 		reported: whole.reported, virtual: whole.length, cpu: p.cpu,
-		addedLatency: addedLatency(whole.events), stepsBegun: stepsBegun(whole.events),
+		addedLatency: addedLatency(whole.events), stepsBegun: stepsBegun(whole.events), calledSkip: calledSkip(whole.events),
 	}
 	if o.Failure != nil && (s.course || r.SavePrints) {
 		o.transcript, err = readTranscript(dir, p.output, whole.events)

@@ -153,6 +153,9 @@ const (
 	// SenderRemark says that index N is skipping ahead while several goroutines may be sending on applyCh. The payload
 	// is one sender's go statement.
 	SenderRemark = "sender "
+	// OvertakenRemark says that the snapshot up to index N arrived on applyCh after a later command, which a different
+	// goroutine had sent. The payload is the go statement of the snapshot's sender, or else the site of the send.
+	OvertakenRemark = "overtaken "
 	// UnsentRemark says that a select took another branch instead of sending index N on applyCh. In a service test, it
 	// retracts the server's last Apply or Restore of that index. In our Raft-only tests, the payload is the send's site.
 	UnsentRemark = "unsent "
@@ -181,6 +184,8 @@ const (
 	OffsetRemark = "offset "
 	// StepRemark marks the start of each Step in our tests.
 	StepRemark = "step"
+	// SkipRemark says that the course test called t.Skip.
+	SkipRemark = "skip"
 	// LatencyRemark says that the longest delay added to a client request so far is N ms.
 	LatencyRemark = "latency"
 	// RedirectRemark says that the student's code redirected a logger away from the terminal. The payload is the site.

@@ -20,6 +20,24 @@ type applies struct {
 
 	first    map[int]*tape.Event // the first Apply of each index
 	channels [tape.MaxServers]applyChannel
+	// overtaken maps each Boot to the OvertakenRemarks of that incarnation. They are collected in advance, because such a
+	// remark follows the gap that it explains.
+	overtaken map[*tape.Event][]*tape.Event
+}
+
+func newApplies(c *cluster, acks *acknowledgements, events []tape.Event, inOrder bool) *applies {
+	a := &applies{cluster: c, acks: acks, inOrder: inOrder, first: map[int]*tape.Event{}, overtaken: map[*tape.Event][]*tape.Event{}}
+	var boots [tape.MaxServers]*tape.Event
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind == tape.Boot:
+			boots[e.Server] = e
+		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.OvertakenRemark):
+			boot := boots[e.Server]
+			a.overtaken[boot] = append(a.overtaken[boot], e)
+		}
+	}
+	return a
 }
 
 // applyChannel tracks a server's applyCh since it last started.
@@ -30,7 +48,8 @@ type applyChannel struct {
 	senders           []*tape.Event // remarks naming the go statements of competing senders
 	lastAppliedAtBoot int           // lastApplied right after Make, or 0
 	unsent            []*tape.Event // the remarks on messages that a select didn't send
-	followsDrop       bool          // the last command skipped such a message
+	overtaken         []*tape.Event // the remarks on overtaken snapshots, including future ones
+	gapExplained      bool          // the last command skipped an unsent message, or overtook a snapshot
 }
 
 // droppedBefore returns the remark on the first message before index that a select didn't send and that the service
@@ -44,7 +63,19 @@ func (ch *applyChannel) droppedBefore(index int) *tape.Event {
 	return nil
 }
 
-func (a *applies) onBoot(e *tape.Event) { a.channels[e.Server] = applyChannel{} }
+// overtakenBy returns the remark on the snapshot that should have directly preceded the command at index, or nil.
+func (ch *applyChannel) overtakenBy(index int) *tape.Event {
+	for _, remark := range ch.overtaken {
+		if remark.N == index-1 {
+			return remark
+		}
+	}
+	return nil
+}
+
+func (a *applies) onBoot(e *tape.Event) {
+	a.channels[e.Server] = applyChannel{overtaken: a.overtaken[e]}
+}
 
 func (a *applies) onRemark(e *tape.Event) {
 	switch {
@@ -67,7 +98,7 @@ func (a *applies) onApply(e *tape.Event) {
 		a.first[e.N] = e
 	}
 	ch := &a.channels[e.Server]
-	ch.followsDrop = ch.droppedBefore(e.N) != nil
+	ch.gapExplained = ch.droppedBefore(e.N) != nil || ch.overtakenBy(e.N) != nil
 	ch.appliedUpTo = max(ch.appliedUpTo, e.N)
 	ch.unsent = filter(ch.unsent, func(remark *tape.Event) bool { return remark.N > ch.appliedUpTo })
 	ch.commands++
@@ -112,16 +143,26 @@ func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 		evidence = append(evidence, serverFact(remark, siteOfRemark(remark).String(), text, remark.N))
 	}
 	evidence = append(evidence, applyFact(e))
-	for _, remark := range ch.senders {
-		if remark.N == e.N {
-			const text = "several goroutines send on applyCh, so they can overtake each other; one of them starts here"
-			evidence = append(evidence, job.Line{Text: text, Site: siteOfRemark(remark)})
-		}
-	}
+	evidence = append(evidence, ch.senderFacts(e.N)...)
 	text := fmt.Sprintf("%s sent index %d on applyCh, but its service was waiting for index %d. "+
 		"Raft must send entries in order, and may skip only those in a snapshot that the service has.",
 		nameOf(e), e.N, ch.appliedUpTo+1)
 	return violation(ApplyOrder, "§5.3", text, evidence...)
+}
+
+// senderFacts names the goroutines that the command at index has overtaken, or may have.
+func (ch *applyChannel) senderFacts(index int) (facts []job.Line) {
+	if remark := ch.overtakenBy(index); remark != nil {
+		text := fmt.Sprintf("this entry overtakes the snapshot up to index %d, which another goroutine sends", remark.N)
+		return []job.Line{{Text: text, Site: siteOfRemark(remark)}}
+	}
+	for _, remark := range ch.senders {
+		if remark.N == index {
+			const text = "several goroutines send on applyCh, so they can overtake each other; one of them starts here"
+			facts = append(facts, job.Line{Text: text, Site: siteOfRemark(remark)})
+		}
+	}
+	return facts
 }
 
 // checkNoRepeat warns about a repeated index. This isn't a failure, because a service can ignore repeats, as testers

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/internal/testutil/expect"
@@ -226,6 +227,58 @@ func TestTheLastVoteOfAnUnelectedLeaderIsOneFact(t *testing.T) {
 	}
 	if got, want := failure.Finding.Lines[0].Text, "in term 0. This is the last vote that reaches S1, and it must not count in term 1"; !strings.HasSuffix(got, want) {
 		t.Errorf("got the first fact %q, want it to end with %q", got, want)
+	}
+}
+
+func TestAnOldVoteIsNamedOnlyIfItMadeTheLeader(t *testing.T) {
+	// S1 of five gets a vote of term 0, and later sends a request as leader of term 1.
+	for story, isNamed := range map[string]bool{
+		"vote,wait":                          false,
+		"vote,stall,wait,resume":             false,
+		"campaign,vote,wait":                 false,
+		"campaign,vote":                      true,
+		"campaign,vote,stall,wait,resume":    true,
+		"vote,stall,wait,resume,leader,wait": true,
+		"vote,wait,campaign,leader":          false,
+		"campaign,vote,wait,leader":          true,
+		"campaign,leader,wait,vote":          false,
+		"campaign,vote,leader,wait":          true,
+	} {
+		r := new(run)
+		for i := range 5 {
+			r.events = append(r.events, tape.Event{Kind: tape.Boot, Server: i, N: 5})
+		}
+		r.send(0, tape.Message{RPC: tape.RequestVote, To: 1, Request: tape.None})
+		var now time.Duration
+		for step := range strings.SplitSeq(story+",request", ",") {
+			first := len(r.events)
+			switch step {
+			case "vote":
+				r.send(1, tape.Message{RPC: tape.RequestVote, Request: 0, OK: true})
+			case "campaign":
+				r.send(0, tape.Message{RPC: tape.RequestVote, To: 3, Request: tape.None, Term: 1})
+			case "wait":
+				now += time.Second
+			case "stall":
+				r.events = append(r.events, tape.Event{Kind: tape.Stall})
+			case "resume":
+				r.events = append(r.events, tape.Event{Kind: tape.Stall, N: int(time.Second.Microseconds())})
+			case "leader":
+				r.state(0, tape.Leader, "a")
+			case "request":
+				r.replicate(0, 0)
+			}
+			for i := first; i < len(r.events); i++ {
+				r.events[i].At = now
+			}
+		}
+
+		failure := Check(r.events, true, nil).Failure
+		if failure == nil {
+			t.Fatalf("%q: got no failure, want %q", story, VoteMajority)
+		}
+		lines := strings.Join(job.Texts(failure.Finding.Lines), "\n")
+		expect.Equal(t, fmt.Sprintf("%q: the evidence %q names the old vote", story, lines), strings.Contains(lines, "must not count"), isNamed)
 	}
 }
 

@@ -114,8 +114,8 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 	}
 	s := &r.cluster.servers[failure.Server]
 	ch := &r.applies.channels[failure.Server]
-	if rule == ApplyOrder && ch.followsDrop {
-		return nil // the select explains the gap
+	if rule == ApplyOrder && ch.gapExplained {
+		return nil
 	}
 	snapshotEnd := s.logBeforeCrash.Base
 	gapAfterRestart := rule == ApplyOrder && s.stateBeforeCrash != nil && ch.commands == 1
@@ -134,9 +134,10 @@ func (r *restarts) cause(failure *tape.Event, rule string) *job.Line {
 		return new(serverFact(s.boot, "", "restarts, but its service gets no snapshot, although a snapshot had replaced its log up to index %d", snapshotEnd))
 	}
 
-	// No log lost entries, so the server probably persisted lastApplied under a name that the probe doesn't know.
+	// We can't see why the server skipped the entries. It may have saved lastApplied under a name that the probe doesn't
+	// know, but any other mistake in its applier looks the same.
 	if gapAfterRestart && r.lostEntries == nil {
-		return new(serverFact(s.boot, "", "restarts, so its service needs every entry after the snapshot again. lastApplied is volatile (Figure 2), so a server must not restore lastApplied after a crash"))
+		return new(serverFact(s.boot, "", "restarts, so its service needs every entry after the snapshot again"))
 	}
 	return r.lostEntries
 }

@@ -48,6 +48,7 @@ type incarnation struct {
 	lastSentIndex int               // the last index sent to the student's service on applyCh
 
 	nextIndexWrites  nextIndexWrites
+	snapshotSenders  snapshotSenders   // used only in our Raft-only tests
 	highestOnApplyCh int               // the highest index offered on applyCh or restored by its service
 	lastInstall      *snapshotTransfer // the last InstallSnapshot it received, or nil
 	delayedUntil     time.Duration     // the end of its last stall or pause
@@ -67,6 +68,7 @@ func newIncarnation(peers []*ClientEnd, me int, applyCh any) *incarnation {
 		applyCh: reflect.ValueOf(applyCh).UnsafePointer(),
 
 		nextIndexWrites: make([]nextIndexWrite, len(peers)),
+		snapshotSenders: newSnapshotSenders(),
 	}
 	inc.owner.incarnation = inc
 	return inc
@@ -201,6 +203,9 @@ func (inc *incarnation) noteApplySend(m applyMsg, at site) {
 	switch {
 	case !thisJob.Course && !thisJob.Service:
 		inc.applySites.add(m, at)
+		if m.isSnapshot {
+			inc.snapshotSenders.onSnapshot(m.index, at)
+		}
 	case m.lacks != nil && m.announcesSnapshot:
 		warn(job.NotJudged, "checks that need the snapshots on applyCh, because "+lackOf(m.lacks...))
 	case m.lacks != nil:
@@ -221,7 +226,11 @@ func (inc *incarnation) recordSenders(m applyMsg) {
 	skipsIndex := m.isCommand && m.index > inc.highestOnApplyCh+1
 	inc.highestOnApplyCh = max(inc.highestOnApplyCh, m.index)
 	checksOrder := !thisJob.Course && !thisJob.Service
-	if !skipsIndex || !checksOrder || !inc.isRecorded() || inc.locksHeld.Load() > 0 {
+	if !skipsIndex || !checksOrder || !inc.isRecorded() {
+		return
+	}
+	inc.snapshotSenders.onSkip(m.index)
+	if inc.locksHeld.Load() > 0 {
 		return
 	}
 	for _, statement := range competingSenders(inc.label) {

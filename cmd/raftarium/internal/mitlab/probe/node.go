@@ -38,6 +38,7 @@ type node struct {
 	// The minimal service's state, guarded by mu.
 	applied       int // every entry up to this index is applied
 	newestCommand int // the highest driver command among those entries
+	highestSeen   int // the highest index of a command that has arrived, even out of order
 	// unreadableSnapshot means that the persisted snapshot uses the student's own encoding, so the service doesn't know
 	// which index it restarts from.
 	unreadableSnapshot bool
@@ -140,12 +141,24 @@ func (n *node) apply(m applyMsg) {
 
 	mu.Lock()
 	m.sentAt = n.applySites.take(m)
+	n.noteArrival(m)
 	mu.Unlock()
 
 	if m.isSnapshot {
 		n.install(m)
 	} else if m.isCommand {
 		n.execute(m)
+	}
+}
+
+// noteArrival records a remark if m is a snapshot that another goroutine's command has overtaken. The caller holds mu.
+func (n *node) noteArrival(m applyMsg) {
+	if m.isCommand {
+		n.highestSeen = max(n.highestSeen, m.index)
+	}
+	isLateSnapshot := m.isSnapshot && n.applied < m.index && m.index < n.highestSeen
+	if sender, ok := n.snapshotSenders.siteOf(m.index); ok && isLateSnapshot {
+		n.recordOnApplyCh(tape.Event{Kind: tape.Remark, N: m.index, Text: job.OvertakenRemark + sender}, site{})
 	}
 }
 

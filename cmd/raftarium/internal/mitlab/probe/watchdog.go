@@ -67,9 +67,9 @@ func failFromWatchdog(rule, text string) {
 	lines := listGoroutines(runningGoroutines, tape.None)
 	if rule == job.EndlessLoop && len(lines) == 0 {
 		rule = job.Unsupported
-		text += " None of your code was running. Virtual time stops while a goroutine waits for a file or a socket, " +
-			"or for a channel or timer in a package variable."
-		lines = listGoroutines(blockedGoroutines, tape.None)
+		cause, waiters := explainStandstill()
+		text += " None of your code was running." + cause
+		lines = waiters
 	}
 	failNow(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines, InUnrecordedStep: true})
 }
