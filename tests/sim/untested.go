@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -31,7 +32,7 @@ func undoneActions(s *cluster.Session) (lines []string) {
 func untested(s *cluster.Session, verdict *check.Verdict) (lines []string) {
 	if first, ok := firstRandomFault(s.Config()); ok && s.Now() < first.At {
 		const text = "no random fault happened: the test ended at %v, and the first fault was due at %v; call c.Wait to let more time pass"
-		lines = append(lines, fmt.Sprintf(text, s.Now(), first.At))
+		lines = append(lines, fmt.Sprintf(text, s.Now().Duration().Truncate(time.Millisecond), first.At.Duration().Truncate(time.Millisecond)))
 	}
 	if verdict.Progress == check.Unknown && verdict.Judges(check.Progress) {
 		reason := cmp.Or(verdict.Stall, s.Obstacle(), "no result was due before the test ended")
