@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"runtime"
 
+	"raftarium/internal/privatedir"
 	"raftarium/web/gotool"
 )
 
@@ -56,17 +57,24 @@ func FindUpward(matches func(dir string) bool, starts ...string) string {
 	return ""
 }
 
-// CacheDir returns the build cache directory, creating it if necessary. An empty dir selects one in the user's cache.
+// CacheDir returns the build cache directory, creating it if necessary. An empty dir selects one in the user's cache or,
+// for a user without a home, a private one in the temporary directory.
 func CacheDir(dir string) (string, error) {
-	if dir == "" {
-		base, err := os.UserCacheDir()
-		if err != nil {
-			base = os.TempDir()
-		}
-		dir = filepath.Join(base, "raftarium")
-	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	dir, err := makeCacheDir(dir)
+	if err != nil {
 		return "", fmt.Errorf("cannot create a build folder: %w", err)
 	}
 	return dir, nil
+}
+
+func makeCacheDir(dir string) (string, error) {
+	const name = "raftarium"
+	if dir == "" {
+		base, err := os.UserCacheDir()
+		if err != nil {
+			return privatedir.Make(filepath.Join(os.TempDir(), name))
+		}
+		dir = filepath.Join(base, name)
+	}
+	return dir, os.MkdirAll(dir, 0o755)
 }

@@ -1,0 +1,40 @@
+//go:build unix
+
+package privatedir
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/testdir"
+)
+
+func TestOnlyTheOwnerHasAccess(t *testing.T) {
+	fresh := filepath.Join(t.TempDir(), "runs")
+	expect.Equal(t, "a new folder's permissions", testdir.Permissions(t, mustMake(t, fresh)), ownerOnly)
+
+	for _, before := range []fs.FileMode{0o755, 0o777, 0o750, 0o500, 0} {
+		dir := t.TempDir()
+		testdir.Chmod(t, dir, before)
+
+		expect.Equal(t, "the folder that was "+before.String(), mustMake(t, dir), dir)
+		expect.Equal(t, "the permissions that were "+before.String(), testdir.Permissions(t, dir), ownerOnly)
+	}
+}
+
+func TestAnotherUsersFolderIsLeftAlone(t *testing.T) {
+	taken := t.TempDir()
+	testdir.Chmod(t, taken, 0o777)
+
+	dir, err := makeFor(os.Geteuid()+1, taken)
+	if err != nil {
+		t.Fatalf("making a folder for a second user: %v", err)
+	}
+
+	expect.Equal(t, "the second user's folder", dir, taken+"-2")
+	expect.Equal(t, "its permissions", testdir.Permissions(t, dir), ownerOnly)
+	expect.Equal(t, "the first user's permissions", testdir.Permissions(t, taken), 0o777)
+}
