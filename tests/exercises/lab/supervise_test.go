@@ -45,6 +45,9 @@ func work(behaviour string, args []string) error {
 		return err
 	}
 	w := Worker{Report: value(FlagReport), Token: value(FlagToken), Patience: patience}
+	if behaviour == "show arguments" {
+		return w.Run(showingArguments, builtin.Code(), Options{})
+	}
 	return w.Run(misbehaving(behaviour), builtin.Code(), Options{Only: strings.Split(value(FlagTests), ",")})
 }
 
@@ -83,6 +86,35 @@ func supervised(t *testing.T, behaviour string, p Process) []Result {
 		t.Fatalf("supervising a worker with the behaviour %q: %v", behaviour, err)
 	}
 	return results
+}
+
+// showingArguments has one test, which fails with its process's arguments as the reason.
+var showingArguments = &Exercise{Tests: []Test{{
+	Name: "show", Points: 1, Seeds: 1,
+	Play: func(*Run) error { return fmt.Errorf("the arguments are %q", os.Args) },
+}}}
+
+// Other users can list a process's arguments, as with ps.
+func TestSecretSeedsAreNotAmongTheWorkersArguments(t *testing.T) {
+	const secret = 918273645546372819
+	t.Setenv("GORACE", "atexit_sleep_ms=0")
+	program, err := os.Executable()
+	if err != nil {
+		t.Fatalf("finding the test binary: %v", err)
+	}
+
+	p := Process{Program: program, Args: []string{"show arguments"}}
+	results, err := Supervise(t.Context(), showingArguments, p, Options{Seeds: []uint64{secret}})
+	if err != nil {
+		t.Fatalf("supervising the worker: %v", err)
+	}
+
+	got := results[0]
+	expect.Equal(t, "the seed that the worker used", got.Seed, secret)
+	expect.Contains(t, "the test's failure", got.Reason, "--"+FlagReport)
+	if strings.Contains(got.Reason, fmt.Sprint(uint64(secret))) {
+		t.Errorf("%s, want them without the seed", got.Reason)
+	}
 }
 
 func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {

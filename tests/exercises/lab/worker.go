@@ -48,8 +48,13 @@ type Worker struct {
 }
 
 // Run runs the exercise and writes the report. It exits the process if a test takes too long or uses too much memory.
+// Any seeds that were passed to [Supervise] replace o.Seeds.
 func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	total := worker.Begin()
+	if seeds := worker.Seeds(); len(seeds) > 0 {
+		o.Seeds = seeds
+	}
+
 	// If an init function closed os.Stdout or os.Stderr, the report could reuse its descriptor, and println would write
 	// into the report. So occupy two descriptors first.
 	for range 2 {
