@@ -27,6 +27,14 @@ func isCanvasHeader(cells []string) bool {
 	})
 }
 
+// trimHeadings removes the spaces around each heading. Canvas's import needs the exact headings, so the table is also
+// written without them.
+func trimHeadings(cells []string) {
+	for i := range cells {
+		cells[i] = strings.TrimSpace(cells[i])
+	}
+}
+
 // hasCanvasHeadings is like isCanvasHeader, but ignores order and case. Read rejects a header that only matches this
 // way, because Canvas wouldn't import it.
 func hasCanvasHeadings(cells []string) bool {

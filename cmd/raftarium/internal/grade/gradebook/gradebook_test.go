@@ -2,6 +2,7 @@ package gradebook
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
@@ -122,5 +123,41 @@ func TestFeedbackReachesItsStudentWhateverTheirName(t *testing.T) {
 		user, upload := canvasRecipient(CanvasFeedbackName(Owner{Name: name, ID: "101", upload: "2002"}))
 		expect.Equal(t, fmt.Sprintf("the user to whom Canvas gives the page of %q", name), user, "101")
 		expect.Equal(t, fmt.Sprintf("the upload to which Canvas attaches the page of %q", name), upload, "2002")
+	}
+}
+
+// The rule: spaces around Canvas's headings change nothing, not even in the table that is uploaded.
+func TestSpacesAroundCanvasHeadingsAreIgnored(t *testing.T) {
+	graded := func(table string) string {
+		b, err := Read(strings.NewReader(table), Columns{Grade: "election"})
+		if err != nil {
+			t.Fatalf("reading %q: %v", table, err)
+		}
+		b.SetGrade(b.Students[0], 1, 2)
+		var written strings.Builder
+		if err := b.Write(&written); err != nil {
+			t.Fatalf("writing %q: %v", table, err)
+		}
+		return written.String()
+	}
+
+	random := rand.New(rand.NewPCG(1, 1))
+	spaces := []string{"", " ", "  ", "\u00a0"}
+	pad := func() string { return spaces[random.IntN(len(spaces))] }
+	for _, table := range []string{
+		"Student,ID,Section,Election (7)\nPoints Possible,,,10\n\"Lee, Ann\",101,DS 1,\n",
+		"LastName,FirstName,ID,Section,Election (7)\nPoints Possible,,,,10\nLee,Ann,101,DS 1,\n",
+	} {
+		header, rows, _ := strings.Cut(table, "\n")
+		for range 50 {
+			var headings []string
+			for heading := range strings.SplitSeq(header, ",") {
+				headings = append(headings, pad()+heading+pad())
+			}
+
+			got := graded(strings.Join(headings, ",") + "\n" + rows)
+
+			expect.Equal(t, fmt.Sprintf("the graded table for the headings %q", headings), got, graded(table))
+		}
 	}
 }
