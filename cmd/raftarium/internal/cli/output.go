@@ -61,7 +61,11 @@ func CheckOut(flag, name, stdout string) error {
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
 		return fmt.Errorf("%s: %s is a folder: give the name of a file", flag, name)
 	}
-	if info, err := os.Stat(filepath.Dir(name)); err != nil || !info.IsDir() {
+	info, err := os.Stat(filepath.Dir(name))
+	if errors.Is(err, os.ErrPermission) {
+		return fmt.Errorf("%s: cannot write %s: %w", flag, name, os.ErrPermission)
+	}
+	if err != nil || !info.IsDir() {
 		return fmt.Errorf("%s: there is no folder %q for %s", flag, filepath.Dir(name), filepath.Base(name))
 	}
 	return nil
@@ -78,7 +82,7 @@ func SameFile(a, b string) bool {
 	if errA == nil && errB == nil {
 		return ia.Mode().IsRegular() && os.SameFile(ia, ib)
 	}
-	return errA != nil && errB != nil && sameLocation(followLinks(a), followLinks(b))
+	return errA != nil && errB != nil && sameLocation(FollowLinks(a), FollowLinks(b))
 }
 
 // sameLocation reports whether two files that don't exist yet would have the same name and directory. It compares
@@ -94,8 +98,8 @@ func sameLocation(a, b string) bool {
 	return os.SameFile(folderA, folderB) && filepath.Base(a) == filepath.Base(b)
 }
 
-// followLinks resolves a chain of symlinks. The final target need not exist.
-func followLinks(name string) string {
+// FollowLinks resolves a chain of symlinks. The final target need not exist.
+func FollowLinks(name string) string {
 	for range 40 { // bounded in case of a symlink loop
 		to, err := os.Readlink(name)
 		if err != nil {

@@ -119,7 +119,7 @@ func (f looseFile) isExam() bool {
 
 // leaveUngraded marks all the exercise's tests as ungraded, and returns their results.
 func (t *task) leaveUngraded(reason string) []lab.Result {
-	results := t.exercise.Unplayed(reason)
+	results := t.unplayed(reason)
 	for i := range results {
 		results[i].NotGraded = results[i].Of
 		t.ungradedTests = append(t.ungradedTests, results[i].Name)

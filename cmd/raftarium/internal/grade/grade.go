@@ -224,6 +224,14 @@ type task struct {
 	findings
 }
 
+// unplayed returns results that fail all the task's tests with the same reason.
+func (t *task) unplayed(reason string) []lab.Result {
+	if t.exercise == nil {
+		return labResults(t.name, reason)
+	}
+	return t.exercise.Unplayed(reason)
+}
+
 // gradeAll grades the tasks in parallel.
 func (b *builder) gradeAll(ctx context.Context, o Options, tasks []task) {
 	jobs := o.Jobs
@@ -268,15 +276,12 @@ func (b *builder) grade(ctx context.Context, o Options, t *task) (err error) {
 		t.results, err = b.gradeExercise(ctx, o, t)
 	}
 	if t.results != nil || err == nil {
+		t.allowForUnreadable()
 		return err
 	}
 	t.graderErr = err
 	err = fmt.Errorf("it %s: %w", notGraded, err)
-	if t.exercise == nil {
-		t.results = labResults(t.name, err.Error())
-	} else {
-		t.results = t.exercise.Unplayed(err.Error())
-	}
+	t.results = t.unplayed(err.Error())
 	return err
 }
 

@@ -44,6 +44,11 @@ func (o opener) open(ctx context.Context, name string) layout {
 		return unusable("cannot be read: %v", withoutPath(err))
 	case info.IsDir():
 		found := o.openFolder(ctx, name)
+		if found.unusable != "" {
+			if locked := firstUnreadable(name, ""); locked != "" {
+				return layout{unusable: describeUnreadable(locked), forStudent: unreadableForStudent}
+			}
+		}
 		// Loose files count as stray if the exercises came from this folder or its archive, but not if they are
 		// themselves being graded.
 		if found.exercises != "" && (isBelow(found.exercises, name) || hasArchives(name)) {

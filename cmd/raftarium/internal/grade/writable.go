@@ -1,0 +1,76 @@
+package grade
+
+// Grading a class takes a long time, so this file finds unwritable outputs beforehand.
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/outfile"
+)
+
+// checkWritable returns an error for each flag whose output can't be written. It changes no existing file, and leaves no
+// new one behind.
+func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
+	var errs []error
+	reported := map[string]bool{} // by flag, because a feedback folder has a file for every student
+	for _, f := range files {
+		if f.name == "" || reported[f.flag] {
+			continue
+		}
+		if err := tryWriting(f.name); err != nil {
+			errs = append(errs, fmt.Errorf("%s: cannot write %s: %w", f.flag, f.name, withoutPath(err)))
+			reported[f.flag] = true
+			continue
+		}
+		// Only the new results show whether the file needs a copy, so this can't be an error yet.
+		if outfile.HasContents(f.name) && tryCreatingIn(filepath.Dir(f.name)) != nil {
+			fmt.Fprintf(diag, "note: %s: the folder of %s is read-only, so grade can't replace that file if it needs a backup copy\n", f.flag, f.name)
+			reported[f.flag] = true
+		}
+	}
+
+	if err := tryCreatingIn(scenarios); err != nil {
+		errs = append(errs, fmt.Errorf("--scenarios: cannot write into %s: %w", scenarios, withoutPath(err)))
+	}
+	return errors.Join(errs...)
+}
+
+// tryWriting returns the error that creating or replacing a file would give.
+func tryWriting(name string) error {
+	info, err := os.Stat(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return tryCreatingIn(filepath.Dir(cli.FollowLinks(name)))
+	}
+	if err != nil {
+		return err
+	}
+	if !info.Mode().IsRegular() && !info.IsDir() {
+		return nil // opening a pipe would wait for its reader, and closing it would end the reader's input
+	}
+
+	access := os.O_WRONLY
+	if outfile.HasContents(name) {
+		access = os.O_RDWR // the contents are compared or copied before they're replaced
+	}
+	f, err := os.OpenFile(name, access, 0)
+	if err != nil {
+		return err
+	}
+	return f.Close()
+}
+
+// tryCreatingIn creates a file in dir, and removes it again.
+func tryCreatingIn(dir string) error {
+	f, err := os.CreateTemp(dir, ".raftarium-*")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(f.Name())
+	return f.Close()
+}
