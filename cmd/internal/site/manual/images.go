@@ -2,10 +2,10 @@ package manual
 
 import (
 	"bytes"
+	"encoding/base64"
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"html"
 	"html/template"
 	"io/fs"
 	"net/url"
@@ -37,6 +37,9 @@ func (c imageCopier) addImage(n *ast.Image) {
 	address := decodeText(n.Destination)
 	if address == readmeAnimation {
 		n.Parent().RemoveChild(n.Parent(), n)
+		return
+	}
+	if inlineBitmap.MatchString(address) {
 		return
 	}
 	name, data, ok := c.read(address)
@@ -76,43 +79,71 @@ func isInLink(n ast.Node) bool {
 	return false
 }
 
-// imageElement matches a comment or an img element. For an element, it captures the attributes before src, the value
-// of src with any quotes, and the rest.
-var imageElement = regexp.MustCompile(
-	`(?is)<!--.*?-->|<img((?:"[^"]*"|'[^']*'|[^>])*?)\ssrc\s*=\s*("[^"]*"|'[^']*'|[^\s>]+)((?:"[^"]*"|'[^']*'|[^>])*>)`)
-
-// addImageElements is like addImage for the img elements in an HTML node, whose source text is markup. Authors use them
-// on GitHub to set an image's width.
-func (c imageCopier) addImageElements(n ast.Node, markup string) {
-	edited := imageElement.ReplaceAllStringFunc(markup, func(element string) string {
-		match := imageElement.FindStringSubmatch(element)
-		quotedAddress := match[2]
-		if isComment := quotedAddress == ""; isComment {
-			return element
-		}
-		name, data, ok := c.read(html.UnescapeString(strings.Trim(quotedAddress, `"'`)))
-		if !ok {
-			return ""
-		}
-		return `<img` + match[1] + ` src="` + storeImage(c.files, name, data).Name + `"` + match[3]
-	})
-	if edited != markup {
-		n.Parent().ReplaceChild(n.Parent(), n, rawHTML(template.HTML(edited)))
+// add copies the image at address to the site, and returns its address there, or "" if it can't be shown.
+func (c imageCopier) add(address string) string {
+	if inlineBitmap.MatchString(address) {
+		return address
 	}
+	name, data, ok := c.read(address)
+	if !ok {
+		return ""
+	}
+	return storeImage(c.files, name, data).Name
 }
+
+// addLinked is like add for a link's address. It returns "" without a warning unless the link is to an image file in the
+// source.
+func (c imageCopier) addLinked(address string) string {
+	if _, err := c.locate(address); err != nil {
+		return ""
+	}
+	return c.add(address)
+}
+
+// inlineBitmap matches a data URL that a page can keep as it is. An SVG can't stay, because it may have scripts.
+var inlineBitmap = regexp.MustCompile(`(?i)^data:image/(png|jpe?g|gif|webp|avif)[;,]`)
+
+// inlineSVG matches an SVG's data URL, and captures its parameters and its data.
+var inlineSVG = regexp.MustCompile(`(?is)^data:image/svg\+xml(;[^,]*)?,(.*)`)
 
 // read returns the path and contents of the image at address. If the site can't show it, read prints a warning.
 func (c imageCopier) read(address string) (name string, data []byte, ok bool) {
-	name, err := c.locate(address)
-	if err == nil {
-		if data, err = fs.ReadFile(c.source, name); err != nil {
-			err = errors.New("the file is missing. Put it beside that page, and rebuild raftarium")
-		}
-	}
+	name, data, err := c.load(address)
 	if err != nil {
-		c.note("%s: the manual omits the image %q, because %v", c.file, address, err)
+		c.note("%s: the manual omits the image %.200q, because %v", c.file, address, err)
 	}
 	return name, data, err == nil
+}
+
+func (c imageCopier) load(address string) (name string, data []byte, err error) {
+	if match := inlineSVG.FindStringSubmatch(address); match != nil {
+		data, err = decodeDataURL(match[1], match[2])
+		return "inline.svg", data, err
+	}
+
+	if name, err = c.locate(address); err != nil {
+		return "", nil, err
+	}
+	if data, err = fs.ReadFile(c.source, name); err != nil {
+		return "", nil, errors.New("the file is missing. Put it beside that page, and rebuild raftarium")
+	}
+	return name, data, nil
+}
+
+// decodeDataURL returns the contents of a data URL, given the text before and after its comma.
+func decodeDataURL(parameters, text string) ([]byte, error) {
+	if unescaped, err := url.PathUnescape(text); err == nil { // otherwise it's plain text, such as width="100%"
+		text = unescaped
+	}
+	if !strings.HasSuffix(strings.ToLower(parameters), ";base64") {
+		return []byte(text), nil
+	}
+
+	data, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(text, "="))
+	if err != nil {
+		return nil, errors.New("its data is damaged. Save it as a file beside that page, link to the file, and rebuild raftarium")
+	}
+	return data, nil
 }
 
 // locate converts an image's address to a path in the source. As on GitHub, a leading slash means the source's root.
@@ -148,8 +179,13 @@ const pngHeader = "\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR"
 // storeImage adds an image to the site's files. They share one directory, so only our own pictures keep their names.
 // Any other image is named after its hash, which is unique and safe in a URL.
 func storeImage(files map[string][]byte, file string, data []byte) siteImage {
+	extension := strings.ToLower(path.Ext(file))
+	if extension == ".svg" {
+		data = withoutScripts(data)
+	}
+
 	hash := hashBytes(data)
-	name := hash + strings.ToLower(path.Ext(file))
+	name := hash + extension
 	if match := ourPicture.FindStringSubmatch(file); match != nil {
 		name = match[1]
 	}
