@@ -121,6 +121,9 @@ type ServerStatus struct {
 	Problem string `json:"problem,omitempty"`
 	// Error, if set, says why the client can't use the server.
 	Error string `json:"error,omitempty"`
+	// OtherCluster means that the server replied, but belongs to another cluster. The client can't use it, so its Role is
+	// "unreachable".
+	OtherCluster bool `json:"other_cluster,omitempty"`
 }
 
 // Status queries each server once and returns the results sorted by ID. It works without a leader. An unresponsive
@@ -136,6 +139,7 @@ func (c *Client) Status(ctx context.Context) []ServerStatus {
 			s.Error = r.Err.Error()
 			if r.Cluster != "" || r.Role == "" {
 				s = ServerStatus{ID: r.ID, Address: r.Address, Role: "unreachable", Lag: r.Lag, Error: s.Error}
+				s.OtherCluster = r.Cluster != ""
 			}
 		}
 		list = append(list, s)

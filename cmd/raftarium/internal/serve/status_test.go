@@ -3,10 +3,13 @@
 package serve
 
 import (
+	"log/slog"
+	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live"
+	"raftarium/raft"
 )
 
 func TestStatusShowsOnlyAKnownLag(t *testing.T) {
@@ -24,6 +27,7 @@ func TestStatusShowsOnlyAKnownLag(t *testing.T) {
 		"an unreachable server":                    {live.ServerStatus{ID: 3, Role: "unreachable", Error: "refused", Lag: 150}, "150"},
 		"an unreachable server with match index 0": {live.ServerStatus{ID: 3, Role: "unreachable", Error: "refused", Lag: 156}, "-"},
 		"a candidate, which knows no leader":       {live.ServerStatus{ID: 3, Role: "candidate", Lag: 1}, "-"},
+		"a server of another cluster":              {live.ServerStatus{ID: 3, Role: "unreachable", Error: "other", OtherCluster: true}, "-"},
 		"a removed server":                         {live.ServerStatus{ID: 3, Role: "removed", Leader: 2}, "-"},
 	} {
 		if got := lagText(test.server, []live.ServerStatus{deposed, leader, test.server}); got != test.want {
@@ -32,4 +36,29 @@ func TestStatusShowsOnlyAKnownLag(t *testing.T) {
 	}
 	follower := live.ServerStatus{ID: 3, Role: "follower", Leader: 2}
 	expect.Equal(t, "a follower's lag without a leader", lagText(follower, []live.ServerStatus{follower}), "-")
+}
+
+func TestStatusDoesNotCallAnotherClustersServerUnreachable(t *testing.T) {
+	addresses := strings.Split(freeCluster(t), ",")[:2]
+	for i, address := range addresses {
+		id := raft.ID(i + 1)
+		config := live.ServerConfig{ID: id, Cluster: map[raft.ID]string{id: address}, Data: t.TempDir()}
+		config.Logger = slog.New(slog.DiscardHandler)
+		stopped := make(chan error)
+		go func() { stopped <- live.Serve(t.Context(), config) }()
+		t.Cleanup(func() { expect.Equal(t, "the error from serving", <-stopped, nil) })
+
+		var out strings.Builder
+		if execute(t.Context(), []string{"kv", "put", "k", "v", "--cluster", address, "--timeout", "1m"}, &out, &out) != 0 {
+			t.Fatalf("waiting for %v: %s", id, &out)
+		}
+	}
+
+	var table, object strings.Builder
+	both := strings.Join(addresses, ",")
+	execute(t.Context(), []string{"kv", "status", "--cluster", both}, &table, &table)
+	execute(t.Context(), []string{"kv", "status", "--cluster", both, "--json"}, &object, &object)
+
+	expect.Contains(t, "the table", table.String(), " leader ", " other-cluster ", "belongs to cluster")
+	expect.Contains(t, "the JSON", object.String(), `"role":"unreachable"`, `"other_cluster":true`)
 }

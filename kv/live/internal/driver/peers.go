@@ -72,6 +72,40 @@ func (s *server) join() error {
 	return nil
 }
 
+const listedPollInterval = time.Second
+
+// watchListed warns for as long as a server in --cluster belongs to another cluster, as happens if both first ran alone.
+// Nothing else would notice, because links only go to members.
+//
+// It returns once the ID is bound in this cluster. A member's link reports its own problems, and a removed member may
+// well have moved on to another cluster.
+func (s *server) watchListed(id raft.ID, address string) {
+	for tick := time.Tick(listedPollInterval); wire.Await(tick, s.ctx.Done()); {
+		me := s.identity.Load()
+		if _, isBound := me.Members[id]; isBound {
+			return
+		}
+
+		var peer identity.Identity
+		conn, err := s.Security.Dial(s.ctx, address, wire.PeerPath, &peer)
+		if err != nil {
+			continue // it may be a future member that hasn't started yet
+		}
+		conn.Close()
+		if peer.Cluster != "" && peer.Cluster != me.Cluster {
+			s.warn("--cluster names a server of another cluster", otherClusterAdvice(id, address, s.Cluster[s.ID]))
+		}
+	}
+}
+
+// otherClusterAdvice says how the server at address can leave its cluster, and join the one at ownAddress as id.
+func otherClusterAdvice(id raft.ID, address, ownAddress string) string {
+	return fmt.Sprintf("the server at %[2]s shares no data with this one, so clients that use both get different results. "+
+		"Choose one cluster to keep. To keep this one, save the other's data with `raftarium kv export --cluster %[2]s`, "+
+		"restart that server with --id %[1]d and an empty data folder, and run `raftarium kv member add %[2]s --cluster %[3]s`. "+
+		"If the clusters should stay separate, remove %[2]s from --cluster", id, address, ownAddress)
+}
+
 // waitToRedial sleeps for redialInterval. It returns false if ctx is done first.
 func waitToRedial(ctx context.Context) bool {
 	return wire.Await(time.After(redialInterval), ctx.Done())

@@ -206,6 +206,9 @@ func (s *server) run(contents *disk.Contents, listener net.Listener) error {
 	gateway.Local = s.connectLocally
 	s.gateway.client.Store(gateway)
 	s.running.Go(func() { s.watchRemoval(gateway) })
+	for id, listed := range s.Cluster {
+		s.running.Go(func() { s.watchListed(id, listed) })
+	}
 
 	var recordFile *record.Writer
 	if s.Record {
