@@ -77,6 +77,33 @@ func (t *task) allowForOtherCopy(results []lab.Result) []lab.Result {
 	return results
 }
 
+// allowForUnreadable adjusts the results if points were lost and some of the work may be unreadable. With no points at
+// all, the exercise is left ungraded. Otherwise the graded files were all read, so as for a second copy, there's only a
+// warning.
+func (t *task) allowForUnreadable() {
+	points, of := lab.Sum(t.results)
+	if points == of {
+		return
+	}
+	name := firstUnreadable(t.path, t.name)
+	if name == "" && t.exercise == nil {
+		name = firstUnreadableInLabAbove(t.path)
+	}
+	if name == "" {
+		return
+	}
+
+	reason := "the submission " + describeUnreadable(name)
+	if points > 0 {
+		t.warnings = append(t.warnings, fmt.Sprintf("%s lost points, but %s", t.name, reason))
+		return
+	}
+	t.results = t.leaveUngraded(reason)
+	t.forStudent = graderFault
+	t.repros = nil
+	t.findings = findings{}
+}
+
 func passesUnchanged(exercise string) string {
 	return exercise + " passes with the handout's unchanged code"
 }
@@ -115,6 +142,14 @@ func (f looseFile) isExam() bool {
 	}
 	file, err := parser.ParseFile(token.NewFileSet(), f.path, nil, parser.PackageClauseOnly)
 	return err == nil && file.Name.Name == "exam"
+}
+
+// unplayed returns results that fail all the task's tests with the same reason.
+func (t *task) unplayed(reason string) []lab.Result {
+	if t.exercise == nil {
+		return labResults(t.name, reason)
+	}
+	return t.exercise.Unplayed(reason)
 }
 
 // leaveUngraded marks all the exercise's tests as ungraded, and returns their results.

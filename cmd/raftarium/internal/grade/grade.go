@@ -224,14 +224,6 @@ type task struct {
 	findings
 }
 
-// unplayed returns results that fail all the task's tests with the same reason.
-func (t *task) unplayed(reason string) []lab.Result {
-	if t.exercise == nil {
-		return labResults(t.name, reason)
-	}
-	return t.exercise.Unplayed(reason)
-}
-
 // gradeAll grades the tasks in parallel.
 func (b *builder) gradeAll(ctx context.Context, o Options, tasks []task) {
 	jobs := o.Jobs

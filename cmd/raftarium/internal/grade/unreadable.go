@@ -13,39 +13,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"raftarium/tests/exercises/lab"
 )
 
 // unreadableForStudent completes the sentence "It ...", for a feedback page.
 const unreadableForStudent = "could not be read by the computer that graded it. This is not your fault."
-
-// allowForUnreadable adjusts the results if points were lost and some of the work may be unreadable. With no points at
-// all, the exercise is left ungraded. Otherwise the graded files were all read, so as for a second copy, there's only a
-// warning.
-func (t *task) allowForUnreadable() {
-	points, of := lab.Sum(t.results)
-	if points == of {
-		return
-	}
-	name := firstUnreadable(t.path, t.name)
-	if name == "" && t.exercise == nil {
-		name = firstUnreadableInLabAbove(t.path)
-	}
-	if name == "" {
-		return
-	}
-
-	reason := "the submission " + describeUnreadable(name)
-	if points > 0 {
-		t.warnings = append(t.warnings, fmt.Sprintf("%s lost points, but %s", t.name, reason))
-		return
-	}
-	t.results = t.leaveUngraded(reason)
-	t.forStudent = graderFault
-	t.repros = nil
-	t.findings = findings{}
-}
 
 // describeUnreadable completes the sentence "It ...". name is relative to the submission.
 func describeUnreadable(name string) string {
