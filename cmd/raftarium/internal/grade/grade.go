@@ -268,15 +268,12 @@ func (b *builder) grade(ctx context.Context, o Options, t *task) (err error) {
 		t.results, err = b.gradeExercise(ctx, o, t)
 	}
 	if t.results != nil || err == nil {
+		t.allowForUnreadable()
 		return err
 	}
 	t.graderErr = err
 	err = fmt.Errorf("it %s: %w", notGraded, err)
-	if t.exercise == nil {
-		t.results = labResults(t.name, err.Error())
-	} else {
-		t.results = t.exercise.Unplayed(err.Error())
-	}
+	t.results = t.unplayed(err.Error())
 	return err
 }
 
