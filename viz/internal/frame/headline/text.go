@@ -174,17 +174,27 @@ func (col *textColumn) addMainText(fontSize float32) {
 		return
 	}
 	c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: text.text, Rect: r})
-	if col.isCovered {
-		return
+	if !col.isCovered {
+		text.draw(c.Context, r, ink)
 	}
-	text.draw(c.Context, r, ink)
 
 	// Show the inline link only if it fits on one line with the main text, leaving space for the links and note.
 	if in.Inline.ID != "" && in.Toast.Text == "" {
 		textWidth := text.width(span{0, len(text.text)})
 		linkWidth := c.ButtonWidth(in.Inline)
 		if textWidth+linkWidth < r.W-layOutLinks(c, r, in, measuring)-noteWidth(c, in.Note) {
-			c.Button(draw.Rect{X: r.X + textWidth + 4, Y: r.Y, W: linkWidth, H: r.H}, in.Inline)
+			col.addInlineLink(draw.Rect{X: r.X + textWidth + 4, Y: r.Y, W: linkWidth, H: r.H})
 		}
 	}
+}
+
+// addInlineLink adds the link after the main text. A covered link gets a node without a height, which takes no clicks.
+func (col *textColumn) addInlineLink(r draw.Rect) {
+	link := col.in.Inline
+	if !col.isCovered {
+		col.c.Button(r, link)
+		return
+	}
+	r.H = 0
+	col.c.Add(ui.Node{ID: link.ID, Role: ui.RoleButton, Label: link.Label, Rect: r})
 }
