@@ -57,7 +57,7 @@ func serversAfterAction(e *event) (text string, marks []scene.Thing) {
 		switch {
 		case d.was.up && !server.Up:
 			l.state("%s's disk keeps %s", l.subject, persistentNoun(server.ID, server.Saved, server.Durable))
-			l.state("The rest of its state is lost")
+			tellCrashLoss(&l, d)
 		case !d.was.up && server.Up:
 			state := raft.HardState{Term: server.Raft.Term, Vote: server.Raft.Vote}
 			l.does("starts with " + persistentNoun(server.ID, state, server.Raft.Last()))
@@ -65,6 +65,7 @@ func serversAfterAction(e *event) (text string, marks []scene.Thing) {
 		case server.Up:
 			all := d.effects()
 			l.does(all.takeAll()...)
+			tellOptimism(&l, d)
 		}
 		if l.isEmpty() {
 			continue
@@ -80,6 +81,19 @@ func serversAfterAction(e *event) (text string, marks []scene.Thing) {
 		return "", marks
 	}
 	return strings.Join(told, " "), marks
+}
+
+// tellCrashLoss tells what a crashed server loses. It names the entries that were still on their way to the disk.
+func tellCrashLoss(l *line, d *difference) {
+	first, last := max(d.was.durable, d.now.Durable)+1, d.was.last
+	switch {
+	case first > last:
+		l.state("The rest of its state is lost")
+	case first == last && d.was.lastEntry.Index == last:
+		l.state("It loses the rest, including %s, which wasn't on its disk yet", entryNoun(d.view, &d.was.lastEntry))
+	default:
+		l.state("It loses the rest, including %s, which %s on its disk yet", rangeNoun(first, last), either(first == last, "wasn't", "weren't"))
+	}
 }
 
 // persistentNoun lists a server's persistent state (Figure 2). last is its log's last index.

@@ -24,8 +24,24 @@ func tellAppend(s *serverStep, m *raft.AppendEntries) {
 		return
 	}
 	tellEntries(s, m)
+	keepsExtra := passes && tellExtraEntries(s, m)
 	tellLeaderCommit(s, m)
-	s.routine = passes && isHeartbeat(m)
+	s.routine = passes && isHeartbeat(m) && !keepsExtra
+}
+
+// tellExtraEntries tells that a follower keeps the entries beyond a new leader's first request, and reports whether it
+// does. Deleting them is a classic mistake.
+func tellExtraEntries(s *serverStep, m *raft.AppendEntries) bool {
+	first, last := m.PrevIndex+raft.Index(len(m.Entries))+1, s.was.last
+	knewLeader := s.was.leader == s.sender().Server && s.was.term == m.Term
+	hasExtra := first <= last && first >= s.now.Raft.FirstIndex()
+	keepsAll := s.firstDeleted == 0 && s.was.firstConflict(m.Entries) == nil
+	if knewLeader || !hasExtra || !keepsAll {
+		return false
+	}
+	s.because("Nothing conflicts with "+rangeNoun(first, last), "keeps "+either(first == last, "it", "them"))
+	s.markCells(first, last)
+	return true
 }
 
 // tellLeader tells how the server reacts to a request from the leader of the given term.
@@ -80,7 +96,8 @@ func tellEntries(s *serverStep, m *raft.AppendEntries) {
 	case s.firstDeleted == conflict.Index:
 		s.because(reason, s.untold.take(onLog)...)
 		if conflict.Index <= s.was.commit {
-			s.state("Entry %d was committed, so this breaks Raft's safety", conflict.Index)
+			s.bold += ", and deletes a committed entry"
+			s.state("That breaks Raft's safety")
 		}
 	case kept != nil && kept.Term == ownTerm:
 		s.state("%s, yet %s keeps it", reason, s.name)

@@ -55,15 +55,17 @@ type serverBefore struct {
 
 	role            raft.Role
 	term            raft.Term
-	vote            raft.ID
+	vote, leader    raft.ID
 	votes, preVotes []raft.ID
 	peers           []raft.PeerStatus
 	sticky, lease   bool
-	reads           int         // reads that wait for the leader to confirm its leadership
+	reads           int // reads that wait for the leader to confirm its leadership
+	electionRuns    bool
 	electionDue     netsim.Time // when the election timer runs out
 
 	last        raft.Index
 	lastTerms   []raft.Term // the terms of the log's last entries
+	lastEntry   raft.Entry  // zero if the log holds none
 	commit      raft.Index
 	configIndex raft.Index
 	snapshot    raft.Index
@@ -84,12 +86,20 @@ func rememberServer(s *cluster.ServerView, now netsim.Time) serverBefore {
 		terms[i] = tail[i].Term
 	}
 
+	var lastEntry raft.Entry
+	if len(tail) > 0 {
+		lastEntry = tail[len(tail)-1]
+		lastEntry.Data = slices.Clone(lastEntry.Data)
+	}
+
 	return serverBefore{
 		id: s.ID, up: s.Up,
-		role: st.Role, term: st.Term, vote: st.Vote,
+		role: st.Role, term: st.Term, vote: st.Vote, leader: st.Leader,
 		votes: slices.Clone(st.Votes), preVotes: slices.Clone(st.PreVotes), peers: slices.Clone(st.Peers),
-		sticky: st.Sticky, lease: st.Lease, reads: st.Reads, electionDue: now.Add(s.Election.Left),
-		last: st.Last(), lastTerms: terms, commit: st.Commit, configIndex: st.ConfigIndex, snapshot: st.Snapshot.Index,
+		sticky: st.Sticky, lease: st.Lease, reads: st.Reads,
+		electionRuns: s.Election.Running, electionDue: now.Add(s.Election.Left),
+		last: st.Last(), lastTerms: terms, lastEntry: lastEntry,
+		commit: st.Commit, configIndex: st.ConfigIndex, snapshot: st.Snapshot.Index,
 		saved: s.Saved, durable: s.Durable,
 		applied: s.KV.Applied, waiting: slices.Clone(s.KV.Waiting), sessions: slices.Clone(s.KV.Sessions),
 	}

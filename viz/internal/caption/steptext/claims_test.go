@@ -110,6 +110,10 @@ var eventClaims = map[string]claim{
 		return w.now.Up == (m[0] == "starts with") && state.Term == term(m[1]) && hasVote && state.Last() == index(m[3])
 	},
 	`The rest of its state is lost`: func(w *witness, _ []string) bool { return w.was.Up && !w.now.Up },
+	`It loses the rest, including <entries>, which (?:wasn't|weren't) on its disk yet`: func(w *witness, m []string) bool {
+		first := max(w.was.Durable, w.now.Raft.Last()) + 1
+		return w.was.Up && !w.now.Up && namesEntries(m[0], first, w.was.Raft.Last(), w.was.Raft.Entry(first))
+	},
 	`is a (\w+), and its commitIndex is #`: func(w *witness, m []string) bool {
 		return w.now.Up && w.now.Raft.Role.String() == m[0] && w.now.Raft.Commit == index(m[1])
 	},
@@ -152,6 +156,11 @@ var effectClaims = map[string]claim{
 	`(?:becomes a follower|steps down)`: func(w *witness, _ []string) bool {
 		return w.was.Raft.Role != raft.Follower && w.now.Raft.Role == raft.Follower
 	},
+	`becomes a follower, which starts its election timer`: func(w *witness, _ []string) bool {
+		stepsDown := w.was.Raft.Role == raft.Leader && w.now.Raft.Role == raft.Follower
+		return stepsDown && !w.was.Election.Running && w.now.Election.Running
+	},
+	`is no longer a voter`: func(w *witness, _ []string) bool { return !w.now.Raft.Config.IsVoter(w.me.Server) },
 	`remains (?:the|a) (leader|candidate)`: func(w *witness, m []string) bool {
 		return w.was.Raft.Role.String() == m[0] && w.now.Raft.Role.String() == m[0]
 	},
@@ -168,9 +177,12 @@ var effectClaims = map[string]claim{
 	`appends a no-op \(not in Figure 2\)`: func(w *witness, _ []string) bool {
 		return w.namesOwn("no-op", w.firstChange(), w.now.Raft.Last())
 	},
-	`adopts the configuration in entry #`: func(w *witness, m []string) bool {
-		entry := w.now.Raft.Entry(index(m[0]))
-		return entry != nil && entry.Kind == raft.EntryConfig && w.now.Raft.ConfigIndex == entry.Index
+	`adopts the (joint|new|earlier) configuration in entry #`: func(w *witness, m []string) bool {
+		entry := w.now.Raft.Entry(index(m[1]))
+		isJoint := len(w.now.Raft.Config.Outgoing) > 0
+		goesBack := index(m[1]) < w.firstChange() && w.firstChange() <= w.was.Raft.Last()
+		fitsKind := isJoint == (m[0] == "joint") && (isJoint || goesBack == (m[0] == "earlier"))
+		return fitsKind && entry != nil && entry.Kind == raft.EntryConfig && w.now.Raft.ConfigIndex == entry.Index
 	},
 	`(raises|lowers) its commitIndex to #`: func(w *witness, m []string) bool {
 		return w.now.Raft.Commit == index(m[1]) && (m[0] == "raises") == (w.now.Raft.Commit > w.was.Raft.Commit)
@@ -208,7 +220,8 @@ var effectClaims = map[string]claim{
 		return w.now.Raft.Snapshot.Index == i && w.was.Raft.Snapshot.Index < i && !is[*raft.InstallSnapshot](w, nil)
 	},
 	`restarts its election timer`: func(w *witness, _ []string) bool {
-		return w.now.Election.Running && w.now.Election.Left == w.now.Election.Total
+		hadNone := w.was.Raft.Role == raft.Leader && !w.was.Election.Running
+		return !hadNone && w.now.Election.Running && w.now.Election.Left == w.now.Election.Total
 	},
 	`ME's term, log and commitIndex stay as they are`: func(w *witness, _ []string) bool { return w.keepsState() },
 	`ignores (?:it|the reply|the request)`:            func(w *witness, _ []string) bool { return w.isIdle() },
@@ -419,13 +432,18 @@ var appendClaims = map[string]claim{
 		}
 		return conflicts && w.firstChange() == i
 	},
-	`Entry # was committed, so this breaks Raft's safety`: func(w *witness, m []string) bool {
-		return w.was.Raft.Commit >= index(m[0]) && w.firstChange() == index(m[0])
+	`(?:deletes a committed entry|That breaks Raft's safety)`: func(w *witness, _ []string) bool {
+		return w.firstChange() <= w.was.Raft.Commit
 	},
 	`The request has leaderCommit #, but only reaches index #`: func(w *witness, m []string) bool {
 		return w.now.Raft.Commit == index(m[1]) && is(w, func(r *raft.AppendEntries) bool {
 			return r.Commit == index(m[0]) && int(r.PrevIndex)+len(r.Entries) == number(m[1]) && r.Commit > index(m[1])
 		})
+	},
+	`Nothing conflicts with <entries>, so ME keeps (?:it|them)`: func(w *witness, m []string) bool {
+		request := w.event.Payload.(*raft.AppendEntries)
+		first := request.PrevIndex + raft.Index(len(request.Entries)) + 1
+		return w.firstChange() > w.now.Raft.Last() && w.now.Raft.Last() == w.was.Raft.Last() && namesEntries(m[0], first, w.now.Raft.Last(), nil)
 	},
 	`keeps its commitIndex at #`: func(w *witness, m []string) bool {
 		return w.was.Raft.Commit == index(m[0]) && w.now.Raft.Commit == index(m[0])
@@ -447,8 +465,25 @@ var leaderClaims = map[string]claim{
 		was, _ := w.follower()
 		return was.Match >= index(m[0]) && is(w, func(r *raft.AppendEntriesReply) bool { return r.Success && r.Index == index(m[0]) })
 	},
-	`ME hears that PEER has stored (everything up to )?<entries>`: func(w *witness, m []string) bool {
-		return is(w, func(r *raft.AppendEntriesReply) bool { return r.Success && w.namesOwn(m[1], r.Index, r.Index) })
+	`ME hears that PEER has stored <entries>`: func(w *witness, m []string) bool {
+		was, _ := w.follower()
+		return is(w, func(r *raft.AppendEntriesReply) bool { return r.Success && w.namesOwn(m[0], was.Match+1, r.Index) })
+	},
+	`Unlike Figure 2, ME raises nextIndex (?:for <list> )?(?:to # )?as it sends`: func(w *witness, m []string) bool {
+		hasEntries := that(func(r *raft.AppendEntries) bool { return len(r.Entries) > 0 })
+		raising := w.raisingRequests()
+		for _, request := range raising {
+			if m[1] != "" && facts.Peer(w.now, request.To.Server).Next != index(m[1]) {
+				return false
+			}
+		}
+		if m[0] == "" { // it's true of every receiver
+			isLeftOut := func(r *cluster.MessageView) bool { return hasEntries(r.Payload) && !slices.Contains(raising, r) }
+			return len(raising) > 0 && !slices.ContainsFunc(w.sent, isLeftOut)
+		}
+		w.sent = raising
+		defer w.focus(w.me)
+		return w.sentTo(m[0], hasEntries)
 	},
 	`ME hears that PEER is still writing to its disk`: func(w *witness, _ []string) bool {
 		return is(w, func(r *raft.AppendEntriesReply) bool { return r.Success && r.ConflictIndex != 0 })
@@ -487,7 +522,10 @@ var leaderClaims = map[string]claim{
 		was, now := w.follower()
 		return was.Match == now.Match
 	},
-	`has compacted its log up to entry #`:          func(w *witness, m []string) bool { return w.now.Raft.Snapshot.Index >= index(m[0]) },
+	`has compacted entries that PEER needs`: func(w *witness, _ []string) bool {
+		_, now := w.follower()
+		return now.Match < w.now.Raft.Snapshot.Index
+	},
 	`Earlier entries commit with it`:               func(w *witness, _ []string) bool { return w.now.Raft.Commit > w.was.Raft.Commit+1 },
 	`The refused request was from an earlier term`: func(w *witness, _ []string) bool { return is(w, (*raft.AppendEntriesReply).RefusesTerm) },
 	`has (?:since|already) heard that PEER has entry #`: func(w *witness, m []string) bool {
@@ -502,6 +540,15 @@ var leaderClaims = map[string]claim{
 		return w.now.Raft.Role == raft.Leader && w.now.Raft.Reads < w.was.Raft.Reads
 	},
 
+	`sets its nextIndex for PEER to #`: func(w *witness, m []string) bool {
+		was, now := w.follower()
+		return now.Next == index(m[0]) && now.Next != was.Next
+	},
+	`<s> knows that entry # is committed, but ME doesn't yet`: func(w *witness, m []string) bool {
+		other, i := w.after.Server(w.endpoint(m[0]).Server), index(m[1])
+		isSameEntry := termAt(other, i) == termAt(w.now, i) || i <= other.Raft.Snapshot.Index
+		return other.Raft.Commit >= i && isSameEntry && w.now.Raft.Commit < i
+	},
 	`Entry # is already committed`: func(w *witness, m []string) bool { return w.was.Raft.Commit >= index(m[0]) },
 	`Entry # is confirmed on <share> servers, not yet a majority`: func(w *witness, m []string) bool {
 		ids := w.confirmers(index(m[0]))
@@ -511,10 +558,10 @@ var leaderClaims = map[string]claim{
 		i := index(m[0])
 		return w.isMajority(w.confirmers(i)) && termAt(w.now, i) < w.now.Raft.Term && w.now.Raft.Commit < i
 	},
-	`commits (?:it|<entries>)`: func(w *witness, m []string) bool {
+	`commits (?:it|them|<entries>)`: func(w *witness, m []string) bool {
 		first, last := w.was.Raft.Commit+1, w.now.Raft.Commit
 		if m[0] == "" {
-			stored := strings.TrimSuffix(w.card.Verdict, ", and commits it.")
+			stored, _, _ := strings.Cut(w.card.Verdict, ", and commits")
 			return slices.ContainsFunc([]string{"has stored ", "stores "}, func(verb string) bool {
 				_, noun, found := strings.Cut(stored, verb)
 				return found && w.namesOwn(noun, first, last)
@@ -522,7 +569,7 @@ var leaderClaims = map[string]claim{
 		}
 		return w.namesOwn(m[0], first, last)
 	},
-	`ME counts (a majority|both majorities) for entry #, which is from the current term, so commitIndex becomes #`: func(w *witness, m []string) bool {
+	`ME counts (a majority|both majorities) for entry #, from the current term, so commitIndex becomes #`: func(w *witness, m []string) bool {
 		i := index(m[1])
 		// The commit can end the configuration or the leadership that it was counted in.
 		if w.now.Raft.ConfigIndex != w.was.Raft.ConfigIndex || w.now.Raft.Role != raft.Leader {

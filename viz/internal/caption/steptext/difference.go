@@ -88,6 +88,11 @@ func (d *difference) restartsElectionTimer() bool {
 	return timer.Running && timer.Left == timer.Total && d.At.Add(timer.Left) != d.was.electionDue
 }
 
+// startsTimerAsFollower reports whether a leader, which runs no election timer, stepped down and started one.
+func (d *difference) startsTimerAsFollower() bool {
+	return d.was.role == raft.Leader && d.stepsDown() && !d.was.electionRuns && d.now.Election.Running
+}
+
 // entries names a range of the server's entries.
 func (d *difference) entries(first, last raft.Index) string {
 	return logNoun(d.view, d.now, first, last)
@@ -122,6 +127,8 @@ func (d *difference) roleEffects() (predicates []string) {
 		predicates = append(predicates, fmt.Sprint("moves to term ", st.Term))
 	}
 	switch {
+	case d.startsTimerAsFollower():
+		predicates = append(predicates, "becomes a follower, which starts its election timer")
 	case d.stepsDown():
 		predicates = append(predicates, "becomes a follower")
 	case st.Term != d.was.term && st.Role != raft.Follower:
@@ -139,9 +146,22 @@ func (d *difference) logEffects() (predicates []string) {
 		predicates = append(predicates, "appends "+d.newEntries())
 	}
 	if st.ConfigIndex != d.was.configIndex && st.Entry(st.ConfigIndex) != nil {
-		predicates = append(predicates, fmt.Sprint("adopts the configuration in entry ", st.ConfigIndex))
+		predicates = append(predicates, fmt.Sprintf("adopts the %s configuration in entry %d", d.configKind(), st.ConfigIndex))
 	}
 	return predicates
+}
+
+// configKind returns an adjective for the configuration that the server has just adopted. A server that deletes a
+// configuration's entry returns to an earlier one.
+func (d *difference) configKind() string {
+	st := &d.now.Raft
+	switch {
+	case len(st.Config.Outgoing) > 0:
+		return "joint"
+	case d.firstDeleted != 0 && st.ConfigIndex < d.firstDeleted:
+		return "earlier"
+	}
+	return "new"
 }
 
 // newEntries names the appended entries. A leader's own no-op gets an introduction, because Figure 2 has none.

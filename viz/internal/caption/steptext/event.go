@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/facts"
 )
@@ -17,6 +18,8 @@ type event struct {
 	view   *cluster.View // after the event
 	before *Before
 	notes  []cluster.Note
+
+	askedLater []raft.Index // see In
 }
 
 // owner returns the server or client that the event happens to. For a message, that's the receiver.

@@ -2,11 +2,14 @@ package steptext
 
 import (
 	"fmt"
+	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/facts"
+	"raftarium/viz/scene"
 )
 
 // This file tells how a leader handles the replies to its AppendEntries, and how it commits.
@@ -22,7 +25,9 @@ func tellAppendReply(s *serverStep, m *raft.AppendEntriesReply) {
 	follower := s.sender().Server
 	was, now := s.was.peer(follower), facts.Peer(s.now, follower)
 	switch {
-	case was == nil || now == nil: // this Raft doesn't report its followers, or has just dropped this one
+	case was == nil: // this Raft doesn't report its followers
+	case now == nil: // the leader has just stepped down, or dropped this follower
+		nameConfirmation(s, m, was)
 	case m.Success:
 		tellConfirmation(s, m, was, now)
 	default:
@@ -32,13 +37,14 @@ func tellAppendReply(s *serverStep, m *raft.AppendEntriesReply) {
 	tellSnapshotNeed(s)
 }
 
-// tellSnapshotNeed gives the reason why a leader follows up a reply with its snapshot.
+// tellSnapshotNeed gives the reason why a leader follows up a reply with the start of its snapshot.
 func tellSnapshotNeed(s *serverStep) {
-	if len(s.sent) != 1 || len(s.untold[toServers]) == 0 {
-		return
+	startsSnapshot := func(m *cluster.MessageView) bool {
+		chunk, ok := m.Payload.(*raft.InstallSnapshot)
+		return ok && chunk.Offset == 0 && m.To == s.sender()
 	}
-	if m, ok := s.sent[0].Payload.(*raft.InstallSnapshot); ok {
-		s.becauseIt(fmt.Sprint("has compacted its log up to entry ", m.LastIndex), s.untold.take(toServers)...)
+	if len(s.untold[toServers]) > 0 && slices.ContainsFunc(s.sent, startsSnapshot) {
+		s.becauseIt("has compacted entries that "+s.peer+" needs", s.untold.take(toServers)...)
 		s.notInFigure2 = "snapshots"
 	}
 }
@@ -66,22 +72,27 @@ func tellOutdatedReply(s *serverStep, term raft.Term) bool {
 	return true
 }
 
-// tellConfirmation tells what a successful reply changes in the leader's view of the follower.
-func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.PeerStatus) {
+// nameConfirmation sets the bold line for a reply, if it's a successful one.
+func nameConfirmation(s *serverStep, m *raft.AppendEntriesReply, was *raft.PeerStatus) {
 	isCurrent := m.Term == s.was.term
 	isEarly := m.ConflictIndex != 0
 	switch {
+	case !m.Success:
 	case isEarly:
 		s.setBold("%s hears that %s is still writing to its disk", s.name, s.peer)
 		s.notInFigure2 = "such reply"
 	case !isCurrent || m.Index == 0:
 	case m.Index > was.Match:
-		s.stored = storedNoun(s, was.Match, m.Index)
+		s.stored = s.entries(was.Match+1, m.Index)
 		s.setBold("%s hears that %s has stored %s", s.name, s.peer, s.stored)
 	default:
 		s.setBold("%s hears again that %s has entry %d", s.name, s.peer, m.Index)
 	}
+}
 
+// tellConfirmation tells what a successful reply changes in the leader's view of the follower.
+func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.PeerStatus) {
+	nameConfirmation(s, m, was)
 	if now.Match == was.Match {
 		switch {
 		case tellReads(s):
@@ -90,10 +101,13 @@ func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.
 		default:
 			s.state("%s's matchIndex for %s stays at %d", s.name, s.peer, now.Match)
 		}
-		s.routine = len(s.sent) == 0
+		if now.Next != was.Next && now.Next == now.Match+1 {
+			s.does(fmt.Sprintf("sets its nextIndex for %s to %d", s.peer, now.Next))
+		}
+		s.routine = s.isIdle
 		return
 	}
-	if !isCurrent {
+	if m.Term != s.was.term {
 		s.state("The reply is from the old term %d, yet %s counts it", m.Term, s.name)
 	}
 	if s.now.Raft.Commit > s.was.commit {
@@ -106,14 +120,6 @@ func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.
 	}
 	s.does(update)
 	tellCount(s, now.Match)
-}
-
-// storedNoun names the entries up to last, of which the leader knew that the follower has those up to known.
-func storedNoun(s *serverStep, known, last raft.Index) string {
-	if last == known+1 {
-		return s.entries(last, last)
-	}
-	return fmt.Sprint("everything up to entry ", last)
 }
 
 // tellReads tells that a reply has confirmed the leadership for waiting reads, and reports whether it has.
@@ -161,7 +167,11 @@ func countAt(s *serverStep, index raft.Index) (t tally, isFromOwnTerm, ok bool) 
 	if !ok || c.Index != index {
 		return tally{}, false, false
 	}
-	s.compare(entrytext.CompareCount(s.view, s.now.ID, index))
+
+	// A copy whose reply is still in flight doesn't count, so it gets no frame.
+	comparison := entrytext.CompareCount(s.view, s.now.ID, index)
+	comparison.Cells = slices.DeleteFunc(comparison.Cells, func(cell scene.Cells) bool { return !c.Confirmed(cell.Server) })
+	s.compare(comparison)
 	return newTally(c.Voters, c.Outgoing, c.Confirmed), c.LogTerm == c.Term, true
 }
 
@@ -170,6 +180,18 @@ func tellCount(s *serverStep, index raft.Index) {
 	if index <= s.was.commit {
 		s.state("Entry %d is already committed", index)
 		return
+	}
+
+	if entry := s.now.Raft.Entry(index); entry != nil && entry.Term < s.now.Raft.Term {
+		// The logs show this entry as committed, so "counting doesn't commit it" would look like a contradiction.
+		knowsCommit := func(other cluster.ServerView) bool { return other.Raft.Commit >= index && facts.Stores(&other, entry) }
+		if i := slices.IndexFunc(s.view.Servers, knowsCommit); i >= 0 && s.now.Raft.Commit < index {
+			s.state("%s knows that entry %d is committed, but %s doesn't yet", words.Name(s.view.Servers[i].ID), index, s.name)
+			return
+		}
+		if slices.Contains(s.askedLater, index) { // that its copies commit nothing could be the answer
+			return
+		}
 	}
 
 	switch t, isFromOwnTerm, ok := countAt(s, index); {
@@ -188,7 +210,7 @@ func tellCommit(s *serverStep) {
 		return
 	}
 	committed := s.entries(s.was.commit+1, commit)
-	s.bold += ", and commits " + either(committed == s.stored, "it", committed)
+	s.bold += ", and commits " + either(committed == s.stored, either(commit == s.was.commit+1, "it", "them"), committed)
 
 	// The leader may have compacted the entry already. The narration saw the count before that.
 	t, isFromOwnTerm, hasCount := countAt(s, commit)
@@ -204,7 +226,7 @@ func tellCommit(s *serverStep) {
 	switch {
 	case followsRule || hadMajority || hadBothMajorities:
 		majority := either(t.isJoint() || hadBothMajorities, "both majorities", "a majority")
-		s.state("%s counts %s for entry %d, which is from the current term, so commitIndex becomes %[3]d", s.name, majority, commit)
+		s.state("%s counts %s for entry %d, from the current term, so commitIndex becomes %[3]d", s.name, majority, commit)
 		if commit > s.was.commit+1 {
 			s.state("Earlier entries commit with it")
 		}

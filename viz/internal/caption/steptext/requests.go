@@ -63,6 +63,7 @@ func tellProposal(s *serverStep) {
 		results = append(results, s.untold.take(toServers)...)
 	}
 	s.becauseIt("is the leader", results...)
+	tellCommit(s)
 
 	isLeftOut := func(p raft.PeerStatus) bool {
 		return !slices.ContainsFunc(s.sent, func(m *cluster.MessageView) bool { return m.To.Server == p.ID })

@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // This file puts the messages that a server sent into predicates.
@@ -57,6 +58,41 @@ func sendsNewEntries(d *difference, request *raft.AppendEntries) bool {
 	keepsRest := d.now.Raft.Commit == d.was.commit && d.now.Raft.ConfigIndex == d.was.configIndex
 	onlyAppends := keepsRest && !slices.ContainsFunc(d.sent, hasNoEntries)
 	return onlyAppends && request.Entries[0].Index == d.firstNew && last == d.now.Raft.Last()
+}
+
+// tellOptimism tells that a leader has raised a follower's nextIndex on sending entries. Figure 2 waits for the reply.
+// Without this sentence, a later card would lower nextIndex from a value that the reader has never seen.
+func tellOptimism(l *line, d *difference) {
+	var raising []*cluster.MessageView // the requests whose receivers' nextIndex has risen
+	var raisedTo []raft.Index
+	raisesAll := true
+	for _, m := range d.sent {
+		now := facts.Peer(d.now, m.To.Server)
+		request, isAppend := m.Payload.(*raft.AppendEntries)
+		if !isAppend || len(request.Entries) == 0 || now == nil {
+			continue
+		}
+		was := d.was.peer(now.ID)
+		hasMoved := was == nil || was.Next != now.Next
+		if !hasMoved || now.Next <= request.Entries[len(request.Entries)-1].Index {
+			raisesAll = false
+			continue
+		}
+		raising = append(raising, m)
+		raisedTo = append(raisedTo, now.Next)
+	}
+	if len(raising) == 0 {
+		return
+	}
+
+	raises := "raises nextIndex"
+	if !raisesAll {
+		raises += " for " + receiversNoun(d.view, raising)
+	}
+	if slices.Min(raisedTo) == slices.Max(raisedTo) {
+		raises += fmt.Sprint(" to ", raisedTo[0])
+	}
+	l.state("Unlike Figure 2, %s %s as it sends", l.subject, raises)
 }
 
 // sendFormat returns the predicate for a Raft message without entries. Its argument is the receivers.

@@ -212,7 +212,7 @@ func (s *serverStep) markCells(first, last raft.Index) {
 // reader would conclude that the timer kept running.
 func (s *serverStep) tellTimerAndReply() {
 	var predicates []string
-	if s.restartsElectionTimer() && (s.reply != "" || s.startsElection()) {
+	if s.restartsElectionTimer() && !s.startsTimerAsFollower() && (s.reply != "" || s.startsElection()) {
 		predicates = append(predicates, "restarts its election timer")
 	}
 	if withReply := append(predicates, s.reply); s.reply != "" && s.hasRoomFor(withReply) {
@@ -221,16 +221,51 @@ func (s *serverStep) tellTimerAndReply() {
 	s.does(predicates...)
 }
 
-// finish tells the remaining effects, and returns the card.
-func (s *serverStep) finish() Card {
+// tellRemainingEffects tells the effects that have no reason. A leader that steps down in its own term does so last,
+// because only a leader could have sent its messages.
+func (s *serverStep) tellRemainingEffects() {
+	var stepDown []string
+	if s.was.role == raft.Leader && s.stepsDown() && s.now.Raft.Term == s.was.term {
+		stepDown = s.untold.take(onRole)
+	}
 	s.does(s.untold.takeAll()...)
-	s.tellTimerAndReply()
+
+	config := &s.now.Raft.Config
+	if isRemoved := len(config.Voters) > 0 && !config.IsVoter(s.now.ID); isRemoved && len(stepDown) > 0 {
+		s.becauseIt("is no longer a voter", stepDown...)
+	} else {
+		s.does(stepDown...)
+	}
+}
+
+// endLine tells the remaining effects, and returns the second line. The routine effects are the election timer, the
+// reply, and the messages that follow a commit.
+func (s *serverStep) endLine(withRoutine bool) string {
+	omitsMessages := !withRoutine && s.now.Raft.Commit > s.was.commit
+	if omitsMessages {
+		s.untold.take(toServers)
+	}
+	s.tellRemainingEffects()
+	if !omitsMessages {
+		tellOptimism(&s.line, s.difference)
+	}
+	if withRoutine {
+		s.tellTimerAndReply()
+	}
+
 	if s.isEmpty() {
 		s.state("%s's term, log and commitIndex stay as they are", s.name)
 	}
 	if s.notInFigure2 != "" {
 		s.state("Figure 2 has no %s", s.notInFigure2)
 	}
+	return strings.TrimSpace(s.line.String() + " " + s.remarks())
+}
+
+// finish returns the card.
+func (s *serverStep) finish() Card {
+	short := *s
+	short.sentences = slices.Clone(s.sentences)
 
 	if s.firstNew != 0 {
 		s.markCells(s.firstNew, s.now.Raft.Last())
@@ -242,15 +277,15 @@ func (s *serverStep) finish() Card {
 		s.marks = append(s.marks, scene.ThingMessage(m.ID))
 	}
 
-	remarks := s.remarks()
 	return Card{
 		Text: entrytext.Text{
 			Verdict:    s.bold + ".",
-			Reason:     strings.TrimSpace(s.line.String() + " " + remarks),
+			Reason:     s.endLine(true),
 			Icon:       s.icon(),
 			Marks:      s.marks,
 			Comparison: s.comparison,
 		},
-		Routine: s.routine && !s.changesState() && remarks == "",
+		ShortReason: short.endLine(false),
+		Routine:     s.routine && !s.changesState() && s.remarks() == "",
 	}
 }

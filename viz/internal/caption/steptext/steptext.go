@@ -4,7 +4,7 @@
 // Call [Remember] just before the event, and [Describe] after it. The card's bold line names the server, the event and
 // the outcome. Its second line gives the deciding reason and then the results, in the order in which they happened:
 //
-//	S2 accepts AppendEntries from S3.
+//	S2 accepts S3's AppendEntries.
 //	Entry 3's term matches prevLogTerm. S2's entry 4 (term 1) conflicts with S3's (term 2), so S2 deletes entry 4, …
 //
 // The card must be true of any Raft, including a faulty one. So the results are never predicted from a rule. They're
@@ -21,6 +21,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene"
@@ -35,11 +36,17 @@ type In struct {
 	Before *Before
 	// HidesAnswers means that an outcome or a reason could give away an answer, so the card only names the event.
 	HidesAnswers bool
+	// AskedLater lists the indexes that a later question names. The card doesn't explain why a majority fails to commit
+	// one of those entries.
+	AskedLater []raft.Index
 }
 
 // Card is the content of a step's card.
 type Card struct {
 	entrytext.Text
+	// ShortReason is Reason without its routine effects, for a card that is short of room. It may be "", and then
+	// there is only Reason.
+	ShortReason string
 	// Routine means that the event brings no news, as with most heartbeats.
 	Routine bool
 }
@@ -50,7 +57,7 @@ func Describe(in In) (card Card) {
 	if !ok {
 		return Card{}
 	}
-	e := &event{Record: record, view: in.View, before: in.Before, notes: latestNotes(in.World)}
+	e := &event{Record: record, view: in.View, before: in.Before, notes: latestNotes(in.World), askedLater: in.AskedLater}
 
 	lacksFacts := !facts.CoversInternals(in.View)
 	hasSecretBug := in.View.Bug != ""
