@@ -1,12 +1,18 @@
 package shell
 
 import (
+	"slices"
+
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/caption/steptext"
 	"raftarium/viz/internal/player/guide"
 )
 
 // This file moves the playhead by single events. After each such step, a card takes the place of the caption's text,
-// and describes the event. It selects nothing and takes no focus. Play, a jump, an action or Escape ends it.
+// and describes the event. It selects nothing and takes no focus. Play, a jump, an action or Escape ends it, but a
+// jump to a notable event keeps it open.
 
 // stepEvent executes one event.
 func (m *model) stepEvent() {
@@ -17,23 +23,44 @@ func (m *model) stepEvent() {
 // stepBack goes back one event.
 func (m *model) stepBack() { m.player.StepBack(m.beginStep) }
 
-// beginStep is called just before the event that a step arrives at.
+// maxSkipped limits the events that one press skips, because an idle cluster never has news.
+const maxSkipped = 1000
+
+// skipRoutine steps on until the card isn't dim, or gives way to something else.
+func (m *model) skipRoutine() {
+	for range maxSkipped {
+		before := m.view.Events
+		m.stepEvent()
+		if m.view.Events == before || !m.showsStep() || !m.stepCard().Routine {
+			return
+		}
+	}
+	m.say("Skipped ahead, but found only routine events.")
+}
+
+// beginStep is called just before the event that a step arrives at. The step's card replaces a violation's.
 func (m *model) beginStep() {
 	m.step = newSingleStep(m.player)
 	m.screen.SilenceToast()
+	m.hideAlarm()
 }
 
 func (m *model) closeStep() { m.step.close() }
 
+// isStepping reports whether the playhead is where a step has left it, and the user hasn't closed the step's card.
+func (m *model) isStepping() bool {
+	p := m.player
+	return !m.step.closed && !p.Playing && !p.Seeking() && m.step.isCurrent(p)
+}
+
 // showsStep reports whether the step's card is on screen.
 func (m *model) showsStep() bool {
-	p := m.player
-	if m.step.closed || p.Playing || p.Seeking() || !m.step.isCurrent(p) {
+	if !m.isStepping() {
 		return false
 	}
 
 	// The card gives way to whatever the user must read first, and it would mention parts that a lesson still hides.
-	hasNews := p.Alarm || m.screen.ShowsToastText() || m.atStopEvent()
+	hasNews := m.player.Alarm || m.screen.ShowsToastText() || m.atStopEvent()
 	if hasNews || m.hasCaptionCard() || m.hiddenParts() != 0 || m.inTurnBasedTask() || m.guide.Case.Choosing() {
 		return false
 	}
@@ -53,14 +80,45 @@ func (m *model) atStopEvent() bool {
 
 // stepCard returns the content of the step's card, which must be on screen.
 func (m *model) stepCard() steptext.Card {
-	return steptext.Describe(steptext.In{World: m.player.World, View: m.view, Before: m.step.before, HidesAnswers: m.stepHidesAnswers()})
+	card := steptext.Describe(steptext.In{
+		World:        m.player.World,
+		View:         m.view,
+		Before:       m.step.before,
+		HidesAnswers: m.stepHidesAnswers(),
+		AskedLater:   m.entriesAskedLater(),
+	})
+	if m.approachesQuestion() {
+		card.Reason = hiddenUntilAnswered
+	}
+	return card
 }
 
-// stepHidesAnswers reports whether a step's outcome could answer a question, a puzzle or a case.
+// hiddenUntilAnswered says why a card only names its event.
+const hiddenUntilAnswered = "The details are hidden until you have answered the next question."
+
+// stepHidesAnswers reports whether a step's outcome could answer a question, a task, a puzzle or a case.
 func (m *model) stepHidesAnswers() bool {
 	g := m.guide
+	// A lesson's last task comes after all its teaching, but a puzzle has nothing but its task.
+	hasPuzzle := slices.ContainsFunc(g.Stops(), func(s lecture.Stop) bool { return s.Turns != nil && len(s.Turns.Rules) > 0 })
+	inPuzzle := g.Active() && hasPuzzle && !m.origin.file.Lesson()
+	return m.hidesClues() || m.approachesQuestion() || g.TaskOpen() || inPuzzle
+}
+
+// approachesQuestion reports whether the next stop in this future is a question that the user hasn't answered.
+func (m *model) approachesQuestion() bool {
+	g := m.guide
 	next := g.Following()
-	asksNext := g.Questions.HasOpen() && !g.InUnscriptedFuture() && next != guide.NoStop && g.Stops()[next].Ask != nil
-	inPuzzle := g.Active() && g.HasTurns()
-	return m.hidesClues() || g.Picture.PreparesQuestion() || asksNext || inPuzzle
+	if !g.Questions.HasOpen() || next == guide.NoStop || g.Future(next) != m.travel.Current() {
+		return false
+	}
+	return g.Stops()[next].Ask != nil && next >= g.Questions.Passed()
+}
+
+// entriesAskedLater returns the indexes that the open question names, while the user follows the lesson.
+func (m *model) entriesAskedLater() []raft.Index {
+	if m.guide.InUnscriptedFuture() {
+		return nil
+	}
+	return pointing.Indexes(m.guide.Questions.OpenText())
 }

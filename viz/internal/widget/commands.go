@@ -76,7 +76,8 @@ func KeyName(k ui.Key) string {
 // keyCaps abbreviates key names that are too long for a button.
 var keyCaps = map[string]string{
 	"ArrowLeft": "←", "ArrowUp": "↑", "ArrowRight": "→", "ArrowDown": "↓",
-	"Shift+ArrowLeft": "Shift ←", "Shift+ArrowRight": "Shift →", "Shift+Home": "Shift Home", "Escape": "Esc",
+	"Shift+ArrowLeft": "Shift ←", "Shift+ArrowRight": "Shift →", "Shift+ArrowDown": "Shift ↓",
+	"Shift+Home": "Shift Home", "Escape": "Esc",
 }
 
 // KeyCap returns the label that a button shows for key.

@@ -57,6 +57,28 @@ func (in *In) Height(c widget.Surface, width float32) float32 {
 	return float32(int(2*m.gap + text + buttons + footer))
 }
 
+// HeightWithCover returns the height that the panel needs at the given width if a card covers its text; see Covered.
+// coverHeight returns that card's height for its own width.
+func (in *In) HeightWithCover(c widget.Surface, width float32, coverHeight func(width float32) float32) float32 {
+	width -= in.widthBeside(c)
+	above, below := in.rowsAroundCover(c, width)
+	return above + coverHeight(width) + below
+}
+
+// rowsAroundCover returns the heights that stay in view above and below a covering card of the given width. A
+// presentation has nothing in its footer.
+func (in *In) rowsAroundCover(c widget.Surface, width float32) (above, below float32) {
+	m := in.layout()
+	if !in.isPlainCaption() {
+		above = 2*m.gap + firstLineHeight(c, in, width-2*m.margin)
+	}
+	buttons, footer := in.rowsBelow(c)
+	if in.Presenting {
+		footer = 0
+	}
+	return above, max(buttons+footer, 1.5*m.gap) // the gap keeps the card off a marked server's ring
+}
+
 // isPlainCaption reports whether the panel shows a single paragraph: either a plain caption or a split card's lead.
 func (in *In) isPlainCaption() bool { return in.ID == PlainCaptionID || in.part == leadOnly }
 

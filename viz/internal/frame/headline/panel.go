@@ -53,7 +53,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	}
 
 	if in.Covered {
-		p.covered = coveredArea(c, &in, r, text)
+		p.covered = coveredArea(c, &in, r)
 	}
 
 	fontSize := automaticSize
@@ -81,14 +81,13 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	drawNotice(c, footer, in.Notice)
 }
 
-// coveredArea returns the part of the panel r that holds its main text, including the margins. text is the area inside
-// the margins, without the footer and the buttons.
-func coveredArea(c widget.Surface, in *In, r, text draw.Rect) draw.Rect {
-	area := draw.Rect{X: r.X, Y: r.Y, W: text.W + 2*in.layout().margin, H: text.Y + text.H - r.Y}
-	if !in.isPlainCaption() {
-		widget.CutTop(&area, text.Y-r.Y+firstLineHeight(c, in, text.W))
-	}
-	return area
+// coveredArea returns the part of the panel r that holds its main text, including the margins.
+func coveredArea(c widget.Surface, in *In, r draw.Rect) draw.Rect {
+	r.W -= in.widthBeside(c)
+	above, below := in.rowsAroundCover(c, r.W)
+	widget.CutTop(&r, above)
+	widget.CutBottom(&r, below)
+	return r
 }
 
 // drawBackground draws the background of one part of a card, and adds its node.

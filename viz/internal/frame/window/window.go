@@ -48,6 +48,7 @@ type Needs struct {
 	Hidden              script.Parts // the parts that a lesson hides
 	Timeline            float32      // the preferred height of the lanes
 	Card                *headline.In // the headline's contents
+	MinHeadline         float32      // the headline's minimum height, which makes room for a step's card
 	// Answer divides an area between the open answer and the logs. It is nil if there is no answer.
 	Answer func(draw.Rect) (answer, logs draw.Rect)
 }
@@ -161,6 +162,7 @@ func (l *layout) cutHeadline(height float32) {
 	if l.needs.Welcome > 0 && !l.Narrow {
 		l.Welcome = widget.CutTop(&l.rest, l.needs.Welcome*welcome.Height)
 	}
+	height = max(height, l.needs.MinHeadline)
 	l.Headline = widget.CutTop(&l.rest, min(height, l.rest.H*headlineShare))
 }
 
