@@ -60,6 +60,9 @@ func checkMatchIndex(f *findings, rec *clusterRecord, leader *server, peer *raft
 	}
 
 	switch {
+	case peer.Match > raft.Index(max(follower.requested.len(), follower.durable.len())): // no pending write explains it
+		f.fail(LeaderTruth, leader.id, "%v, leader of term %d, believes that %v has entries up to index %d, but that follower has stored entries only up to index %d",
+			leader.id, term, peer.ID, peer.Match, follower.requested.len()).locate(peer.Match)
 	case peer.Match > raft.Index(follower.durable.len()):
 		f.fail(LeaderTruth, leader.id, "%v, leader of term %d, believes that %v has entries up to index %d, but the log on that follower's disk ends at index %d",
 			leader.id, term, peer.ID, peer.Match, follower.durable.len()).locate(peer.Match)

@@ -250,7 +250,7 @@ func TestJudgeReportsInvalidSavesAndDisks(t *testing.T) {
 		{"a wrong match index is one violation", func(p *play) {
 			p.reportMatch(1, 1, 2, 5)
 			p.reportMatch(1, 1, 2, 5)
-		}, lines("match index is true @5: S1, leader of term 1, believes that S2 has entries up to index 5, but the log on that follower's disk ends at index 1")},
+		}, lines("match index is true @5: S1, leader of term 1, believes that S2 has entries up to index 5, but that follower has stored entries only up to index 1")},
 		{"a wrong match index is reported again in the next term", func(p *play) {
 			p.reportMatch(1, 1, 2, 5)
 			p.reportMatch(1, 2, 2, 5)
