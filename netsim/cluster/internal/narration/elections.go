@@ -3,6 +3,7 @@ package narration
 import (
 	"slices"
 
+	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/raft"
 )
 
@@ -50,9 +51,12 @@ func stepDownNote(w World, s Server, before *previousState) Note {
 	quorumTimer := timerExpires(w, s, raft.TimerQuorum)
 	checksQuorum := resigns && (quorumTimer || timerExpires(w, s, raft.TimerHeartbeat)) // etcd counts heartbeats
 
+	// Without this rule a higher term deposes nobody, but a server still follows a leader that contacts it.
+	yieldsToTerms := !slices.Contains(w.Without(), rulename.StepDown)
+
 	note := roleNote(s, before)
 	switch {
-	case st.Term > before.term && message != nil:
+	case st.Term > before.term && message != nil && yieldsToTerms:
 		note.Because = BecauseHigherTerm
 		note.previousTerm = before.term
 	case resigns && isRemoved(s):

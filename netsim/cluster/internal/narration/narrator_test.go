@@ -271,3 +271,33 @@ func TestNoteOnCrashLeaderNamesTheActualServer(t *testing.T) {
 func TestOperationTextEscapesControlCharacters(t *testing.T) {
 	expect.Equal(t, "OpText of a put with ESC in its key and a newline in its value", narration.OpText(kv.Op{Kind: kv.Put, Key: "a\x1b", Value: "1\n2"}), `put "a\x1b" "1\n2"`)
 }
+
+func TestANoteClaimsNoMoreThanTheRunShows(t *testing.T) {
+	const common = "servers 3\nclients 0\nlatency 5ms\nfor 1s\n"
+	for _, c := range []struct{ name, scenario, untrue, want string }{
+		{
+			name:     "a leader hears of the transfer's election from a voter",
+			scenario: "at 10ms timeout s1\nat 400ms latency s1 s2 70ms\nat 500ms transfer s2\n",
+			untrue:   "fails",
+			want:     "S1 is no longer the leader, and does not know the outcome of the transfer to S2",
+		},
+		{
+			name: "a leader that ignores higher terms follows another leader",
+			scenario: "election 10s..20s\nwithout pre-vote leader-stickiness step-down-on-higher-term\n" +
+				"at 10ms timeout s1\nat 100ms isolate s1\nat 100ms timeout s2\nat 200ms partition s3\nat 200ms cut s1 -> s2\n",
+			untrue: "it has seen term",
+			want:   "S1 steps down and follows S2, the leader of term 2",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			var all string
+			for _, n := range narrate(t, common+c.scenario) {
+				all += n.Text + "\n"
+			}
+			if strings.Contains(all, c.untrue) {
+				t.Errorf("a note says %q, which is untrue in this run:\n%s", c.untrue, all)
+			}
+			expect.Contains(t, "the notes", all, c.want)
+		})
+	}
+}

@@ -15,6 +15,7 @@ type oneEvent struct {
 	World
 	event    netsim.Event
 	diskFull bool
+	without  []string
 	now      netsim.Time
 }
 
@@ -23,6 +24,7 @@ func (w *oneEvent) Events() netsim.EventID       { return 1 }
 func (w *oneEvent) Event() *netsim.Event         { return &w.event }
 func (w *oneEvent) Waited(raft.ID) time.Duration { return 300 * time.Millisecond }
 func (w *oneEvent) DiskFull(raft.ID) bool        { return w.diskFull }
+func (w *oneEvent) Without() []string            { return w.without }
 
 // lastNote is a notebook that keeps one note.
 type lastNote struct {

@@ -182,8 +182,9 @@ func transferAbortedText(n *Note) string {
 	return fmt.Sprintf("%s aborts the transfer to %s and stays leader", n.server(), n.peer())
 }
 
+// transferLostText doesn't say that the transfer has failed, because the target may have won, or may still win.
 func transferLostText(n *Note) string {
-	return fmt.Sprintf("The transfer to %s fails: %s is no longer the leader", n.peer(), n.server())
+	return fmt.Sprintf("%s is no longer the leader, and does not know the outcome of the transfer to %s", n.server(), n.peer())
 }
 
 func transferRefusedText(n *Note) string {

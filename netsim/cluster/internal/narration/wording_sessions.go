@@ -59,7 +59,7 @@ func sessionMissingText(n *Note) string {
 }
 
 func expiryLostText(n *Note) string {
-	return n.server() + " cannot commit the entry that ends the session: repeat the action"
+	return n.server() + " does not know whether the entry that ends the session will commit: repeat the action"
 }
 
 func expiryRefusedText(n *Note) string {
