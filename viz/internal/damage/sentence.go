@@ -26,9 +26,16 @@ type Sentence struct {
 // properties starts with Figure 3's properties, and has the diagnostic ones after them.
 var properties = check.Properties()
 
+// The ranks of violations. Those from rest on have no facts to draw.
+const (
+	differentEntries = iota
+	repeatedCommand
+	wrongResult
+	rest
+)
+
 // rankOf orders violations by how plainly they show the damage. The lowest rank wins.
 func rankOf(v *check.Violation) int {
-	const differentEntries, repeatedCommand, wrongResult, rest = 0, 1, 2, 3
 	switch v.Evidence().(type) {
 	case evidence.Divergence:
 		return differentEntries
@@ -42,7 +49,7 @@ func rankOf(v *check.Violation) int {
 
 // isPlainer reports whether a shows the damage more plainly than b.
 func isPlainer(view *cluster.View, a, b *check.Violation) bool {
-	if rankOf(a) != rankOf(b) || a.Evidence() != nil {
+	if rankOf(a) != rankOf(b) || rankOf(a) < rest {
 		return rankOf(a) < rankOf(b)
 	}
 	return visibility(view, a) > visibility(view, b)
@@ -78,7 +85,7 @@ func rivalLeader(view *cluster.View, v *check.Violation) *cluster.ServerView {
 }
 
 func newSentence(view *cluster.View, v *check.Violation, key string) Sentence {
-	requirement := names.Sentence(cmp.Or(Requirement(v.Property), "the run fails a check"))
+	requirement := names.Sentence(cmp.Or(Requirement(v), "the run fails a check"))
 	return Sentence{
 		Text:        cmp.Or(describe(view, v, key), requirement),
 		Requirement: requirement,

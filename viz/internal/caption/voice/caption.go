@@ -3,6 +3,7 @@ package voice
 import (
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
 )
@@ -33,6 +34,15 @@ type Caption struct {
 	Next Step
 	// Target is the server that Next applies to, if Text names one.
 	Target raft.ID
+	// Button is the button to show if Next is PressButton.
+	Button Button
+}
+
+// Button is a step of a recipe that has no control in the action bar.
+type Button struct {
+	Label string // "Time out S2 and S3"
+	// Actions isn't empty. A client's operation is always the only action, and the caller chooses an Append's value.
+	Actions []script.Action
 }
 
 // News is a caption that reports an event during playback, without its proposed step.

@@ -156,7 +156,8 @@ var electionClaims = []claim{
 			votes := p.count(func(s *cluster.ServerView) bool {
 				return s.ID == id || p.hasVote(id, s.ID, m.term(2), won.ID)
 			})
-			countIsTrue := votes == m.number(3) && p.size() == m.number(4) && p.isMajority(votes)
+			isEnough := p.isMajority(votes) || slices.Contains(p.view.Without, "majority-to-win")
+			countIsTrue := votes == m.number(3) && p.size() == m.number(4) && isEnough
 			first := p.server(id).Raft.Entry(1)
 			addsNoOp := first != nil && first.Kind == raft.EntryNoOp && first.Term == m.term(2)
 			return p.hasJustWon(id, m.term(2)) && (m[3] == "" || countIsTrue) && (m[5] == "" || addsNoOp)
@@ -202,6 +203,15 @@ var electionClaims = []claim{
 			l := p.lastLeadership(m.server(1))
 			message, ok := l.ended.Payload.(raft.Message)
 			return ok && p.isRecent(l.ended) && l.term < m.term(2) && message.MessageTerm() == m.term(2)
+		}},
+	{name: "step-down for a leader", pattern: `S# gets a message from another leader, S#, and follows it`, holds: doesNotLead,
+		happened: func(p *player, m match) bool {
+			ended := p.lastLeadership(m.server(1)).ended
+			switch ended.Payload.(type) {
+			case *raft.AppendEntries, *raft.InstallSnapshot:
+				return p.isRecent(ended) && raft.ID(ended.Peer) == m.server(2)
+			}
+			return false
 		}},
 	{name: "ignored vote request", pattern: `S# (?:leads term #|recently heard from a leader, S#|may have heard from a leader recently), and ignores S#'s (pre-)?vote request`,
 		happened: func(p *player, m match) bool {

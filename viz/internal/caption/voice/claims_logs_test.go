@@ -99,9 +99,10 @@ var logClaims = []claim{
 			if e == nil || leader.Raft.Commit < e.Index || e.Term != leader.Raft.Term {
 				return false
 			}
+			committed := p.committedBy[logPlace{leader.ID, e.Index}]
 			confirmations := 0 // of the followers, up to the commit
 			for _, id := range p.view.Config.Voters {
-				if slices.ContainsFunc(p.records, func(r netsim.Record) bool { return r.ID <= p.committedIn[e.Index] && confirms(&r, id, leader.ID, e) }) {
+				if slices.ContainsFunc(p.records, func(r netsim.Record) bool { return r.ID <= committed && confirms(&r, id, leader.ID, e) }) {
 					confirmations++
 				}
 			}
@@ -186,7 +187,10 @@ var logClaims = []claim{
 		}},
 	{name: "removal", pattern: `S# removes its log entries from index # onward`,
 		happened: func(p *player, m match) bool {
-			return p.isRecent(delivered(p, 0, m.server(1), func(a *raft.AppendEntries) bool { return a.PrevIndex < m.index(2) && len(a.Entries) > 0 }))
+			truncatesAlways := slices.Contains(p.view.Without, "truncate-only-on-conflict")
+			return p.isRecent(delivered(p, 0, m.server(1), func(a *raft.AppendEntries) bool {
+				return a.PrevIndex < m.index(2) && (len(a.Entries) > 0 || truncatesAlways)
+			}))
 		}},
 	{name: "conflict", pattern: `S# has NOUN at index #, but the cluster has committed another entry there`, obstacle: true,
 		holds: func(p *player, m match) bool {

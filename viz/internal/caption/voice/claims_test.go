@@ -49,7 +49,7 @@ var numberWords = strings.Fields("Zero One Two Three Four Five Six Seven Eight N
 
 var expressions = func() (list []*regexp.Regexp) {
 	for _, c := range claims {
-		list = append(list, regexp.MustCompile("^"+placeholders.Replace(c.pattern)+`\.$`))
+		list = append(list, regexp.MustCompile("^"+placeholders.Replace(c.pattern)+`[.?]$`))
 	}
 	return list
 }()
@@ -109,7 +109,7 @@ func did[A script.Action](p *player) (A, bool) {
 	return a, ok
 }
 
-var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, delayClaims, snapshotClaims, membershipClaims, waitClaims, timerClaims)
+var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, delayClaims, snapshotClaims, membershipClaims, waitClaims, timerClaims, recipeClaims, damageClaims)
 
 var totalPattern = regexp.MustCompile(`\d of (\d+) servers`)
 

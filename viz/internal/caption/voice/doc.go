@@ -19,7 +19,8 @@
 //     discarded as soon as it becomes false. A fact's rank is its priority, and its topic groups it with facts that
 //     would repeat it (see topicRules).
 //   - Once the last action has played out, the caption ends with a "proposal" that suggests the next. step.go picks the
-//     [Step], with help from a tour, and proposalWriter phrases it.
+//     [Step], with help from a tour, and proposalWriter phrases it. While one safety rule is off, a recipe replaces the
+//     tour; see recipes.go.
 //   - Package pace sets the speed, and package query holds shared queries about the cluster.
 //
 // # Adding a caption

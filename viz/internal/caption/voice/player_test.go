@@ -15,6 +15,7 @@ import (
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/rule"
 )
 
 // figure2 is the header line that leaves Figure 2, with the no-op.
@@ -37,6 +38,8 @@ type player struct {
 	invite  bool
 	live    bool
 	scope   scope
+	// testedRule is passed to the voice until something is damaged.
+	testedRule string
 
 	records      []netsim.Record
 	servers      map[raft.ID]cluster.Glance // after the last event
@@ -56,6 +59,7 @@ type player struct {
 	entries       []raft.Entry                  // all that an AppendEntries has carried, or a log has had after a tick
 	held          map[raft.ID][]raft.Entry      // all that the log of each server has had after a tick
 	committedIn   map[raft.Index]netsim.EventID // the first event in which a leader has committed each index
+	committedBy   map[logPlace]netsim.EventID   // likewise for each leader, but the last event; a damaged run may have several
 	compactedIn   map[logPlace]netsim.EventID   // the first event after which a leader's snapshot covered an index
 
 	sentence  voice.Caption
@@ -113,6 +117,7 @@ func newPlayerOf(t *testing.T, header string, checks scope) *player {
 	p := &player{t: t, header: header, scope: checks, invite: true, servers: map[raft.ID]cluster.Glance{}, stuck: map[raft.ID]raft.Entry{}, used: map[string]int{}}
 	p.held, p.committedIn = map[raft.ID][]raft.Entry{}, map[raft.Index]netsim.EventID{}
 	p.candidates, p.hadFastClock = map[raft.Term][]raft.ID{}, map[raft.ID]bool{}
+	p.committedBy = map[logPlace]netsim.EventID{}
 	p.compactedIn = map[logPlace]netsim.EventID{}
 	if !strings.Contains(header, "workload") {
 		header = "workload none\n" + header
@@ -135,10 +140,14 @@ func newPlayerOf(t *testing.T, header string, checks scope) *player {
 func (p *player) instant() *voice.RunState {
 	p.session.View(&p.view)
 	notes, _ := p.session.Notes(0)
+	if slices.ContainsFunc(p.view.Verdict.Violations, rule.IsDamage) {
+		p.testedRule = ""
+	}
 	return &voice.RunState{
-		Run:   diagnosis.Run{View: &p.view, LastActionAt: diagnosis.LastActionAt(p.session.Performed())},
-		Notes: notes, ProposesSteps: p.invite, NoStepsAhead: p.live, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
-		Controls: voice.Controls{Fire: "Fire 3 Appends", Crash: "Crash leader", LoseReply: "More, then Lose a reply", Lesson: "Lessons for lesson 1", TimeOut: true},
+		TestedRule: p.testedRule,
+		Run:        diagnosis.Run{View: &p.view, LastActionAt: diagnosis.LastActionAt(p.session.Performed())},
+		Notes:      notes, ProposesSteps: p.invite, NoStepsAhead: p.live, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
+		Controls: voice.Controls{Fire: "Fire 3 Appends", Crash: "Crash leader", LoseReply: "More, then Lose a reply", Lesson: "Lessons for lesson 1", Key: "x", TimeOut: true},
 	}
 }
 
@@ -174,6 +183,7 @@ func (p *player) observe() {
 			p.observeCompaction(id, event.ID)
 			for index := was.Commit + 1; index <= now.Commit; index++ {
 				p.committedIn[index] = cmp.Or(p.committedIn[index], event.ID)
+				p.committedBy[logPlace{id, index}] = event.ID
 			}
 		}
 		timesOut := event.Kind == netsim.Timer && event.Node == netsim.NodeID(id) && raft.TimerKey(event.Key) == raft.TimerElection

@@ -123,13 +123,17 @@ var proposals = map[voice.Step]struct {
 	words string
 	helps func(*player) bool
 }{
-	voice.Fire:      {"Press Fire 3 Appends", func(p *player) bool { return p.count(p.hasQuorum) > 0 && !p.hasNoLeader() }},
-	voice.Partition: {"Press Partition", func(p *player) bool { return len(p.view.Network.Cuts) == 0 && !p.hasNoLeader() }},
-	voice.Heal:      {"Press Heal", func(p *player) bool { return len(p.view.Network.Cuts) > 0 }},
-	voice.Crash:     {"Press Crash leader", func(p *player) bool { return !p.hasNoLeader() && p.isMajority(p.count(running)-1) }},
-	voice.LoseReply: {"Press More, then Lose a reply", func(p *player) bool { return !p.session.LosesReply() && !p.hasNoLeader() }},
-	voice.Lesson:    {"Press Lessons for lesson 1", func(*player) bool { return true }},
-	voice.TimeOut:   {"Press Time out S", func(p *player) bool { return p.hasQuorum(p.server(p.sentence.Target)) }},
+	voice.Fire:        {"Press Fire 3 Appends", func(p *player) bool { return p.count(p.hasQuorum) > 0 && !p.hasNoLeader() }},
+	voice.Partition:   {"Press Partition", func(p *player) bool { return len(p.view.Network.Cuts) == 0 && !p.hasNoLeader() }},
+	voice.Heal:        {"Press Heal", func(p *player) bool { return len(p.view.Network.Cuts) > 0 }},
+	voice.Crash:       {"Press Crash leader", func(p *player) bool { return !p.hasNoLeader() && p.isMajority(p.count(running)-1) }},
+	voice.LoseReply:   {"Press More, then Lose a reply", func(p *player) bool { return !p.session.LosesReply() && !p.hasNoLeader() }},
+	voice.PressButton: {"Press ", func(p *player) bool { return strings.HasSuffix(p.sentence.Text, " Press "+p.sentence.Button.Label+".") }},
+	voice.WatchRule: {"", func(p *player) bool {
+		return p.testedRule != "" && strings.HasSuffix(p.sentence.Text, "ress Watch it break.")
+	}},
+	voice.Lesson:  {"Press Lessons for lesson 1", func(*player) bool { return true }},
+	voice.TimeOut: {"Press Time out S", func(p *player) bool { return p.hasQuorum(p.server(p.sentence.Target)) }},
 	voice.Promote: {"Press Promote S", func(p *player) bool {
 		s := p.server(p.sentence.Target)
 		return running(s) && s.Standing == cluster.Learner && len(p.view.Changes) == 0 && !p.hasNoLeader()
@@ -173,7 +177,9 @@ func (p *player) followRemedy() (followed bool) {
 	return followed
 }
 
-var proposalPattern = regexp.MustCompile(` (?:Press [^."]*|(?:Restart|Resume) (?:a server|S\d+))\.$`)
+var blockedLeaderPattern = regexp.MustCompile(`still leads term.*, but `)
+
+var proposalPattern = regexp.MustCompile(` (?:(?:Press|To see why the rule matters, press) [^."]*|(?:Restart|Resume) (?:a server|S\d+))\.$`)
 
 // checkProposal checks that the words of a proposal are those of the highlighted step.
 func (p *player) checkProposal(words string) {
@@ -202,7 +208,7 @@ func (p *player) checkProposal(words string) {
 		if words != "" {
 			p.fail("got the proposal %q, want none", words)
 		}
-	case p.sentence.Next == voice.Fire && strings.Contains(p.statement, "still leads term") && strings.Contains(p.statement, ", but "):
+	case p.sentence.Next == voice.Fire && blockedLeaderPattern.MatchString(p.statement):
 		p.fail("the caption proposes Fire despite an obstacle, want a remedy or no step")
 	case !strings.HasPrefix(words, step.words):
 		p.fail("got the proposal %q, want it to begin with %q", words, step.words)
@@ -211,6 +217,9 @@ func (p *player) checkProposal(words string) {
 
 // targets returns the target of the proposal, if it has one.
 func (p *player) targets() []raft.ID {
+	if p.sentence.Next == voice.PressButton {
+		return serversIn(strings.ToUpper(p.sentence.Button.Actions[len(p.sentence.Button.Actions)-1].String()))
+	}
 	if p.sentence.Target == raft.None {
 		return nil
 	}

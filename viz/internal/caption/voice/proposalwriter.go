@@ -14,6 +14,7 @@ type Controls struct {
 	Crash     string // "Crash leader" or "Crash"
 	LoseReply string // "Lose a reply" or "More, then Lose a reply"
 	Lesson    string // "Lessons for a guided path", or "" if no lesson is due
+	Key       string // the key that the buttons read and write
 	NoKeys    bool   // the user may have no keyboard
 	TimeOut   bool   // the cluster view can show a Time out or Promote button
 }
@@ -47,6 +48,9 @@ func (w proposalWriter) withStep(f *fact, step Step) Caption {
 		wordings = wordings[:1]
 	}
 	proposals, target := w.proposal(step, f.Subject.Server)
+	if step == f.remedy && f.control.text != "" {
+		proposals = []phrase{compose("Press %v.", f.control)}
+	}
 	c, fits := f.Caption.withProposal(wordings, proposals)
 	if fits {
 		c.Next = step
@@ -101,6 +105,8 @@ func (w proposalWriter) untargetedProposal(step Step) []string {
 			return []string{press + ", or select a client to write your own key.", press + ", or select a client.", press + "."}
 		}
 		return []string{press + "."}
+	case WatchRule:
+		return []string{"To see why the rule matters, press Watch it break.", "Press Watch it break."}
 	case Restart:
 		return []string{"Restart a server."}
 	case Resume:

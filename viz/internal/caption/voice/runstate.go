@@ -18,6 +18,9 @@ type RunState struct {
 
 	// ProposesSteps lets the caption end by suggesting the user's next action.
 	ProposesSteps bool
+	// TestedRule is the only safety rule that is off in free play, or "" if there is none or something is damaged. The
+	// proposed steps then help to break the cluster; see recipes.go.
+	TestedRule string
 	// IsDecided means that the user is rewatching the past, or that scripted actions are still to come. The caption then
 	// proposes no step, or it would say "Press Heal" just before the run heals by itself.
 	IsDecided bool

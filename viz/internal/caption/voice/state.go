@@ -14,6 +14,7 @@ var stateSources = [...]stateSource{
 	func(in *RunState) fact {
 		return describeManualElection(&in.Run, in.awaitedTimeout(), in.Controls.TimeOut)
 	},
+	describeRecipeStep,
 
 	// The cluster or a client is stuck.
 	fromRun(describeDoomedEntry),

@@ -12,7 +12,7 @@ import (
 
 func TestAViolationsCaptionStatesTheWholeRequirement(t *testing.T) {
 	for _, property := range check.Properties() {
-		want := damage.Requirement(property)
+		want := damage.Requirement(&check.Violation{Property: property})
 		var v cluster.View
 		v.Verdict.Violations = []check.Violation{{Property: property}}
 		if got := describeViolation(&diagnosis.Run{View: &v}, false).Text; !strings.Contains(got, want) {

@@ -64,6 +64,17 @@ func randomActions(r *rand.Rand, servers int, step int) []string {
 	return choices[r.IntN(len(choices))]
 }
 
+// actAtRandom performs the result of randomActions.
+func (p *player) actAtRandom(r *rand.Rand, servers int, step int) {
+	for _, line := range randomActions(r, servers, step) {
+		if line == wait {
+			p.play(time.Duration(300+r.IntN(500))*time.Millisecond, 10*time.Millisecond)
+		} else {
+			p.try(line)
+		}
+	}
+}
+
 // expectStall plays on without actions. If an operation then waits and nothing commits, the sentence must
 // be about that. The claim of that sentence checks that an obstacle is real.
 func (p *player) expectStall() (stalled bool) {
@@ -98,7 +109,7 @@ func (p *player) hasOnlyKnownFaults() bool {
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"several sides", "no two together", "win just before a step-down", "snapshot transfer", "compacted entries", "leader under load", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason", "commit of an older entry", "two leaders of one term"}
+var rareClaims = []string{"step-down for a leader", "several sides", "no two together", "win just before a step-down", "snapshot transfer", "compacted entries", "leader under load", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason", "commit of an older entry", "two leaders of one term"}
 
 func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
@@ -116,13 +127,7 @@ func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 			p.jump()
 			p.play(500*time.Millisecond, 10*time.Millisecond)
 			for step := range 20 {
-				for _, line := range randomActions(r, servers, step) {
-					if line == wait {
-						p.play(time.Duration(300+r.IntN(500))*time.Millisecond, 10*time.Millisecond)
-					} else {
-						p.try(line)
-					}
-				}
+				p.actAtRandom(r, servers, step)
 				pause := time.Duration(r.Int64N(int64(time.Second))) >> r.IntN(5)
 				p.play(pause, []time.Duration{0, 3 * time.Millisecond, 10 * time.Millisecond, 50 * time.Millisecond}[r.IntN(4)])
 				switch r.IntN(8) {

@@ -10,6 +10,7 @@ import (
 	"raftarium/viz/internal/caption/voice/internal/query"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/rule"
 )
 
 // This file holds the captions for elections: candidacies, split votes, wins and step-downs.
@@ -351,6 +352,9 @@ func winningVotes(run *diagnosis.Run, win *cluster.Note) (votes, voters int) {
 	if len(s.Raft.Config.Outgoing) > 0 || len(run.Changes) > 0 { // joint consensus, or the voters may have changed
 		return 0, 0
 	}
+	if rule.IsOff(run.View, rule.VotesCountForTheirTerm) { // the winner may have counted votes of earlier terms
+		return 0, 0
+	}
 	all := run.Voters(s)
 	return facts.Count(all, func(id raft.ID) bool { return win.Named.Has(script.Endpoint{Server: id}) }), len(all)
 }
@@ -385,7 +389,10 @@ func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
 	f := noteFact(rankMajor, t, n)
 	switch n.Because {
 	case cluster.BecauseLeaderFound:
-		return fact{} // two leaders in one term are a violation, which has its own caption
+		if !rule.IsOff(run.View, rule.StepDown) {
+			return fact{} // two leaders in one term are a violation, which has its own caption
+		}
+		f = newsFact(rankMajor, t, compose("%v gets a message from another leader, %v, and follows it.", id, n.Peer))
 	case cluster.BecauseHigherTerm:
 		f = newsFact(rankMajor, t, compose("%v hears of term %v, so it steps down.", id, n.Term))
 		// If its log conflicts with a committed entry, the new leader is about to overwrite it.

@@ -10,6 +10,7 @@ import (
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/caption/voice/internal/query"
 	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/rule"
 )
 
 // This file holds the captions for log changes: commits, and rejected and overwritten entries. The view may
@@ -30,7 +31,9 @@ func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single s
 	confirmed := facts.Count(voters, func(id raft.ID) bool {
 		return n.Named.Has(script.Endpoint{Server: id}) && storesDurably(run.Server(id), e)
 	})
-	if n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && diagnosis.IsMajority(confirmed, len(voters)) {
+	// Without these rules, a leader can count a follower that has the entry, but has yet to confirm it.
+	countsReplies := !rule.IsOff(run.View, rule.MatchOnlyWhatWasSent) && !rule.IsOff(run.View, rule.IgnoreStaleReplies)
+	if countsReplies && n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && diagnosis.IsMajority(confirmed, len(voters)) {
 		c.confirmed = confirmed
 	}
 	c.olderCommands = committedWith(run, e, s, before)
