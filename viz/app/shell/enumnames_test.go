@@ -68,6 +68,8 @@ var enumNames = map[any]string{
 	voice.Resume:        "Resume",
 	voice.RepairNetwork: "RepairNetwork",
 	voice.FreeDisks:     "FreeDisks",
+	voice.PressButton:   "PressButton",
+	voice.WatchRule:     "WatchRule",
 	voice.TimeOut:       "TimeOut",
 	voice.Promote:       "Promote",
 }
