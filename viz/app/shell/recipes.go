@@ -65,10 +65,10 @@ func (i followRecipe) apply(m *model) {
 }
 
 // recipeCue returns the button among the servers for the step that caption proposes.
-func recipeCue(c widget.Surface, caption *voice.Caption) scene.Cue {
+func recipeCue(c widget.Surface, m *model, caption *voice.Caption) scene.Cue {
 	button := caption.Button
 	cue := scene.Cue{ID: c.On(recipeButtonID, followRecipe{button.Actions}), Label: button.Label}
-	if do, ok := button.Actions[0].(script.Do); ok {
+	if do, ok := button.Actions[0].(script.Do); ok && !m.isPhone { // on a phone, it would cover the server beside the client
 		cue.Beside = scene.ThingClient(do.Client)
 	}
 	return cue
@@ -85,7 +85,7 @@ func appendProposedLink(list []ui.Button, c widget.Surface, m *model, caption *v
 		c.SetTooltip(id, "Opens a short run that shows what goes wrong without this rule.")
 		return append(list, ui.Button{ID: id, Label: "Watch it break", Kind: ui.Link})
 	case caption.Next == voice.PressButton && m.screen.Tab() != onscreen.TabCluster:
-		cue := recipeCue(c, caption)
+		cue := recipeCue(c, m, caption)
 		return append(list, ui.Button{ID: cue.ID, Label: cue.Label, Kind: ui.Link})
 	}
 	return list

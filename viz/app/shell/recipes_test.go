@@ -30,6 +30,7 @@ type obedientUser struct {
 	*rig
 	dice    *rand.Rand
 	ticks   int      // since the rule was switched off
+	delay   float64  // extra seconds before each press
 	pressed []string // the captions that were obeyed
 }
 
@@ -97,10 +98,11 @@ func (u *obedientUser) obey(seconds int) {
 			continue
 		}
 
-		u.wait(2, 5) // reading, and finding the button
-		if now, _ := u.request(); u.player.Alarm {
+		u.wait(2+u.delay, 5+u.delay) // reading, and finding the button
+		if u.player.Alarm {
 			break
-		} else if now != text {
+		}
+		if now, _ := u.request(); now != text {
 			u.t.Logf("the request %q gave way to %q", text, u.currentCaption().Text)
 			continue
 		}
@@ -125,6 +127,18 @@ func TestObeyingTheCaptionBreaksTheRule(t *testing.T) {
 				u.obey(60)
 			})
 		}
+	}
+}
+
+// The run goes on while the user reads, so clients stall and terms rise.
+func TestARecipeWaitsForASlowUser(t *testing.T) {
+	for i, name := range slow.OneIn(5, rulesWithRecipes) {
+		t.Run(name, func(t *testing.T) {
+			u := newObedientUser(t, uint64(i))
+			u.delay = 60
+			u.switchOff(name)
+			u.obey(240)
+		})
 	}
 }
 

@@ -274,12 +274,12 @@ func (e experiment) awaitClient() fact {
 	return startOver()
 }
 
-// idleClientOf returns an idle client on the side of s, or 0. That client reaches no other side.
+// idleClientOf returns an idle client that reaches s, or 0. If s is the old leader, the client must not reach the other
+// side, where the new leader would serve it.
 func (e experiment) idleClientOf(s *cluster.ServerView) kv.ClientID {
 	isElsewhere := func(id raft.ID) bool { return !e.run.Connected(s, e.run.Server(id)) }
 	for i := range e.run.Clients[:e.run.Active] {
 		c := &e.run.Clients[i]
-		// Beside the working leader, it does no harm if a client also reaches a server that is cut off.
 		staysOnSide := s == e.leader || !slices.ContainsFunc(serversReachedBy(e.run, c.ID), isElsewhere)
 		if !c.Busy && e.run.ClientReaches(c.ID, s.ID) && staysOnSide {
 			return c.ID
