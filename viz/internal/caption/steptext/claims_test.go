@@ -145,7 +145,10 @@ var effectClaims = map[string]claim{
 	`moves to term #`: func(w *witness, m []string) bool {
 		return w.was.Raft.Term != term(m[0]) && w.now.Raft.Term == term(m[0])
 	},
-	`sees a newer term`: func(w *witness, _ []string) bool { return w.term() > w.was.Raft.Term },
+	`sees a newer term`: func(w *witness, _ []string) bool {
+		followsSender := w.now.Raft.Role != w.was.Raft.Role && slices.Contains(w.after.Without, "step-down-on-higher-term")
+		return w.term() > w.was.Raft.Term && !followsSender
+	},
 	`stays in term #, although the message is from term #`: func(w *witness, m []string) bool {
 		return w.now.Raft.Term == term(m[0]) && w.term() == term(m[1]) && w.term() > w.now.Raft.Term
 	},

@@ -12,6 +12,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/fate"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene"
 )
 
@@ -137,6 +138,8 @@ func (s *serverStep) tellTerm(term raft.Term) (isNewer bool) {
 		s.does(fmt.Sprintf("stays in term %d, although the message is from term %d", st.Term, term))
 	case st.Term != term || s.startsElection() || s.wins():
 		// The server went further, which the remaining effects tell.
+	case s.stepsDown() && rule.IsOff(s.view, rule.StepDown): // it follows the sender, which is another rule
+		s.does(s.untold.take(onRole)...)
 	default:
 		s.becauseIt("sees a newer term", s.untold.take(onRole)...)
 	}
