@@ -29,12 +29,8 @@ func TestAnotherUsersFolderIsLeftAlone(t *testing.T) {
 	taken := t.TempDir()
 	testdir.Chmod(t, taken, 0o777)
 
-	dir, err := makeFor(os.Geteuid()+1, taken)
-	if err != nil {
-		t.Fatalf("making a folder for a second user: %v", err)
-	}
+	dir := chooseFor(os.Geteuid()+1, taken)
 
 	expect.Equal(t, "the second user's folder", dir, taken+"-2")
-	expect.Equal(t, "its permissions", testdir.Permissions(t, dir), ownerOnly)
 	expect.Equal(t, "the first user's permissions", testdir.Permissions(t, taken), 0o777)
 }

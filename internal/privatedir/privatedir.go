@@ -14,31 +14,38 @@ import (
 
 const ownerOnly = 0o700
 
-// Make returns a folder that only the current user can read. That's normally path, which Make creates, or makes private
-// if it exists. If path is a file, a link or another user's folder, Make leaves it alone and tries path-2, path-3 and so
-// on.
+// Make creates the folder that [Choose] picks, and returns its path.
 func Make(path string) (string, error) {
-	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil { // TMPDIR may name a folder that doesn't exist yet
-		return "", err
-	}
-	return makeFor(os.Geteuid(), path)
+	dir := Choose(path)
+	return dir, Create(dir)
 }
 
-func makeFor(user int, path string) (string, error) {
+// Choose picks a path for a private folder, without creating it. That's normally path itself, which Choose makes private
+// if it exists. If path is a file, a link or another user's folder, Choose leaves it alone and tries path-2, path-3 and
+// so on.
+func Choose(path string) string { return chooseFor(os.Geteuid(), path) }
+
+func chooseFor(user int, path string) string {
 	dir := path
 	for next := 2; ; next++ {
-		err := os.Mkdir(dir, ownerOnly)
-		if err == nil {
-			return dir, nil
-		}
-		if !errors.Is(err, fs.ErrExist) {
-			return "", err
-		}
-		if reuse(user, dir) {
-			return dir, nil
+		if _, err := os.Lstat(dir); err != nil || reuse(user, dir) { // Create reports any problem with the parent
+			return dir
 		}
 		dir = fmt.Sprintf("%s-%d", path, next)
 	}
+}
+
+// Create makes sure that dir, a result of [Choose], is a private folder. It fails if another user has taken the path in
+// the meantime.
+func Create(dir string) error {
+	if err := os.MkdirAll(filepath.Dir(dir), 0o777); err != nil { // TMPDIR may name a folder that doesn't exist yet
+		return err
+	}
+	err := os.Mkdir(dir, ownerOnly)
+	if errors.Is(err, fs.ErrExist) && reuse(os.Geteuid(), dir) {
+		return nil
+	}
+	return err
 }
 
 // reuse makes dir private if it's the user's own folder, and reports whether it did. It follows no link, because anyone
@@ -48,5 +55,5 @@ func reuse(user int, dir string) bool {
 	if err != nil || !info.IsDir() || !isOwner(user, info) {
 		return false
 	}
-	return os.Chmod(dir, ownerOnly) == nil
+	return info.Mode().Perm() == ownerOnly || os.Chmod(dir, ownerOnly) == nil
 }

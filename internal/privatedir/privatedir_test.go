@@ -49,3 +49,12 @@ func TestAMissingParentIsCreated(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "missing", "runs")
 	expect.Equal(t, "the folder", mustMake(t, path), path)
 }
+
+func TestAPathTakenAfterItWasChosenIsRefused(t *testing.T) {
+	dir := Choose(filepath.Join(t.TempDir(), "runs"))
+	testdir.Link(t, t.TempDir(), dir)
+
+	if err := Create(dir); err == nil {
+		t.Error("Create accepted a link, want an error")
+	}
+}

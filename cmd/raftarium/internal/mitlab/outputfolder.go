@@ -12,6 +12,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/internal/outfile"
+	"raftarium/internal/privatedir"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -19,6 +20,7 @@ import (
 // outputFolder names and writes a run's files. See record.go for a recording's contents.
 type outputFolder struct {
 	dir         string
+	isPrivate   bool     // see Options.PrivateOut
 	warn        []string // see Options.Warn
 	withoutRaft bool     // the lab has only one server
 	scrubber    scrubber
@@ -27,13 +29,20 @@ type outputFolder struct {
 
 // write writes one of a run's files, creating the folder if necessary.
 func (out outputFolder) write(name string, data []byte, isOwn outfile.Format) error {
-	if err := os.MkdirAll(out.dir, 0o777); err != nil {
+	if err := out.create(); err != nil {
 		return err
 	}
 	if out.notes == nil {
 		return os.WriteFile(name, data, 0o666)
 	}
 	return outfile.Write(name, data, isOwn, out.notes)
+}
+
+func (out outputFolder) create() error {
+	if out.isPrivate {
+		return privatedir.Create(out.dir)
+	}
+	return os.MkdirAll(out.dir, 0o777)
 }
 
 // saveRecording writes a recording of o up to its failure and returns the file name. If no server started, the

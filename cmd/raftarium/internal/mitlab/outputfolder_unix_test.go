@@ -3,7 +3,7 @@
 package mitlab
 
 import (
-	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/spf13/pflag"
@@ -18,19 +18,25 @@ func TestOnlyTheDefaultOutputFolderIsMadePrivate(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	tree := &build.Tree{Root: "src"}
 	folder := exercise.Scratch("raftarium-lab", tree.Root)
-	if err := os.Mkdir(folder, 0o700); err != nil {
-		t.Fatalf("creating the folder: %v", err)
-	}
-	testdir.Chmod(t, folder, 0o755) // as earlier releases left it
-	prepare := func(out string) string {
+	prepare := func(out string) Options {
 		o := flags{Options: Options{Tree: tree, Out: out}}
 		if err := o.prepareOutput(new(pflag.FlagSet)); err != nil {
 			t.Fatalf("preparing --out %q: %v", out, err)
 		}
-		return o.Out
+		return o.Options
 	}
 
-	expect.Equal(t, "the permissions of a folder that --out names", testdir.Permissions(t, prepare(folder)), 0o755)
-	expect.Equal(t, "the default folder", prepare(""), folder)
+	o := prepare("")
+	out := outputFolder{dir: o.Out, isPrivate: o.PrivateOut}
+	if err := out.write(filepath.Join(o.Out, "a.txt"), nil, nil); err != nil {
+		t.Fatalf("writing into the default folder: %v", err)
+	}
+	expect.Equal(t, "a new default folder's permissions", testdir.Permissions(t, folder), 0o700)
+
+	testdir.Chmod(t, folder, 0o755) // as earlier releases left it
+	expect.Equal(t, "a folder that --out names is private", prepare(folder).PrivateOut, false)
+	expect.Equal(t, "its permissions", testdir.Permissions(t, folder), 0o755)
+
+	expect.Equal(t, "the default folder", prepare("").Out, folder)
 	expect.Equal(t, "its permissions", testdir.Permissions(t, folder), 0o700)
 }

@@ -85,7 +85,10 @@ func (r *runner) layers() layerFinder {
 }
 
 func (r *runner) folder() outputFolder {
-	return outputFolder{dir: r.Out, notes: r.OutNotes, warn: r.Warn, withoutRaft: r.target.withoutRaft(), scrubber: scrubberFor(r.Tree)}
+	return outputFolder{
+		dir: r.Out, isPrivate: r.PrivateOut, notes: r.OutNotes,
+		warn: r.Warn, withoutRaft: r.target.withoutRaft(), scrubber: scrubberFor(r.Tree),
+	}
 }
 
 // runWithinMemory runs s with its share of the memory. If that isn't enough, it reruns s alone with all of it.
