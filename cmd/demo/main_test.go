@@ -74,7 +74,7 @@ func dependencies(t *testing.T, program string) (ours, others []string) {
 // The user sees nothing until the starter is compiled.
 func TestTheDemoLauncherLinksNoSlowPackages(t *testing.T) {
 	ours, others := dependencies(t, "./cmd/demo")
-	if want := []string{"web/gotool", "internal/webstart", "cmd/demo"}; !slices.Equal(ours, want) {
+	if want := []string{"internal/privatedir", "web/gotool", "internal/webstart", "cmd/demo"}; !slices.Equal(ours, want) {
 		t.Errorf("the launcher links %q, want only %q, because the user sees nothing until it's compiled", ours, want)
 	}
 	large := regexp.MustCompile(`^(net/http|crypto|html|text/template|encoding/json|compress|github\.com)`)

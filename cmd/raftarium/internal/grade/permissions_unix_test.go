@@ -164,7 +164,6 @@ func TestAnUnwritableOutputStopsBeforeGrading(t *testing.T) {
 		{"--feedback", "locked/feedback.zip"},
 		{"--feedback", "locked"},
 		{"--feedback", "pages"},
-		{"--scenarios", "locked"},
 	} {
 		out, _, err := gradeUpload(t, output[0], output[1], "--html", "earlier.html", "--junit", "new.xml")
 
@@ -177,6 +176,17 @@ func TestAnUnwritableOutputStopsBeforeGrading(t *testing.T) {
 			t.Fatalf("%s: new.xml exists, want no new output", what)
 		}
 	}
+}
+
+func TestAReadOnlyFolderForTheFailingRunsOnlyGetsANote(t *testing.T) {
+	asTeacher(t)
+	write(t, "locked/notes.txt", nil)
+	testdir.Chmod(t, absolute("locked"), 0o555)
+
+	out, notes, _ := gradeUpload(t, "--scenarios", "locked")
+
+	expect.Contains(t, "the notes", notes, "note: --scenarios: cannot write into locked")
+	expect.Contains(t, "the grades", out, "leeann_101")
 }
 
 func TestAWritableFileInAReadOnlyFolderIsWritten(t *testing.T) {

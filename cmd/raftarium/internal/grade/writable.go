@@ -35,8 +35,9 @@ func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
 		}
 	}
 
+	// The grades don't depend on the failing runs.
 	if err := tryCreatingIn(scenarios); err != nil {
-		errs = append(errs, fmt.Errorf("--scenarios: cannot write into %s: %w", scenarios, withoutPath(err)))
+		fmt.Fprintf(diag, "note: --scenarios: cannot write into %s, so the failing runs won't be saved: %v\n", scenarios, withoutPath(err))
 	}
 	return errors.Join(errs...)
 }
