@@ -88,7 +88,7 @@ func TestTheDemoLauncherLinksNoSlowPackages(t *testing.T) {
 // The first start is quick only if it compiles nothing of the simulation or the interface natively.
 func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 	allowed := []string{ // with the small packages that the list of scenarios needs
-		"cmd/demo/internal/server", "internal/webstart", "cmd/internal/site/manual", "cmd/internal/article", "cmd/internal/site/marked", "internal/glossary",
+		"cmd/demo/internal/server", "internal/privatedir", "internal/webstart", "cmd/internal/site/manual", "cmd/internal/article", "cmd/internal/site/marked", "internal/glossary",
 		"docs/scenarios", "netsim/cluster/script/plain", "internal/words", "raft", "kv", "kv/internal/varint",
 	}
 	ours, others := dependencies(t, serverPackage)
