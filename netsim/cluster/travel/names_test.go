@@ -9,10 +9,13 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
 )
 
 func TestFutureNameMentionsTheDroppedAction(t *testing.T) {
@@ -143,6 +146,41 @@ func TestARuleThatIsOnInsteadOfOffIsOneDifference(t *testing.T) {
 	_, differences := r.Contrast(r.Current(), original)
 	want := "S1 had crashed at 400ms; election-restriction had not been off at 500ms"
 	equal(t, "the differences", strings.Join(differences, "; "), want)
+}
+
+var deniedRuleState = regexp.MustCompile(`pre-vote had not been (on|off)(?: at (\w+))?`)
+
+func TestANameDeniesOnlyAStateThatTheRuleIsNotIn(t *testing.T) {
+	const slots, slot = 4, 10 * ms
+	isOffAt := func(r *Run, f *Future, at netsim.Time) bool {
+		s := r.Replay(nil, f, func(s *cluster.Session) bool { return s.Now() < at }).Session
+		s.AdvanceTo(at)
+		return slices.ContainsFunc(s.RulesOff(), func(rule raft.Rule) bool { return rule.Name == "pre-vote" })
+	}
+
+	for seed := range uint64(20) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		r := open(t, "servers 3\nworkload none"+[]string{"", "\nwithout pre-vote"}[seed%2])
+		play(r, slots*slot)
+		for range 6 {
+			goTo(r, netsim.Time(1+random.IntN(slots-1))*slot)
+			act(t, r, []string{"with", "without"}[random.IntN(2)]+" pre-vote")
+			play(r, slots*slot)
+
+			for _, f := range r.Futures() {
+				title, _ := r.Contrast(f, r.Current())
+				for _, denial := range deniedRuleState.FindAllStringSubmatch(r.Name(f)+"; "+title, -1) {
+					at := slots * slot // a clause without a time must still hold at the end
+					if d, err := time.ParseDuration(denial[2]); err == nil {
+						at = netsim.Time(d)
+					}
+					if isOffAt(r, f, at) == (denial[1] == "off") {
+						t.Errorf("seed %d: the future with the steps %v is named %q, but the rule is %s", seed, f.steps, denial[0], denial[1])
+					}
+				}
+			}
+		}
+	}
 }
 
 func TestFutureNameListsOrCountsEachDifferingAction(t *testing.T) {

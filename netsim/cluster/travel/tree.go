@@ -16,6 +16,8 @@ type tree struct {
 	futures []*Future
 	// faults lists the random faults in time order. All futures share them.
 	faults []script.Step
+	// rulesOff lists the rules that are off at the start.
+	rulesOff []string
 }
 
 var errUnknownFuture = errors.New("this future does not belong to the run")
@@ -172,7 +174,7 @@ func (t *tree) updateLabels(current *Future) {
 	for _, f := range t.futures {
 		f.label = f.name
 		if f.name == "" {
-			f.label = whatIf(f, current, t.faults)
+			f.label = whatIf(f, current, t)
 		}
 		uses[f.label]++
 	}
