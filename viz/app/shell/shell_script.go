@@ -90,8 +90,8 @@ func (s *Shell) AdvanceBy(ns float64) error {
 	return s.Pass(time.Duration(ns))
 }
 
-// Arriving reports whether a jump is still in progress.
-func (s *Shell) Arriving() bool { return s.model.player.Seeking() }
+// Arriving reports whether a jump, or the search for its destination, is still in progress.
+func (s *Shell) Arriving() bool { return s.model.player.Seeking() || s.model.decisionSearch != nil }
 
 // Seek pauses the run and synchronously moves the playhead to a position such as "2.1s".
 func (s *Shell) Seek(text string) error {
