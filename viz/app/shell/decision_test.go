@@ -221,6 +221,15 @@ func TestTheSessionTableIsComparedWhereTheRetryIsApplied(t *testing.T) {
 	expect.Len(t, "the replay's violations", r.view.Verdict.Violations, 0)
 }
 
+func TestARepeatedWriteOffersTheReplayAlsoInASecondFuture(t *testing.T) {
+	r := open(t, laptop)
+	r.perform("2s")
+	r.must(r.Seek("1s"))
+	r.perform("without session-table", "lose reply", "fire 5 x", "2s")
+	r.compare()
+	r.find("pair/decision/B", "duplicate")
+}
+
 func TestALinkKeepsTheDecision(t *testing.T) {
 	for _, rule := range []string{"election-restriction", "session-table"} {
 		r := brokenRun(t, laptop, rule)
