@@ -1,0 +1,25 @@
+//go:build slow
+
+package browser
+
+import "testing"
+
+// The search for a decision is a coroutine, which this runs in WebAssembly. The shell's tests cover the other rules.
+func TestAReplayWithTheRuleShowsItsDecisionAndSurvivesAReload(t *testing.T) {
+	r := open(t, wide, "")
+	r.leader()
+	r.ok(r.Call("do", "without answer-after-commit"))
+	r.ok(r.Call("do", "fire 5 x"))
+	r.ok(r.Call("advance", "1s"))
+
+	r.click("violation/compare")
+	r.saying("pair/decision/A", "answers")
+	r.click(r.saying("tip/next", "Play both"))
+	r.saying("tip/text", "Without the rule")
+
+	harm := r.paused()
+	r.until("the address names the harm's position", func() bool { return r.address().Events == uint64(harm.Events) })
+	r.ok(r.Reload())
+	r.saying("pair/decision/A", "answers")
+	r.saying("tip/text", "Without the rule")
+}
