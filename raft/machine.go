@@ -55,6 +55,8 @@ const (
 	NeedsReads      Feature = "reads"      // Read
 	NeedsSnapshots  Feature = "snapshots"  // Compact
 	NeedsMembership Feature = "membership" // ChangeMembership
+	// NeedsLeases is [Read.Lease]. Declaring it also declares NeedsReads.
+	NeedsLeases Feature = "leases"
 	// NeedsSessions applies to services and clients: kv.ServerStart.Sessions and
 	// kv.ClientStart.Window.
 	NeedsSessions Feature = "sessions"

@@ -95,7 +95,7 @@ func planTransfer(sys *system, a script.Transfer) (actionFunc, error) {
 		w.obs.actsOn([]raft.ID{leader.id})
 		leader.transferTarget = a.To
 		leader.transferTerm = leader.status.Term
-		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
+		w.askRaft(leader, nodeTransfer, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
 		return words.Name(leader.id) + " is asked to transfer leadership to " + words.Name(a.To)
 	}, checkTransfer(sys, a.To)
 }

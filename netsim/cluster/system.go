@@ -37,6 +37,7 @@ type system struct {
 
 	judge          *check.Judge
 	pastViolations int // number of violations when the last event ended
+	requests       requestLog
 }
 
 // config returns the leader's configuration, falling back to lastKnownConfig.

@@ -227,6 +227,9 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 	}
 
 	w.obs.saving(s, sv)
+	if sv.Snapshot != nil {
+		w.requests.act(nodeSnapshot)
+	}
 	s.lastSave = sv.Seq
 	s.lastBase = base
 	s.lastLog = last

@@ -299,6 +299,12 @@ func (w *World) LostReply() LostReply {
 // Unfinished returns the membership changes that timed out or are still waiting for the leader to accept them.
 func (w *World) Unfinished() []Skipped { return w.operator.unfinished(&w.system) }
 
+// Ignored returns the requests that the machines have received so far, and never acted on. See [check.Verdict].
+func (w *World) Ignored() []check.Ignored { return w.requests.ignored(&w.code) }
+
+// ActedOn names the optional requests that a machine has acted on so far, as [check.Ignored.Request] does.
+func (w *World) ActedOn() []string { return w.requests.actedOn() }
+
 // Obstacle describes a current fault or setting that could keep a correct cluster from serving its clients, or returns
 // "". While there is one, the checkers require no progress or allow more time.
 func (w *World) Obstacle() string { return w.progress.monitor.Obstacle(w.progress.describe(&w.system)) }

@@ -54,6 +54,7 @@
 //	                   history (historytable.go)
 //	internal/progress  the deadlines; it reads the other components through progressRun
 //	findings.go        the violations, which a Verdict lists in time order
+//	inputs.go          the fields that the checkers need from a machine, and which of them it has left empty
 //
 // [History] and [KeyHistory] explain a run to the user, and don't affect the verdict. KeyHistory shares
 // ordering.go and proof.go with keysearch.go, and shrinks its counterexamples with reduction.go.

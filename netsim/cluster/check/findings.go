@@ -29,6 +29,7 @@ type findings struct {
 	wrongResults      []Violation                // from searches during the run, ordered by key; replaced, never modified
 	violationCounts   [1 + len(properties)]uint8 // stored violations, indexed by propertyIndex
 	brokenAssumptions assumptions
+	inputs            inputs // the fields that the machines have filled in for the checkers
 
 	// These flags also cover the violations that were not stored.
 	unsafe          bool

@@ -12,6 +12,9 @@ import (
 // A server might claim to have skipped a duplicate but execute it anyway, so its store is also compared with the model.
 // A key with an empty value counts as absent.
 
+// keysOmitted ends a violation's text if no server has listed a key, so that the store itself may be correct.
+const keysOmitted = "the server's Inspect lists nothing in Keys, and the checkers see the store only through that field"
+
 // checkStore implements [Judge.Store].
 func checkStore(f *findings, svc *service, committed *committedLog, s *server, st *kv.ServerStatus) {
 	m := &svc.model
@@ -32,7 +35,9 @@ func checkStore(f *findings, svc *service, committed *committedLog, s *server, s
 			checkValue(f, svc, committed, s, stored)
 		}
 	}
-	if missingKeys > 0 {
+	if missingKeys > 0 && f.inputs.omits(inputKeys) {
+		f.fail(ExactlyOnce, s.id, "%v has applied index %d, but %s", s.id, st.Applied, keysOmitted)
+	} else if missingKeys > 0 {
 		f.fail(ExactlyOnce, s.id, "%v's store lacks %s that committed operations wrote, although it has applied index %d",
 			s.id, words.Count(missingKeys, "key"), st.Applied).setMissing(true)
 	}

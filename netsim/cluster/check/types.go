@@ -190,6 +190,33 @@ type Verdict struct {
 	// Judged lists the checked properties, besides Contract, or is nil for all. The
 	// verdict does not cover other properties. The slice is read-only.
 	Judged []Property
+	// Unchecked lists the fields that a checker needs, and that the code left empty. The answers above only say that no
+	// violation was found, so don't report a property as kept if it's listed here.
+	Unchecked []Omission
+	// Ignored lists the requests that the code received and never acted on, so that the run didn't test them. Package
+	// cluster sets it, and a Judge doesn't.
+	Ignored []Ignored
+}
+
+// CheckedSafety reports whether the checkers behind v.Safety had all their inputs.
+func (v *Verdict) CheckedSafety() bool {
+	return !slices.ContainsFunc(v.Unchecked, func(o Omission) bool { return o.Property != ExactlyOnce })
+}
+
+// CheckedExactlyOnce reports whether the checkers behind v.ExactlyOnce had all their inputs.
+func (v *Verdict) CheckedExactlyOnce() bool {
+	return !slices.ContainsFunc(v.Unchecked, func(o Omission) bool { return o.Property == ExactlyOnce })
+}
+
+// Caveats returns a line for each element of v.Unchecked and v.Ignored, such as "not checked: whether …".
+func (v *Verdict) Caveats() (lines []string) {
+	for _, o := range v.Unchecked {
+		lines = append(lines, "not checked: "+o.Text)
+	}
+	for _, r := range v.Ignored {
+		lines = append(lines, "ignored: "+r.Text)
+	}
+	return lines
 }
 
 // Add counts violations against v, and lists the new ones in time order. A full list keeps those that stop a test, and

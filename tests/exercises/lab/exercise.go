@@ -92,6 +92,7 @@ func Listed(folder string, e Exercise) Exercise {
 // Taught returns code with its features set to those taught up to this exercise.
 func (e *Exercise) Taught(code cluster.Code) cluster.Code {
 	code.Features = syllabus.Features(e.Number)
+	code.Exercise = true
 	code.AtLeastOnce = syllabus.Numbered(e.Number).AtLeastOnce
 	return code
 }
