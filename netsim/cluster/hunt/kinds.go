@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"raftarium/raft"
 )
 
 // faultKind is a named kind of fault. It draws only from substreams derived from its name, so it doesn't disturb other
@@ -19,6 +21,9 @@ type faultKind struct {
 	rare bool
 	// moves are used by the "mixed" subject's short runs.
 	moves []move
+	// applies reports whether the kind can have an effect with these options. nil means always. It's only for
+	// [Trial.Dropped]: a kind that doesn't apply still takes part in the draws, which keeps the runs stable.
+	applies func(*Options) bool
 }
 
 // These kinds shape a whole long run, so [shapeOf] asks for them by name.
@@ -32,8 +37,8 @@ const (
 // faultKinds lists every kind of fault. After changing it, regenerate the table in tests/tools/seeds.
 var faultKinds = []faultKind{
 	{name: "timeouts", fault: timeoutFault},
-	{name: "crashes", fault: crashFault, moves: []move{crash, restartAtOnce, restartAll}},
-	{name: "torn-writes", fault: tornWriteFault, moves: []move{tear}},
+	{name: "crashes", fault: crashFault, moves: []move{crash, restartAtOnce, restartAll}, applies: (*Options).allowsCrashes},
+	{name: "torn-writes", fault: tornWriteFault, moves: []move{tear}, applies: (*Options).allowsCrashes},
 	{name: "partitions", fault: partitionFault, moves: []move{split}},
 	{name: "isolations", fault: isolationFault, moves: []move{leaveBehind}},
 	{name: "cuts", fault: oneWayCutFault, moves: []move{cut}},
@@ -50,12 +55,15 @@ var faultKinds = []faultKind{
 	{name: "short-terms", fault: shortTerms},
 	{name: "figure-8", fault: figure8, sequence: figure8},
 	{name: "late-replies", fault: lateReplies, sequence: lateReplies},
-	{name: "membership", fault: membershipFault, sequence: changeDuringPartition, rare: true, moves: []move{changeMembers}},
-	{name: "expired-sessions", moves: []move{expire}},
-	{name: lockKind, moves: []move{swap}},
+	{
+		name: "membership", fault: membershipFault, sequence: changeDuringPartition, rare: true, moves: []move{changeMembers},
+		applies: needs(raft.NeedsMembership),
+	},
+	{name: "expired-sessions", moves: []move{expire}, applies: (*Options).canExpireSessions},
+	{name: lockKind, moves: []move{swap}, applies: (*Options).canLock},
 	{name: lastingKind},
-	{name: badDisksKind},
-	{name: bandwidthKind},
+	{name: badDisksKind, applies: needs(raft.NeedsSlowDisks)},
+	{name: bandwidthKind, applies: (*Options).canLimitBandwidth},
 }
 
 // usesKind reports whether the named kind of fault is enabled.
@@ -119,6 +127,27 @@ func (o *Options) checkNames() error {
 		known = append(known, s.name)
 	}
 	return checkKnown("Subjects", o.Subjects, known)
+}
+
+// Dropped lists the names in Options.Kinds and Options.Subjects that a hunt can't use, for example because the code
+// lacks a feature.
+type Dropped struct {
+	Kinds, Subjects []string
+}
+
+// dropped returns the named kinds and subjects that don't apply, in the order of their tables.
+func (o *Options) dropped() (d Dropped) {
+	for _, k := range faultKinds {
+		if slices.Contains(o.Kinds, k.name) && k.applies != nil && !k.applies(o) {
+			d.Kinds = append(d.Kinds, k.name)
+		}
+	}
+	for i := range subjects {
+		if s := &subjects[i]; slices.Contains(o.Subjects, s.name) && !o.canRun(s) {
+			d.Subjects = append(d.Subjects, s.name)
+		}
+	}
+	return d
 }
 
 func checkKnown(field string, names, known []string) error {

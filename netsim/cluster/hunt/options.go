@@ -37,13 +37,27 @@ type Options struct {
 	RetriedWrites bool
 	// Kinds selects the kinds of faults by name, and Subjects the short runs' subjects; see docs/reference/hunts.md.
 	// nil means all, including any added by later versions, so set both to keep a hunt's runs stable. Every long run
-	// draws its network and recovery regardless. [Try] rejects unknown names.
+	// draws its network and recovery regardless. [Try] rejects unknown names, and lists in [Trial.Dropped] those that
+	// the other options rule out.
 	Kinds, Subjects []string
 }
 
 func (o *Options) supports(f raft.Feature) bool { return slices.Contains(o.Features, f) }
 
 func (o *Options) hasLeases() bool { return o.supports(raft.NeedsReads) && !o.Leaseless }
+
+func (o *Options) allowsCrashes() bool { return !o.Upright }
+
+func (o *Options) canLock() bool { return o.supports(raft.NeedsCompareAndSwap) && o.Clients > 0 }
+
+func (o *Options) canLimitBandwidth() bool {
+	return o.supports(raft.NeedsBandwidth) && o.supports(raft.NeedsSnapshots) && o.Servers >= 3 // one server will be down
+}
+
+// canExpireSessions reports whether the kind "expired-sessions" has any effect. Only the subject "mixed" uses it.
+func (o *Options) canExpireSessions() bool {
+	return o.supports(raft.NeedsSessions) && (o.Subjects == nil || slices.Contains(o.Subjects, "mixed"))
+}
 
 // checkSizes validates the numbers that [Scenario] relies on before the run can check them.
 func (o *Options) checkSizes() error {
@@ -78,17 +92,21 @@ func (o *Options) restrict(cfg *script.Config) {
 func Default(code cluster.Code) Options {
 	defaults := script.DefaultConfig()
 	// A Raft that declares read rules is assumed to support leases.
-	isReadRule := func(r raft.Rule) bool { return r.Needs == raft.NeedsReads && isRaftRule(code, r) }
+	isReadRule := func(r raft.Rule) bool {
+		return (r.Needs == raft.NeedsReads || r.Needs == raft.NeedsLeases) && isRaftRule(code, r)
+	}
+	hasLeases := slices.Contains(code.Features, raft.NeedsLeases) || slices.ContainsFunc(code.Rules(), isReadRule)
 	return Options{
 		Servers: defaults.Servers, Clients: defaults.Clients, For: 10 * time.Second,
 		Features:  featuresOf(code),
 		Spared:    optimisationsOf(code),
-		Leaseless: !slices.ContainsFunc(code.Rules(), isReadRule),
+		Leaseless: !hasLeases || slices.Contains(code.Lacks, raft.NeedsLeases),
 		Upright:   code.Judged != nil && !slices.Contains(code.Judged, check.AckDurable),
 	}
 }
 
-// featuresOf returns the features that an implementation declares, and those for which it has a rule.
+// featuresOf returns the features that an implementation declares, and those for which it has a rule, except for any
+// that it says it lacks.
 func featuresOf(code cluster.Code) []raft.Feature {
 	features := slices.Clone(code.Features)
 	for _, r := range code.Rules() {
@@ -102,7 +120,10 @@ func featuresOf(code cluster.Code) []raft.Feature {
 	if !slices.Contains(features, raft.NeedsCompareAndSwap) && code.CheckCompareAndSwap() == nil {
 		features = append(features, raft.NeedsCompareAndSwap)
 	}
-	return features
+	if slices.Contains(features, raft.NeedsLeases) && !slices.Contains(features, raft.NeedsReads) {
+		features = append(features, raft.NeedsReads)
+	}
+	return slices.DeleteFunc(features, func(f raft.Feature) bool { return slices.Contains(code.Lacks, f) })
 }
 
 // isRaftRule reports whether r belongs to Raft rather than to the key-value service.

@@ -44,16 +44,20 @@ func (r *Result) Properties() []check.Property {
 
 // Run runs a scenario to its end and checks it, as `raftarium run` does. It returns an error if the scenario or the
 // code is invalid.
-func Run(code cluster.Code, sc *script.Scenario) (Result, error) { return runWithin(code, sc, 0) }
+func Run(code cluster.Code, sc *script.Scenario) (Result, error) {
+	result, _, err := runWithin(code, sc, 0)
+	return result, err
+}
 
 // unlimited is more events than any run has.
 const unlimited = 1 << 62
 
-// runWithin is like Run, but stops after the given number of events; 0 means no limit.
-func runWithin(code cluster.Code, sc *script.Scenario, events uint64) (Result, error) {
+// runWithin is like Run, but stops after the given number of events; 0 means no limit. It also returns the
+// finished session.
+func runWithin(code cluster.Code, sc *script.Scenario, events uint64) (Result, *cluster.Session, error) {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
-		return Result{}, err
+		return Result{}, nil, err
 	}
 
 	end := netsim.Time(sc.Config.For)
@@ -66,5 +70,5 @@ func runWithin(code cluster.Code, sc *script.Scenario, events uint64) (Result, e
 	return Result{
 		Seed: sc.Config.Seed, Verdict: s.Final(), Events: uint64(s.Events()),
 		Messages: s.Stats().Messages, Digest: s.Digest(), Leaders: s.Judge().Leaders(),
-	}, nil
+	}, s, nil
 }

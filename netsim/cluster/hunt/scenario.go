@@ -67,16 +67,14 @@ const (
 // divisors are prime so that each shape spreads evenly over typical shard counts.
 func shapeOf(o *Options, seed uint64) runShape {
 	lastingSeed := seed%7 == 0
-	canLimitBandwidth := o.supports(raft.NeedsBandwidth) && o.supports(raft.NeedsSnapshots) && o.Servers >= 3 // one server will be down
-	canLock := o.supports(raft.NeedsCompareAndSwap) && o.Clients > 0
 	switch {
 	case lastingSeed && o.usesKind(lastingKind):
 		return lastingShape
-	case seed%37 == 0 && !lastingSeed && o.usesKind(bandwidthKind) && canLimitBandwidth:
+	case seed%37 == 0 && !lastingSeed && o.usesKind(bandwidthKind) && o.canLimitBandwidth():
 		return bandwidthShape
 	case seed%13 == 0 && !lastingSeed && o.usesKind(badDisksKind) && o.supports(raft.NeedsSlowDisks):
 		return badDisksShape
-	case seed%23 == 0 && o.usesKind(lockKind) && canLock:
+	case seed%23 == 0 && o.usesKind(lockKind) && o.canLock():
 		return lockShape
 	}
 	return usualShape

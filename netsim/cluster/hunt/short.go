@@ -24,6 +24,12 @@ type Trial struct {
 	ShortRuns int
 	// AllEvents is the total number of events across all runs.
 	AllEvents uint64
+	// Dropped lists the kinds and subjects that the options name, but that no run could use.
+	Dropped Dropped
+	// Unchecked and Ignored are like the fields of [check.Verdict], but cover all the runs. A request is listed only if
+	// the code acted on it in none of them.
+	Unchecked []check.Omission
+	Ignored   []check.Ignored
 }
 
 // Try performs a seed's runs until one fails, as `raftarium hunt` does: first the long run from [Scenario], then up to
@@ -38,12 +44,14 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	}
 
 	long := Scenario(o, seed)
-	result, err := runWithin(code, long, o.MaxEvents)
+	result, session, err := runWithin(code, long, o.MaxEvents)
 	if err != nil {
 		return Trial{}, err
 	}
-	t := Trial{Result: result, Scenario: long, AllEvents: result.Events}
-
+	t := Trial{Result: result, Scenario: long, AllEvents: result.Events, Dropped: o.dropped()}
+	var missed caveats
+	missed.add(session)
+	t.Unchecked, t.Ignored = missed.lists()
 	if t.Failed() {
 		return t, nil
 	}
@@ -59,18 +67,21 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 			return t, err
 		}
 		t.ShortRuns++
+		missed.add(s)
+		t.Unchecked, t.Ignored = missed.lists()
 
 		if found != nil {
-			found.ShortRuns = t.ShortRuns
-			found.AllEvents = t.AllEvents
-			return *found, nil
+			t.Result = found.Result
+			t.Scenario = found.Scenario
+			t.Short = true
+			return t, nil
 		}
 	}
 	return t, nil
 }
 
 // confirmFinding turns a finished short run into a scenario that fails when it is replayed from a file. It returns nil
-// if the run reveals no bug. The caller fills in ShortRuns and AllEvents.
+// if the run reveals no bug. The result describes only that run.
 func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint64, run int) (*Trial, error) {
 	if !hasFinding(s) || isSlowElection(code, s) {
 		return nil, nil
