@@ -16,6 +16,8 @@ type Failure struct {
 	Violations []check.Violation // the violations that the checkers found, if any
 	// Scenario is the run up to the failure, with every action at its exact position.
 	Scenario *script.Scenario
+	// Caveats lists what the run couldn't check and what the code ignored, either of which may explain the failure.
+	Caveats []string
 
 	part string // title of the part that failed; empty for a single-part test
 }
@@ -37,6 +39,9 @@ func (f *Failure) Error() string {
 		fmt.Fprintf(&b, "%s: ", f.part)
 	}
 	fmt.Fprint(&b, f.Why)
+	for _, caveat := range f.Caveats {
+		fmt.Fprintf(&b, "\n  %s", caveat)
+	}
 	for _, v := range f.Violations {
 		fmt.Fprintf(&b, "\n  at %v, event %d: %s: %s", v.At, v.Event, v.Property, v.Text)
 	}

@@ -3,6 +3,7 @@ package suite
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"raftarium/netsim"
@@ -158,6 +159,8 @@ type Result struct {
 	Elections  uint64
 	Events     uint64
 	Digest     uint64 // digest of all events
+	// Caveats has a line for each thing that the test couldn't check, or that the code ignored. It's usually "".
+	Caveats string
 }
 
 // Run runs the test with the given code and seed. Any error is a *Failure, unless the run couldn't be started.
@@ -189,6 +192,7 @@ func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 	if err := driver.Catch(r.play); err != nil {
 		return Result{}, r.passed, &Failure{
 			Test: t, Seed: seed, Why: r.explain(err), Violations: s.Judge().Violations(), Scenario: r.s.Recorded(), part: r.part,
+			Caveats: caveatsOf(s, r.currentView()),
 		}
 	}
 	if r.part == "" {
@@ -199,5 +203,6 @@ func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 	return Result{
 		Virtual: s.Now().Duration(), Operations: operations(&st),
 		Messages: st.Messages, Elections: st.Elections, Events: st.Events, Digest: s.Digest(),
+		Caveats: strings.Join(caveatsOf(s, r.currentView()), "\n"),
 	}, r.passed, nil
 }
