@@ -63,6 +63,9 @@ type Verdict struct {
 	Violations   []Violation  `json:"violations"`
 	// Judged lists the properties that were checked. It is omitted if all were.
 	Judged []check.Property `json:"judged,omitempty"`
+	// Unchecked and Ignored are as in [check.Verdict]. They are omitted if they're empty.
+	Unchecked []check.Omission `json:"unchecked,omitempty"`
+	Ignored   []check.Ignored  `json:"ignored,omitempty"`
 }
 
 // Violation describes a violated property.
@@ -80,7 +83,7 @@ type Against struct {
 }
 
 // Of converts a view to a State. The view doesn't include Playing and Speed, so the interface sets those. Empty lists
-// other than Judged are non-nil, so that scripts see [] instead of null.
+// other than Judged, Unchecked and Ignored are non-nil, so that scripts see [] instead of null.
 func Of(v *cluster.View) State {
 	s := State{
 		Time: seconds(v.Now), Seed: v.Seed, Events: uint64(v.Events), Digest: fmt.Sprintf("%016x", v.Digest),
@@ -89,7 +92,7 @@ func Of(v *cluster.View) State {
 		Verdict: Verdict{
 			Safety: v.Verdict.Safety, ExactlyOnce: v.Verdict.ExactlyOnce, Linearizable: v.Verdict.Linearizable,
 			Progress: v.Verdict.Progress, Violations: make([]Violation, 0, len(v.Verdict.Violations)),
-			Judged: v.Verdict.Judged,
+			Judged: v.Verdict.Judged, Unchecked: v.Verdict.Unchecked, Ignored: v.Verdict.Ignored,
 		},
 	}
 

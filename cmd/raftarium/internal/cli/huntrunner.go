@@ -68,6 +68,7 @@ func (hr *huntRunner) seed(i uint64) uint64 {
 func (hr *huntRunner) hunt(ctx context.Context, p Program) error {
 	hr.summary = huntSummary{
 		Summary: true, Hunt: hr.command, From: hr.flags.from, Seeds: hr.flags.seeds, Shard: hr.shard.String(), Failed: []uint64{},
+		Untried: untriedFeatures(p.Code),
 	}
 	queue := &seedQueue{end: hr.seedCount()}
 	outcomes := hr.startWorkers(ctx, p, queue)
@@ -180,6 +181,7 @@ func (hr *huntRunner) record(r *hunt.Trial) error {
 	hr.summary.ShortRuns += uint64(r.ShortRuns)
 	hr.summary.Events += r.AllEvents
 	hr.summary.addUnjudged(unjudgedRunOf(r))
+	hr.summary.addCaveats(r.Unchecked, r.Ignored)
 	switch {
 	case r.Failed():
 		hr.summary.Failed = append(hr.summary.Failed, r.Seed)

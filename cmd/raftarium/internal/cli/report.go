@@ -31,6 +31,10 @@ type report struct {
 	skippedSteps
 	// Story is the explanation requested with --about.
 	Story []explanationLine `json:"story,omitempty"`
+	// ReplayFault says why replays of the run can't be trusted. If it's set, there is no Story.
+	ReplayFault string `json:"replay_fault,omitempty"`
+	// Assumed lists the features that a failing run needs, and that the server or client may lack.
+	Assumed []string `json:"assumed,omitempty"`
 	// Open is the command that opens the run one event before its first violation. Link does the
 	// same in a browser; it is "" if it would be too long.
 	Open string `json:"open,omitempty"`
@@ -85,6 +89,11 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 		details.blocker = s.Obstacle()
 	}
 
+	var assumed []string
+	if len(v.Violations) > 0 {
+		assumed = assumptionsOf(played.code, played.scenario)
+	}
+
 	return &report{
 		Seed: cfg.Seed, Servers: cfg.Servers, Clients: cfg.Clients, Bug: cfg.Bug,
 		VirtualSeconds: details.virtual.Seconds(), WallSeconds: wall.Seconds(),
@@ -95,6 +104,7 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 			Expired: st.Expired, Busy: st.Busy,
 		},
 		Verdict:      newVerdictJSON(&v, s.Expectations()),
+		Assumed:      assumed,
 		Digest:       fmt.Sprintf("%016x", s.Digest()),
 		skippedSteps: newSkippedSteps(slices.Concat(s.Skipped(), s.Unfinished())),
 		Interrupted:  played.interrupted(),

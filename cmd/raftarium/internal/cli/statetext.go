@@ -47,6 +47,9 @@ func stateText(st *state.State, view *cluster.View) string {
 	} else if len(st.Verdict.Violations) == 0 {
 		b.WriteString("no violation so far\n")
 	}
+	for _, caveat := range view.Verdict.Caveats() {
+		b.WriteString(caveat + "\n")
+	}
 	for _, v := range st.Verdict.Violations {
 		fmt.Fprintf(&b, "violation of %s at %.6fs: %s\n", v.Property.InSentence(), v.Time, v.Text)
 		if v.Against != nil {

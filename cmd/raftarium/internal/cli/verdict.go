@@ -23,12 +23,17 @@ type verdictJSON struct {
 	// Unjudged lists the progress property if Progress is true only because the checkers couldn't decide, for example
 	// because no connected majority received a request, or the links and disks are too slow for the timeouts.
 	Unjudged []check.Property `json:"unjudged,omitempty"`
+	// Unchecked lists the fields that a checker needs and the code left empty, and Ignored the requests that the code
+	// never acted on.
+	Unchecked []check.Omission `json:"unchecked,omitempty"`
+	Ignored   []check.Ignored  `json:"ignored,omitempty"`
 }
 
 func newVerdictJSON(v *check.Verdict, results []cluster.Expectation) verdictJSON {
 	out := verdictJSON{
 		Safety: v.Safety, ExactlyOnce: v.ExactlyOnce, Linearizable: v.Linearizable,
 		Progress: v.Progress != check.No, Violations: violationsToJSON(v.Violations), Judged: v.Judged,
+		Unchecked: v.Unchecked, Ignored: v.Ignored,
 	}
 	if v.Progress == check.Unknown && v.Judges(check.Progress) {
 		out.Unjudged = []check.Property{check.Progress}
@@ -109,12 +114,12 @@ func (c savedCauses) save(s *cluster.Session, violations []check.Violation) {
 
 // addTo fills in the causal chains of lines, where lines[i] is the JSON form of violations[i].
 //
-// The marks need replays, so they're left out after an interrupt.
+// The marks need replays and clones, so they're left out after an interrupt, or if those are faulty.
 func (c savedCauses) addTo(ctx context.Context, played *playedRun, lines []violationJSON, violations []check.Violation) error {
 	for i, v := range violations {
 		lines[i].setCauses(c[v.Event], c[v.Against.Event], nil)
 	}
-	if len(violations) == 0 || played.interrupted() {
+	if len(violations) == 0 || played.interrupted() || played.replayFault != "" {
 		return nil
 	}
 
