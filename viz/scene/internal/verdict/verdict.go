@@ -71,6 +71,8 @@ func describeVerdict(v *check.Verdict, shown damage.Report) (text string, status
 		return "safe · no progress", Failed
 	case v.Undecided():
 		return "undecided", Undecided
+	case len(v.Unchecked) > 0:
+		return "not checked in full", Undecided
 	case v.Judged != nil: // only some properties are checked; check.Contract always is, but is not listed, hence the +1
 		return fmt.Sprintf("no violation · %d of %d", len(v.Judged)+1, len(check.Properties())), Undecided
 	}

@@ -19,6 +19,7 @@ func TestEachVerdictHasASummaryAndAStatus(t *testing.T) {
 		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.No}, "not linearizable", Failed},
 		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes, Progress: check.No}, "safe · no progress", Failed},
 		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown, Judged: []check.Property{check.LogMatching}}, "no violation · 2 of 13", Undecided},
+		{check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes, Unchecked: []check.Omission{{Property: check.ExactlyOnce}}}, "not checked in full", Undecided},
 		{check.Verdict{Violations: []check.Violation{{Property: check.LogMatching}}}, "log matching violated", Failed},
 	} {
 		t.Run(c.words, func(t *testing.T) {
