@@ -91,6 +91,7 @@ func (c *TestCluster) finish() {
 		c.t.Errorf("%v", err)
 	}
 	c.logUndone()
+	c.logCaveats()
 	if !c.t.Failed() {
 		return
 	}
@@ -100,6 +101,16 @@ func (c *TestCluster) finish() {
 	}
 	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
 	c.t.Logf("%s", driver.Report(program, name, hint, c.code, c.Scenario(), check.ByPriority(c.run.Final().Violations)))
+}
+
+// logCaveats logs what the checkers couldn't check, and the requests that the code ignored.
+func (c *TestCluster) logCaveats() {
+	c.t.Helper()
+	v := c.run.Judge().Quick()
+	v.Ignored = c.run.Ignored()
+	for _, caveat := range v.Caveats() {
+		c.t.Logf("%s", caveat)
+	}
 }
 
 // logUndone logs the actions that were accepted but never took effect, because the test may have passed only for lack
