@@ -116,7 +116,7 @@ func (c *TestCluster) finish() {
 		c.t.Errorf("%v", err)
 	}
 
-	for _, line := range undoneActions(c.run.Session) {
+	for _, line := range append(undoneActions(c.run.Session), verdict.Caveats()...) {
 		c.t.Logf("%s", line)
 	}
 	if c.t.Failed() || isPanicking() {

@@ -75,6 +75,20 @@ func TestLogNamesAnEmptyPass(t *testing.T) {
 	}
 }
 
+func TestLogNamesIgnoredRequests(t *testing.T) {
+	steps := func(c *TestCluster) {
+		ck := c.Client()
+		for range 50 {
+			ck.Append("x", "a")
+		}
+		c.Do("transfer %v", c.Leader()%3+1)
+		c.Wait(3 * time.Second)
+	}
+	log := finalLog(t, steps, Raft(secondnode.Implementation()), Set("snapshot", "100"))
+	expect.Contains(t, "the log with a Raft that has only Figure 2", log, `ignored: the "snapshot" setting`, `ignored: the "transfer" action`)
+	expect.Equal(t, "the log with our own Raft", finalLog(t, steps, Set("snapshot", "100")), "")
+}
+
 func TestLogSaysThatNoFaultHappenedExactlyIfNoneDid(t *testing.T) {
 	seen := map[bool]int{}
 	for seed := range uint64(40) {
