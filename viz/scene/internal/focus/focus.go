@@ -22,6 +22,14 @@ type Focus struct {
 	// Evidence is for a user who has to judge the run. It draws the commit indexes even without the tools, and omits the
 	// remarks beside the logs.
 	Evidence bool
+	// Room is the space that the logs reserve from the start.
+	Room Room
+}
+
+// Room is the size to which a table of logs will grow. Reserving it keeps the cells from changing their size.
+type Room struct {
+	Servers int        // it also reserves the line that names the voters once a server has joined
+	Last    raft.Index // the last index
 }
 
 // Cells is an inclusive range of entries in a server's log.
@@ -42,8 +50,9 @@ const (
 	Conflicts                      // the remark that an entry differs from the committed one; its outline stays
 	CommitRule                     // the remark that a leader needs an entry of its own term (section 5.4.2)
 	Votes                          // the "voted for S1" tag after S1 has won
+	Voters                         // the column showing each server's voters during a membership change
 
-	AllDetails = Logs | Values | Conflicts | CommitRule | Votes
+	AllDetails = Logs | Values | Conflicts | CommitRule | Votes | Voters
 )
 
 // Shows reports whether detail d is displayed.

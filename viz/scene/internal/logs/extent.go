@@ -13,7 +13,7 @@ const maxFullyShownLog = 16
 // extent is the range of indexes that need a column, from leading+1 through last.
 type extent struct {
 	// last is the highest index in any log. It also covers overwritten entries, incoming snapshots, the other future in
-	// a pair, and the cell named by a failed test or a violation.
+	// a pair, the cell named by a failed test or a violation, and the room that a lesson reserves.
 	last raft.Index
 	// lastShared is the index up to which a pair's futures agree, or 0. Those entries collapse into one cell.
 	lastShared raft.Index
@@ -26,7 +26,7 @@ type extent struct {
 func measureExtent(v *cluster.View, in *In, o *overwrites) extent {
 	const snapshotColumns = 2
 	evidence := in.evidenceCell().Index
-	e := extent{last: max(in.Pair.Last, evidence)}
+	e := extent{last: max(in.Pair.Last, evidence, in.Focus.Room.Last)}
 	e.lastShared = min(in.Pair.Shared, max(e.last, 1)-1) // the last entry keeps its own cell
 	for i := range v.Servers {
 		s := &v.Servers[i]
