@@ -36,6 +36,23 @@ func TestATurnHoldsAtALostReply(t *testing.T) {
 	}
 }
 
+func TestATurnLeavesTimeToFollowARetry(t *testing.T) {
+	r := openTurns(t, laptop, "puzzle-1")
+	r.playMoves("Lose the next reply")
+	r.click(turns.MoveID("C1 pays"))
+
+	ticks := 0
+	for r.guide.Turns.Attempt().Running() {
+		r.Elapse()
+		if c := r.client(1); c.Busy && c.TimedOut {
+			ticks++
+		}
+	}
+	if want := 2 * TicksPerSecond; ticks < want {
+		t.Errorf("the retry is on screen for %d ticks, want at least %d", ticks, want)
+	}
+}
+
 func TestTheMessagesThatDeposeALeaderHaveTheOnlyLabels(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := lessonStop(t, size, "lesson-3", 5)

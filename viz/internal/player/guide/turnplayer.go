@@ -2,8 +2,10 @@ package guide
 
 import (
 	"slices"
+	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -12,7 +14,8 @@ import (
 
 // TurnPlayer makes, undoes and replays the moves in a turn-based task. It plays each turn slowly while a significant
 // message is in flight (see isSignificant), and quickly otherwise. It holds the picture at the turn's first lost message,
-// whose cross would soon fade. A replay on real Raft also pauses at the decisive moment; see [Turns].
+// whose cross would soon fade, and plays a client's retry after that loss most slowly. A replay on real Raft also pauses
+// at the decisive moment; see [Turns].
 type TurnPlayer struct {
 	player     *playback.Player
 	owner      Owner
@@ -27,11 +30,12 @@ type TurnPlayer struct {
 	rested int // ticks since a replay's last turn ended
 }
 
-// Turn timing, in ticks.
+// Turn timing, in ticks. The slow part, the hold and the fast rest add up to at most five seconds.
 const (
 	turnHopTicks    = playback.TicksPerSecond / 4     // per significant message
+	turnRetryTicks  = playback.TicksPerSecond / 2     // likewise, while a client retries after a loss
 	turnQuietTicks  = playback.TicksPerSecond * 3 / 4 // for a whole turn without such messages
-	turnSlowTicks   = playback.TicksPerSecond * 5 / 2 // after this long, the rest of the turn is fast
+	turnSlowTicks   = playback.TicksPerSecond * 7 / 2 // after this long, the rest of the turn is fast
 	turnLossTicks   = playback.TicksPerSecond * 3 / 4 // the hold at a lost message
 	replayRestTicks = playback.TicksPerSecond * 3 / 4 // the pause between a replay's moves
 )
@@ -179,7 +183,7 @@ func (t *TurnPlayer) playTurnTick(a *lecture.Attempt) {
 	case t.ticks > turnSlowTicks:
 		t.advanceUpToMoment(limit)
 	case hasSignificantMessage(&p.View):
-		t.advanceUpToMoment(min(p.View.Now.Add(p.View.Network.MaxLatency/turnHopTicks), a.End))
+		t.advanceUpToMoment(min(p.View.Now.Add(p.View.Network.MaxLatency/t.hopTicks()), a.End))
 	default: // a fast tick could skip a significant message, so stop when one is sent or lost
 		const maxEvents = 32
 		for range maxEvents {
@@ -194,6 +198,15 @@ func (t *TurnPlayer) playTurnTick(a *lecture.Attempt) {
 		}
 		t.advanceUpToMoment(limit)
 	}
+}
+
+// hopTicks returns the ticks that a significant message gets.
+func (t *TurnPlayer) hopTicks() time.Duration {
+	retries := func(c cluster.ClientView) bool { return c.Busy && c.TimedOut }
+	if t.held > 0 && slices.ContainsFunc(t.player.View.Clients, retries) {
+		return turnRetryTicks
+	}
+	return turnHopTicks
 }
 
 // advanceUpToMoment is like advanceTurn, but stops at the decisive moment.
