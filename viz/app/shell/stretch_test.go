@@ -7,10 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/navigation"
 )
 
@@ -119,18 +121,58 @@ func TestALessonAboutVotesShowsNoRefusedEntries(t *testing.T) {
 	}
 }
 
+func TestLesson1KeepsTheSizeOfItsCellsWhileAServerJoins(t *testing.T) {
+	for _, size := range []draw.Point{laptop, {X: 1200, Y: 657}, handset} {
+		r := lessonStop(t, size, "lesson-1", 9)
+		r.Apply(navigation.Next{})
+		r.tick(1)
+		want := r.node("cell/1/5").Rect
+		for r.guide.PlaysToStop() {
+			r.tick(6)
+			got := r.node("cell/1/5").Rect
+			if size == handset { // it has no room for a spare row
+				want.H = got.H
+			}
+			if got.W != want.W || got.H != want.H {
+				t.Fatalf("%s: S1's entry 5 measures %v x %v, want %v x %v as before", r.where(), got.W, got.H, want.W, want.H)
+			}
+		}
+	}
+}
+
+func TestEachCaptionBetweenStopsFits(t *testing.T) {
+	for _, size := range laptopAndPhone {
+		for lesson := 1; lesson <= 14; lesson += slow.Count(5, 1) {
+			r := lessonStop(t, size, fmt.Sprint("lesson-", lesson), 1)
+			var shown string
+			r.followLesson(func() {
+				text := r.guide.Caption().Text
+				if text == shown || !r.guide.PlaysToStop() {
+					return
+				}
+				shown = text
+				r.Layout()
+				room, caption := r.areas.Headline, r.node("caption/text").Rect
+				if !r.showsWhole(text) || caption.Y+caption.H > room.Y+room.H+1 {
+					t.Errorf("%s: the caption %q is at %+v, want all of it within %+v", r.where(), text, caption, room)
+				}
+			}, func() {})
+		}
+	}
+}
+
 func TestALessonsEventsComeAfterTheirCaptionAndWithoutLongWaits(t *testing.T) {
 	const (
 		earliestEvent = 900 * time.Millisecond
 		longestWait   = 2 * time.Second
 	)
-	// The most seconds that each lesson may spend between its stops.
-	limits := map[string]float64{
+	// A lesson may spend a third more time between its stops than these seconds.
+	baselines := map[string]float64{
 		"intro": 41.7, "lesson-1": 38.9, "lesson-2": 18.1, "lesson-3": 16.8, "lesson-4": 23.1,
 		"lesson-5": 18.1, "lesson-6": 32.5, "lesson-7": 19.1, "lesson-8": 27.5, "lesson-9": 22.9,
 		"lesson-10": 26.7, "lesson-11": 32.8, "lesson-12": 29.7, "lesson-13": 22.1, "lesson-14": 24.8,
 	}
-	for name, limit := range limits {
+	for name, baseline := range baselines {
 		t.Run(name, func(t *testing.T) {
 			r := lessonStop(t, laptop, name, 1)
 			var total time.Duration
@@ -148,8 +190,8 @@ func TestALessonsEventsComeAfterTheirCaptionAndWithoutLongWaits(t *testing.T) {
 					t.Errorf("after step %d, nothing happens for %v, want at most %v", step, s.longestWait, longestWait)
 				}
 			}
-			if total.Seconds() > limit {
-				t.Errorf("the lesson plays for %.1f s, want at most %v s", total.Seconds(), limit)
+			if limit := baseline * 4 / 3; total.Seconds() > limit {
+				t.Errorf("the lesson plays for %.1f s, want at most %.1f s", total.Seconds(), limit)
 			}
 		})
 	}

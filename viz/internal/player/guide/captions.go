@@ -54,6 +54,8 @@ func (cs *Captions) lessonCaption() Caption {
 		inTask = false
 	}
 
+	beat, inBeat := cs.pos.currentBeat()
+
 	// Order matters here. Outside a task, stop is only a valid index after the "stop == NoStop" case.
 	c := Caption{Stop: stop}
 	switch {
@@ -69,6 +71,12 @@ func (cs *Captions) lessonCaption() Caption {
 		// The user has acted, perhaps at a note's invitation, so the notes don't describe this future.
 		c.Lead = experimentLead
 		c.Text = cs.owner.Sentence()
+	case inBeat && cs.stops.question(stop) != nil: // the beat replaces the question, but the user's answer stays
+		cs.describeStop(&c)
+		c.Text = beat.text
+	case inBeat:
+		c.Text = beat.text
+		c.Kind = Between
 	// The run is playing to the next stop, and the lesson has a caption for that stretch.
 	case cs.headsForNext(stop) && cs.watchCaption(stop) != "":
 		c.Text = cs.watchCaption(stop)

@@ -15,7 +15,9 @@ type decision struct {
 	server  raft.ID
 	request raft.MessageKind
 	from    raft.ID
-	counted raft.Index
+	// firstTerm excludes the requests of earlier terms, such as those of an election that only sets the scene.
+	firstTerm raft.Term
+	counted   raft.Index
 }
 
 // latestIn returns the latest matching decision after the event since. A failed consistency check counts even if it's
@@ -24,7 +26,7 @@ type decision struct {
 func (taught decision) latestIn(v *cluster.View, since netsim.EventID) (latest *cluster.RequestDecision) {
 	isCheck := taught.request == raft.KindAppendEntries
 	for d := range v.Decisions() {
-		isTaught := d.Server == taught.server && d.From == taught.from && d.Kind == taught.request
+		isTaught := d.Server == taught.server && d.From == taught.from && d.Kind == taught.request && d.Term >= taught.firstTerm
 		switch {
 		case !isTaught || !d.Replied || d.Unmatched:
 		case isCheck && !d.Yes:

@@ -9,6 +9,7 @@
 //   - A stop is identified by its index in [StopList.Stops].
 //   - A future is a branch of the run, and a scenario may have several. When the user acts, the run forks into an
 //     unscripted future, which no stop describes.
+//   - A stretch is the run between two stops. A built-in lesson divides a long stretch into beats, each with a caption.
 //   - A task is a stop at which the user must act, and an attempt is their work on it. In a turn-based task, the user
 //     picks moves from a list, and the run plays one turn after each.
 //   - A presentation is the mode in which a lecturer uses only Next and Back.
@@ -28,7 +29,7 @@
 //	Staging     the scenario's "hide" and "press" lines
 //	Picture     which details a lesson draws, as configured in styles.go
 //	Captions    the text at the playhead
-//	stopPlayer  plays the run up to a stop, tick by tick; in a lesson it follows a timetable
+//	stopPlayer  plays the run up to a stop, tick by tick; in a lesson it follows timetables
 //	TurnPlayer  plays the moves in a turn-based task
 //	Guide       implements Next, Back and the other commands
 //

@@ -37,11 +37,12 @@ at 260ms when value x secret note Two of three commit.
 
 // quietOwner owns a player and a guide, and shows nothing.
 type quietOwner struct {
-	guide *guide.Guide
-	file  scenarios.Scenario
+	guide   *guide.Guide
+	file    scenarios.Scenario
+	builtIn bool
 }
 
-func (o *quietOwner) Setting() guide.Setting      { return guide.Setting{File: &o.file} }
+func (o *quietOwner) Setting() guide.Setting      { return guide.Setting{File: &o.file, BuiltIn: o.builtIn} }
 func (o *quietOwner) Halted()                     { o.guide.Interrupt() }
 func (*quietOwner) Sentence() string              { return "" }
 func (*quietOwner) Retell(n *cluster.Note) string { return n.Text }
@@ -55,7 +56,7 @@ func (*quietOwner) Settled()                      {}
 func (*quietOwner) Say(string, bool)              {}
 func (*quietOwner) ShowError(_, _ string)         {}
 func (*quietOwner) ShowsStory() bool              { return false }
-func (*quietOwner) ExplainsViolations() bool      { return false }
+func (o *quietOwner) ExplainsViolations() bool    { return o.guide.ExplainsViolations() }
 
 // guided is a guide with its player.
 type guided struct {

@@ -50,6 +50,7 @@ func (p *Picture) Focus() scene.Focus {
 		return f
 	}
 
+	f.Room = style.roomAfter(p.pos.preceding())
 	if p.pos.InUnscriptedFuture() {
 		// An experiment may need any detail. Only the logs stay hidden, because showing them would shift the servers.
 		f.Unmentioned = unmentioned & scene.DetailLogs
@@ -60,6 +61,9 @@ func (p *Picture) Focus() scene.Focus {
 		}
 		if stop := p.pos.Current(); p.pos.At(stop) {
 			f.Cells = style.cellsAt(stop)
+		}
+		if beat, ok := p.pos.currentBeat(); ok {
+			f.Cells = beat.cells
 		}
 	}
 

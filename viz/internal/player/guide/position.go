@@ -88,6 +88,37 @@ func (p *Position) lessonStyle() (style lessonStyle, ok bool) {
 	return style, ok
 }
 
+// ourRaft is the name of the Raft implementation whose runs the beats describe.
+const ourRaft = "raftarium"
+
+// beats returns the beats of the stretch that is playing, after either Next or Play, or nil. A student's Raft gets none,
+// because its events happen at other times.
+func (p *Position) beats() []beat {
+	style, _ := p.lessonStyle()
+	if style.beats == nil || p.player.View.RaftName != ourRaft {
+		return nil
+	}
+	if p.PlaysToStop() {
+		return style.beatsAfter(p.destination - 1)
+	}
+
+	// After Play, the run stays in its future.
+	stop := p.Current()
+	if !p.player.Playing || p.InUnscriptedFuture() || p.Following() != stop+1 || !p.leadsTo(stop+1) {
+		return nil
+	}
+	return style.beatsAfter(stop)
+}
+
+// currentBeat returns the beat that is playing, if any.
+func (p *Position) currentBeat() (b beat, ok bool) {
+	beats := p.beats()
+	if beats == nil {
+		return beat{}, false
+	}
+	return beatAt(beats, p.player.View.Now), true
+}
+
 // InUnscriptedFuture reports whether the current future is one that no stop describes, because the user has acted.
 // It implies Active.
 func (p *Position) InUnscriptedFuture() bool {

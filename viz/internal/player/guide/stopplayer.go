@@ -21,13 +21,16 @@ type stopPlayer struct {
 
 	pace  time.Duration // the usual minimum virtual time per tick; larger is faster
 	holds holdTimers
-	// timetable replaces pace in a lesson at Auto speed. It is only valid while there is a destination, and may be nil.
-	timetable *timetable
+	// timetables replace pace in a lesson at Auto speed, one after the other. They may be nil.
+	timetables []*timetable
+	// timedAt is where the last tick ended. Without a destination, the user may have moved the playhead
+	// since, and the timetables then no longer apply.
+	timedAt playback.Playhead
 }
 
 const (
 	// maxTicksToStop is the usual limit on how long it takes to play to the next stop. A lesson at Auto speed
-	// follows its timetable instead. Hidden parts change the pace too; see minPace.
+	// follows its timetables instead. Hidden parts change the pace too; see minPace.
 	maxTicksToStop = 5 * playback.TicksPerSecond
 	// maxTicksToRuleNote replaces maxTicksToStop in a rule's lesson or a case, which should take little longer than
 	// its reading.
@@ -44,13 +47,18 @@ type holdTimers struct {
 	drawn            string // the fingerprint of the last decision that was held
 }
 
+func (h *holdTimers) countDown() {
+	h.decision = max(h.decision-1, 0)
+	h.action = max(h.action-1, 0)
+}
+
 // depart starts playing towards stop. The playhead must already be in stop's future.
 func (s *stopPlayer) depart(stop int) {
 	p := s.player
 	p.Playing = true
 	p.Alarm = false
 	s.pos.headFor(stop)
-	s.timetable = nil
+	s.timetables = nil
 	s.pace = s.stops.all[stop].At.Sub(p.View.Now) // get there in a single tick
 	switch {
 	case s.owner.Setting().ShowsRule || s.pos.InCase():
@@ -59,7 +67,7 @@ func (s *stopPlayer) depart(stop int) {
 		s.pace /= maxTicksToStop
 		if s.inCourseLesson() {
 			style, _ := s.pos.lessonStyle()
-			s.timetable = newTimetable(p.World, s.stops.positionOf(stop), style.watchAfter(stop-1))
+			s.timetables = newTimetables(p.World, s.stops.positionOf(stop), s.pos.beats(), style.watchAfter(stop-1))
 		}
 	default:
 		s.holds.drawn = s.picture.Taught().fingerprint(&p.View) // the stop itself shows this decision
@@ -86,13 +94,16 @@ func (s *stopPlayer) isWorthWatching(stop int, length time.Duration) bool {
 func (s *stopPlayer) advance(stop int, d time.Duration, speed playback.Speed) {
 	p := s.player
 	isPaced := speed == playback.Auto && s.inCourseLesson()
+	if isPaced && !s.pos.PlaysToStop() {
+		s.planForPlay(stop)
+	}
 	switch {
-	case !s.pos.PlaysToStop():
-	case isPaced && s.timetable != nil:
-		d = s.timetable.tick(p.View.Now)
-	default:
+	case isPaced && s.timetables != nil:
+		d = s.timedTick()
+	case s.pos.PlaysToStop():
 		d = max(d, s.minPace())
 	}
+	s.holds.countDown()
 
 	to := s.stops.positionOf(stop)
 	to.At = min(to.At, p.View.Now.Add(d))
@@ -104,9 +115,35 @@ func (s *stopPlayer) advance(stop int, d time.Duration, speed playback.Speed) {
 		p.Travel.AdvanceTo(to, p.Budget)
 		p.Refresh()
 	}
+	s.timedAt = p.Playhead()
 	if p.View.Events >= to.Events {
 		s.arrive()
 	}
+}
+
+// planForPlay sets the timetables after the user has pressed Play instead of Next. Only beats need them, because their
+// captions would otherwise change too fast to be read.
+func (s *stopPlayer) planForPlay(stop int) {
+	beats := s.pos.beats()
+	switch {
+	case beats == nil:
+		s.timetables = nil
+	case s.timetables == nil || s.timedAt != s.player.Playhead():
+		s.timetables = newTimetables(s.player.World, s.stops.positionOf(stop), beats, "")
+	}
+}
+
+// timedTick returns the virtual length of the next tick according to the timetables.
+func (s *stopPlayer) timedTick() time.Duration {
+	now := s.player.View.Now
+	for s.timetables[0].isOver(now) { // the last one never is
+		ended := s.timetables[0].end
+		s.timetables = s.timetables[1:]
+		if now == ended {
+			return time.Nanosecond // this brings up the next beat's caption
+		}
+	}
+	return s.timetables[0].tick(now)
 }
 
 // arrive pauses the run, which has reached a stop or the end of a turn.
@@ -114,6 +151,7 @@ func (s *stopPlayer) arrive() {
 	s.player.Playing = false
 	s.pos.Interrupt()
 	s.holds = holdTimers{}
+	s.timetables = nil
 	s.owner.Reached()
 }
 
@@ -135,8 +173,6 @@ func (s *stopPlayer) minPace() time.Duration {
 // decision.
 func (s *stopPlayer) advanceWithHolds(to travel.Moment) {
 	p, holds := s.player, &s.holds
-	holds.decision = max(holds.decision-1, 0)
-	holds.action = max(holds.action-1, 0)
 	// The logs only show an overwrite once it's on disk, so let the request's receiver finish writing.
 	request := s.picture.Taught().Request
 	isWriting := request != nil && p.View.Server(request.Server).Writing > 0

@@ -12,19 +12,22 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// timetable divides real time among the periods between two stops of a lesson. Messages that bring news get most of it,
-// and a wait gets little, however long it is in virtual time.
+// timetable divides real time among the periods of a [beat], or of a whole stretch between two stops of a lesson.
+// Messages that bring news get most of it, and a wait gets little, however long it is in virtual time.
 //
 // For example, a leader crashes, a follower times out 300 ms later, and its election takes 30 ms. At a constant speed,
 // the user would wait for 4.5 s and then miss the election. The timetable gives the wait 1.1 s and the election 2 s.
 type timetable struct {
 	periods []period // in time order, without gaps
-	// firstEvent is the time of the first visible action or message with news, or else the time of the stop.
+	// firstEvent is the time of the first visible action or message with news, or else end.
 	firstEvent netsim.Time
-	end        netsim.Time // the time of the stop
+	end        netsim.Time
+	endsAtStop bool // otherwise another timetable follows
 
-	// The ticks that must still pass before the first event and before the stop, so that the user can read the caption.
-	untilFirstEvent, untilStop int
+	// The ticks that must still pass before the first event and before the end, so that the user can read the caption.
+	untilFirstEvent, untilEnd int
+	// pause is the number of ticks for which the run has yet to stand still at the end.
+	pause int
 }
 
 // period is a span of virtual time that plays at a constant speed.
@@ -33,88 +36,129 @@ type period struct {
 	// hop is the latency of the fastest message with news that is in flight. It is 0 in a wait, which has no such
 	// message.
 	hop          time.Duration
+	followsEvent bool    // it begins with a visible action, or with news that is due at that instant
 	followsFault bool    // it begins with a fault or a repair
 	ticks        float64 // its length in real time
 }
 
-// The real time that a timetable gives out, in ticks.
+// beginsWithEvent reports whether there is something to see from the period's start.
+func (p period) beginsWithEvent() bool { return p.hop > 0 || p.followsEvent }
+
+// The real time that a timetable gives to waits, in ticks. A [pace] has the time for messages.
 const (
-	ticksPerHop     = 0.7 * playback.TicksPerSecond // for a message's trip
-	maxMessageTicks = 2.8 * playback.TicksPerSecond // for all trips together
-	maxWaitTicks    = 1.1 * playback.TicksPerSecond // for one wait, enough to see a timer run out
-	lastWaitTicks   = 0.3 * playback.TicksPerSecond // between the last event and the next note
-	faultTicks      = 0.6 * playback.TicksPerSecond // the least time between a fault or repair and what follows
+	maxWaitTicks  = 1.1 * playback.TicksPerSecond // for one wait, enough to see a timer run out
+	lastWaitTicks = 0.3 * playback.TicksPerSecond // between the last event and the next note
+	faultTicks    = 0.6 * playback.TicksPerSecond // the least time between a fault or repair and what follows
 )
 
 // The time that a caption gets, in ticks.
 const (
-	leadTicks    = playback.TicksPerSecond     // before the first event
-	ticksPerWord = playback.TicksPerSecond / 5 // before the next note replaces it
+	leadTicks      = playback.TicksPerSecond         // before the first event
+	laterLeadTicks = playback.TicksPerSecond * 3 / 4 // likewise, for a beat that follows another
+	ticksPerWord   = playback.TicksPerSecond / 5     // before the next caption or note replaces it
 )
 
 // waitPerTick is the virtual time that a tick of a short wait covers.
 const waitPerTick = 4 * time.Millisecond
 
-// maxTimetableEvents limits how far newTimetable runs ahead, because it does so within one frame.
+// maxTimetableEvents limits how far newTimetables runs ahead, because it does so within one frame.
 const maxTimetableEvents = 3000
 
-// newTimetable runs a copy of world up to stop. It returns nil if that takes too many events. caption is the text that
-// the lesson shows on the way, or "" if it has none of its own.
-func newTimetable(world *cluster.Session, stop travel.Moment, caption string) *timetable {
+// newTimetables runs a copy of world up to stop, and returns a timetable for each beat that is still ahead, and one for
+// the rest of the stretch. It returns nil if that takes too many events. caption is the text that a stretch without
+// beats shows, or "" if it has none of its own.
+func newTimetables(world *cluster.Session, stop travel.Moment, beats []beat, caption string) (all []*timetable) {
 	if stop.Events > world.Events()+maxTimetableEvents {
 		return nil
 	}
-	t := &timetable{
-		firstEvent:      stop.At,
-		end:             stop.At,
-		untilFirstEvent: leadTicks,
-		untilStop:       ticksPerWord * len(strings.Fields(caption)),
+	periods := findPeriods(world.Clone(), stop)
+	start := world.Now()
+	add := func(end netsim.Time, p pace, lead int, caption string) {
+		t := &timetable{
+			periods:         clip(periods, start, end),
+			firstEvent:      end,
+			end:             end,
+			endsAtStop:      end == stop.At,
+			untilFirstEvent: lead,
+			untilEnd:        ticksPerWord*len(strings.Fields(caption)) - p.pause,
+			pause:           p.pause,
+		}
+		if i := slices.IndexFunc(t.periods, period.beginsWithEvent); i >= 0 {
+			t.firstEvent = t.periods[i].from
+		}
+		t.assignTicks(p)
+		all = append(all, t)
+		start = end + 1 // see beatAt
 	}
-	t.findPeriods(world.Clone(), stop)
-	t.assignTicks()
-	return t
+
+	if beats == nil {
+		add(stop.At, wholeStretch, leadTicks, caption)
+		return all
+	}
+	lead := leadTicks
+	for _, b := range beats {
+		if end := netsim.Time(b.until); end >= start {
+			add(end, b.pace, lead, b.text)
+			lead = laterLeadTicks
+		}
+	}
+	add(stop.At, afterLastBeat, 0, "") // that beat's caption has been read
+	return all
 }
 
-// findPeriods advances s to stop, and records the periods and the first event. An action ends a wait.
-func (t *timetable) findPeriods(s *cluster.Session, stop travel.Moment) {
+// findPeriods advances s to stop, and returns the periods on the way. An action ends a wait.
+func findPeriods(s *cluster.Session, stop travel.Moment) (periods []period) {
 	var view cluster.View
-	followsAction, followsFault := false, false
+	followsEvent, followsFault := false, false
 	for s.Events() < stop.Events {
 		s.View(&view)
-		next := period{from: view.Now, hop: fastestNews(&view), followsFault: followsFault}
+		next := period{from: view.Now, hop: fastestNews(&view), followsEvent: followsEvent, followsFault: followsFault}
 		ahead := s.Ahead()
 		if !s.Step() {
-			return
+			break
 		}
 		next.to = s.Now()
 
-		if next.hop > 0 {
-			t.firstEvent = min(t.firstEvent, next.from)
-		}
 		if next.to > next.from {
-			t.add(next, followsAction)
-			followsAction, followsFault = false, false
+			periods = extend(periods, next)
+			followsEvent, followsFault = false, false
+		} else if next.hop > 0 {
+			followsEvent = true
 		}
 		if len(s.Ahead()) < len(ahead) && isVisible(ahead[0]) {
-			t.firstEvent = min(t.firstEvent, next.to)
-			followsAction = true
+			followsEvent = true
 			followsFault = isFaultOrRepair(ahead[0])
 		}
 	}
+	return periods
 }
 
-// add appends next, or extends the last period if next only continues it.
-func (t *timetable) add(next period, followsAction bool) {
-	last := len(t.periods) - 1
-	if last >= 0 && t.periods[last].hop == next.hop && !followsAction {
-		t.periods[last].to = next.to
-		return
+// extend appends next, or lengthens the last period if next only continues it.
+func extend(periods []period, next period) []period {
+	last := len(periods) - 1
+	if last >= 0 && periods[last].hop == next.hop && !next.followsEvent {
+		periods[last].to = next.to
+		return periods
 	}
-	t.periods = append(t.periods, next)
+	return append(periods, next)
+}
+
+// clip returns the parts of the periods that lie between start and end.
+func clip(periods []period, start, end netsim.Time) (parts []period) {
+	for _, p := range periods {
+		if p.from < start {
+			p = period{from: start, to: p.to, hop: p.hop} // its event belongs to an earlier beat
+		}
+		p.to = min(p.to, end)
+		if p.from < p.to {
+			parts = append(parts, p)
+		}
+	}
+	return parts
 }
 
 // assignTicks sets each period's length in real time.
-func (t *timetable) assignTicks() {
+func (t *timetable) assignTicks(pace pace) {
 	var hops float64
 	for _, p := range t.periods {
 		if p.hop > 0 {
@@ -127,30 +171,43 @@ func (t *timetable) assignTicks() {
 		length := float64(p.to - p.from)
 		switch {
 		case p.hop > 0:
-			p.ticks = length / float64(p.hop) * min(ticksPerHop, maxMessageTicks/hops)
-		case p.to == t.end:
+			p.ticks = length / float64(p.hop) * min(pace.hop, pace.trips/hops)
+		case p.to == t.end && t.endsAtStop:
 			p.ticks = lastWaitTicks
 		default:
 			p.ticks = min(length/float64(waitPerTick), maxWaitTicks)
 		}
-		if p.followsFault {
+		pauseFollows := p.to == t.end && !t.endsAtStop
+		if p.followsFault && !pauseFollows {
 			p.ticks = max(p.ticks, faultTicks)
 		}
 	}
 }
 
-// tick returns the virtual length of the tick that begins at now. It is 0 if the next event is due, but has to wait for
-// the user to read the caption.
+// isOver reports whether the next timetable takes over at now.
+func (t *timetable) isOver(now netsim.Time) bool {
+	return !t.endsAtStop && (now > t.end || (now == t.end && t.pause <= 0))
+}
+
+// tick returns the virtual length of the tick that begins at now. It is 0 during the pause, and if the next event is
+// due, but has to wait for the user to read the caption.
 func (t *timetable) tick(now netsim.Time) time.Duration {
 	d := t.periodsTick(now)
+	if !t.endsAtStop {
+		d = min(d, t.end.Sub(now))
+	}
+	if now == t.end {
+		t.pause--
+	}
+
 	t.untilFirstEvent--
-	t.untilStop--
+	t.untilEnd--
 	if t.untilFirstEvent > 0 && now <= t.firstEvent {
 		d = min(d, t.firstEvent.Sub(now)/time.Duration(t.untilFirstEvent+1))
 	}
 	inLastPeriod := len(t.periods) == 0 || now >= t.periods[len(t.periods)-1].from
-	if t.untilStop > 0 && inLastPeriod {
-		d = min(d, t.end.Sub(now)/time.Duration(t.untilStop+1))
+	if t.untilEnd > 0 && inLastPeriod {
+		d = min(d, t.end.Sub(now)/time.Duration(t.untilEnd+1))
 	}
 	return d
 }
@@ -179,7 +236,7 @@ func (t *timetable) periodsTick(now netsim.Time) time.Duration {
 // instead, which get their own time.
 func isFaultOrRepair(step script.Step) bool {
 	switch script.Final(step.Action).(type) {
-	case script.Crash, script.Restart, script.Partition, script.Isolate, script.Bridge, script.Cut, script.Heal:
+	case script.Crash, script.Restart, script.Partition, script.Isolate, script.Bridge, script.Cut, script.Heal, script.Add:
 		return true
 	}
 	return false

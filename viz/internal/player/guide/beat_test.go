@@ -1,0 +1,415 @@
+package guide_test
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+// claim is what a beat's caption says about the run. Each field lists facts, separated by commas; see holds.
+type claim struct {
+	states  string // true whenever the caption is shown
+	passing string // each becomes true at some time while the caption is shown
+	event   string // false when the caption appears, and true from just before the beat's end
+}
+
+// claims maps each lesson and 1-based stop to the claims of the beats that follow that stop.
+var claims = map[string][]claim{
+	"intro 15": {
+		{passing: "s2 candidate", event: "s2 leads"},
+		{states: "s2 leads", passing: "s3 refuses", event: "s3 log 1"},
+	},
+	"lesson-1 4": {{passing: "s4 down, c1 waits", event: "value x ab"}},
+	"lesson-1 6": {{passing: "s3 down, c1 waits", event: "copies c 2"}},
+	"lesson-1 7": {{passing: "s3 up, s4 up, s3 stores 4 1, s4 stores 4 1", event: "s1 commits 4"}},
+	"lesson-1 8": {{passing: "s1 cut s3, c1 waits", event: "copies d 2"}},
+	"lesson-1 9": {
+		{passing: "s1 reaches s3, s3 stores 5 1, s4 stores 5 1", event: "s1 commits 5"},
+		{states: "committed 5 1", passing: "s5 up", event: "s5 stores 6 1"},
+		{states: "s5 stores 6 1", passing: "s5 stores 7 1", event: "s1 commits 7, s5 votes"},
+	},
+	"lesson-3 2": {
+		{passing: "s1 cut s5, s1 stores 3 1", event: "copies b 2"},
+		{passing: "s5 candidate", event: "s5 leads"},
+		{states: "s5 leads, s5 term 2, not s5 term 3", passing: "c2 waits", event: "value x ac"},
+	},
+	"lesson-3 6": {{passing: "s1 reaches s5", event: "s1 stores 3 2, s2 stores 3 2"}},
+	"lesson-4 7": {
+		{passing: "c1 waits", event: "copies y 7, not s5 stores 12 7"},
+		{event: "s1 commits 11"},
+	},
+	"lesson-4 8": {
+		{passing: "s1 cut s2, s1 cut s7", event: "copies z 1"},
+		{states: "s1 stores 12 8, copies z 1", event: "s1 down"},
+	},
+	"lesson-5 5": {{passing: "s3 stores 9 6", event: "s6 stores 9 6, s7 stores 9 6"}},
+	"lesson-6 1": {
+		{passing: "s1 down", event: "s5 leads"},
+		{states: "s5 leads", passing: "s5 cut s4", event: "copies b 1, s5 stores 2 3"},
+	},
+	"lesson-6 2": {
+		{passing: "s5 down, s1 up, s1 term 3", event: "s1 leads, s1 term 4"},
+		{states: "s1 leads, s1 term 4, not s1 term 5", event: "s3 stores 2 2, copies a 3"},
+		{passing: "s1 cut s2", event: "s1 stores 3 4"},
+	},
+	"lesson-6 4": {
+		{passing: "s1 down, s5 up, s5 candidate", event: "s5 answered"},
+		{states: "s1 stores 3 4", passing: "s5 term 5", event: "s5 leads"},
+		{states: "s5 leads", event: "s2 stores 2 3, s3 stores 2 3, copies a 1"},
+	},
+	"lesson-6 7": {
+		{passing: "s2 stores 3 4, s3 stores 3 4", event: "s1 commits 3"},
+		{passing: "s1 down, s5 up, s5 candidate", event: "s5 answered"},
+		{states: "s1 stores 3 4", passing: "s5 candidate", event: "s5 term 5, s5 answered"},
+	},
+	"lesson-7 7": {
+		{passing: "s3 down", event: "s3 up, s3 commits 0"},
+		{states: "s3 up", event: "s3 declines s5"},
+	},
+	"lesson-8 5": {
+		{passing: "s1 up, s2 up, s3 up", event: "s2 leads"},
+		{states: "s2 leads", passing: "twice b", event: "s2 commits 3"},
+	},
+	"lesson-8 6": {{passing: "twice b", event: "value x abb"}},
+	"lesson-9 5": {
+		{passing: "s1 reaches s3", event: "not s1 leads"},
+		{states: "not s1 leads", event: "c1 got new"},
+	},
+	"lesson-10 7": {
+		{passing: "s2 stores 3 1, s3 stores 3 1, s4 stores 3 1, s5 stores 3 1", event: "s1 commits 3"},
+		{states: "committed 3 1", passing: "s5 stores 4 1", event: "s1 commits 4, s5 votes"},
+	},
+	"lesson-12 1": {
+		{passing: "value month February", event: "value month Dec"},
+		{event: "not s1 leads, s1 up, not s2 commits 13"},
+	},
+	"lesson-12 6": {
+		{passing: "s1 down, s2 down, s3 down", event: "s2 leads"},
+		{states: "s2 leads", passing: "c1 waits", event: "c1 done"},
+	},
+	"lesson-14 3": {
+		{passing: "s2 up, s3 candidate", event: "s3 leads"},
+		{states: "s3 leads", passing: "s1 up", event: "s1 stores 2 2"},
+	},
+	"lesson-14 6": {
+		{passing: "s1 up, s1 term 2", event: "s1 leads, s1 term 3"},
+		{states: "s1 leads", event: "s2 gone"},
+		{states: "s2 gone", passing: "s4 up", event: "s1 commits 6, s4 votes"},
+	},
+}
+
+// holds reports whether fact is true at the playhead. It accepts the facts of scenario files, and those in the switch.
+func holds(t *testing.T, p *playback.Player, fact string) bool {
+	t.Helper()
+	var id, otherID raft.ID
+	var verb string
+	_, _ = fmt.Sscanf(fact, "s%d %s s%d", &id, &verb, &otherID) // most facts lack the later parts
+	v := &p.View
+	s := v.Server(id)
+	isCut := func() bool { return v.IsCut(script.Endpoint{Server: id}, script.Endpoint{Server: otherID}) }
+	switch verb {
+	case "up":
+		return s != nil && s.Up
+	case "down":
+		return !s.Up
+	case "gone":
+		return s == nil
+	case "votes":
+		return slices.Contains(v.Config.Voters, id)
+	case "candidate":
+		return s.Raft.Role == raft.Candidate
+	case "refuses":
+		return s.Refusal.PrevIndex > 0
+	case "cut":
+		return isCut()
+	case "reaches":
+		return !isCut()
+	case "answered": // a candidate has all the replies that it will get
+		return s.Raft.Role == raft.Candidate && s.Writing == 0 && !electionIsBusy(v)
+	case "declines":
+		return hasRefusedVote(v, id, otherID)
+	}
+
+	action, err := script.ParseAction("expect " + fact)
+	if err != nil {
+		t.Fatalf("parsing the fact %q: %v", fact, err)
+	}
+	ok, _ := p.World.Holds(action.(script.Expect).Fact)
+	return ok
+}
+
+// electionIsBusy reports whether a vote or a request for one is in flight, or may be waiting for a disk.
+func electionIsBusy(v *cluster.View) bool {
+	isWriting := slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.Writing > 0 })
+	return isWriting || slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool {
+		switch m.Payload.(type) {
+		case *raft.RequestVote, *raft.RequestVoteReply:
+			return true
+		}
+		return false
+	})
+}
+
+func hasRefusedVote(v *cluster.View, voter, candidate raft.ID) bool {
+	for d := range v.Decisions() {
+		if d.Kind == raft.KindRequestVote && d.Server == voter && d.From == candidate && d.Replied && !d.Yes {
+			return true
+		}
+	}
+	return false
+}
+
+func factsOf(list string) []string {
+	if list == "" {
+		return nil
+	}
+	return strings.Split(list, ", ")
+}
+
+func allHold(t *testing.T, p *playback.Player, list string) bool {
+	t.Helper()
+	return !slices.ContainsFunc(factsOf(list), func(fact string) bool { return !holds(t, p, fact) })
+}
+
+// openLesson returns a guide for a built-in lesson, with all its stops.
+func openLesson(t *testing.T, code cluster.Code, file scenarios.Scenario) guided {
+	t.Helper()
+	run, err := playback.Open(code, widgettest.Parse(t, file.Text), travel.Options{})
+	if err != nil {
+		t.Fatalf("opening %s: %v", file.Name, err)
+	}
+	owner := &quietOwner{file: file, builtIn: true}
+	p := playback.NewPlayer(owner, 1000)
+	owner.guide = guide.New(p, owner)
+	p.Load(run)
+	owner.guide.Begin(code)
+	owner.guide.FindStops(playback.MaxEvents)
+	return guided{owner.guide, p}
+}
+
+func builtInLessons() []scenarios.Scenario {
+	return slices.DeleteFunc(slices.Clone(scenarios.All()), func(file scenarios.Scenario) bool {
+		return file.Name != scenarios.Intro && !strings.HasPrefix(file.Name, "lesson-")
+	})
+}
+
+func lessonNamed(name string) scenarios.Scenario {
+	file, _ := scenarios.Find(name)
+	return file
+}
+
+// pressNext leaves a stop with Next, or by answering its question.
+func pressNext(g guided) {
+	if g.player.AtQuestion() {
+		g.Answer(0)
+	} else {
+		g.Next()
+	}
+}
+
+// playStretch plays at Auto speed from stop to the next one, and calls onTick after each tick but the last.
+func playStretch(t *testing.T, g guided, stop int, leave func(guided), onTick func()) {
+	t.Helper()
+	g.JumpTo(stop)
+	for g.player.ContinueSeek() {
+	}
+	leave(g)
+	for g.player.ContinueSeek() {
+	}
+	for ticks := 0; g.player.Playing; ticks++ {
+		if ticks > 60*playback.TicksPerSecond {
+			t.Fatalf("the run still plays a minute after stop %d, want it to pause at the next stop", stop+1)
+		}
+		g.Advance(time.Millisecond, playback.Auto)
+		if g.player.Playing {
+			onTick()
+		}
+	}
+}
+
+// showing records the ticks for which one caption was shown.
+type showing struct {
+	text    string
+	ticks   int
+	passed  map[string]bool // the claim's passing facts that have been true
+	eventAt netsim.Time     // when the claim's event happened, or 0
+	// The ticks before the event, and those for which the run stood still at the beat's end.
+	leadTicks, pauseTicks int
+}
+
+// watchBeats plays a stretch, checks what the captions state, and returns their showings.
+func watchBeats(t *testing.T, g guided, stop int, leave func(guided), beats []guide.Beat, claims []claim) (all []showing) {
+	t.Helper()
+	playStretch(t, g, stop, leave, func() {
+		text, now := g.Caption().Text, g.player.View.Now
+		if all == nil || all[len(all)-1].text != text {
+			all = append(all, showing{text: text, passed: map[string]bool{}})
+		}
+		i := len(all) - 1
+		if i >= len(beats) || text != beats[i].Text {
+			t.Fatalf("at %v, caption %d is %q, want only the beats %v in turn", now, i+1, text, beats)
+		}
+		if !allHold(t, g.player, claims[i].states) {
+			t.Fatalf("at %v, the caption says %q, but %q is false", now, text, claims[i].states)
+		}
+
+		s := &all[i]
+		s.ticks++
+		for _, fact := range factsOf(claims[i].passing) {
+			s.passed[fact] = s.passed[fact] || holds(t, g.player, fact)
+		}
+		if s.eventAt == 0 && allHold(t, g.player, claims[i].event) {
+			s.eventAt = now
+			s.leadTicks = s.ticks
+		}
+		if now == beats[i].Until {
+			s.pauseTicks++
+		}
+	})
+	return all
+}
+
+func checkShowing(t *testing.T, s showing, b guide.Beat) {
+	t.Helper()
+	const second = playback.TicksPerSecond
+	for fact, passed := range s.passed {
+		if !passed {
+			t.Errorf("%q: %q is never true, want it to happen under this caption", s.text, fact)
+		}
+	}
+	if earliest := b.Until - netsim.Time(3*time.Millisecond); s.eventAt < earliest || s.eventAt > b.Until {
+		t.Errorf("%q: the event happens at %v (0 is never), want it from %v to %v", s.text, s.eventAt, earliest, b.Until)
+	}
+	if want := second * 3 / 4; s.leadTicks < want {
+		t.Errorf("%q: the event happens after %d ticks, want at least %d", s.text, s.leadTicks, want)
+	}
+	if want := len(strings.Fields(s.text)) * second / 5; s.ticks < want {
+		t.Errorf("%q is shown for %d ticks, want at least %d to read it", s.text, s.ticks, want)
+	}
+	if b.Decisive && s.pauseTicks < second {
+		t.Errorf("%q: the run pauses for %d ticks at the decisive event, want at least %d", s.text, s.pauseTicks, second)
+	}
+}
+
+func TestEachBeatShowsItsEventUnderATrueCaption(t *testing.T) {
+	ways := map[string]func(guided){
+		"Next": pressNext,
+		"Play": func(g guided) {
+			g.Questions.SkipBefore(g.Current() + 1)
+			g.player.Toggle()
+		},
+	}
+	for _, file := range builtInLessons() {
+		g := openLesson(t, builtin.Code(), file)
+		for stop := range g.Stops() {
+			name := fmt.Sprint(file.Name, " ", stop+1)
+			beats := guide.BeatsAfter(file.Name, stop)
+			if len(claims[name]) != len(beats) {
+				t.Fatalf("%s has %d beats and %d claims, want a claim for each beat", name, len(beats), len(claims[name]))
+			}
+
+			for way, leave := range ways {
+				if beats == nil || (way == "Play" && g.Future(stop) != g.Future(stop+1)) { // Play stays in its future
+					continue
+				}
+				t.Run(name+" "+way, func(t *testing.T) {
+					shown := watchBeats(t, g, stop, leave, beats, claims[name])
+					expect.Len(t, "the captions", shown, len(beats))
+					for i, s := range shown {
+						checkShowing(t, s, beats[i])
+					}
+				})
+			}
+		}
+	}
+}
+
+// giveaways maps each question that follows a beat, by lesson and 1-based stop, to words that would hint at its answer.
+var giveaways = map[string]string{
+	"lesson-1 6":  `majority|need|three|half`,
+	"lesson-1 8":  `majority|need|three|side`,
+	"lesson-3 5":  `step|refus|later term|follower`,
+	"lesson-5 7":  `S6|vote`,
+	"lesson-6 4":  `overwr|lost|lose|safe|commit|disk`,
+	"lesson-6 7":  `refus|up to date|safe|two votes|can't win`,
+	"lesson-12 4": `snapshot`,
+	"lesson-12 6": `session|recogni`,
+	"lesson-14 5": `alone|majority|nobody`,
+}
+
+func TestNoBeatAnswersALaterQuestion(t *testing.T) {
+	for _, file := range builtInLessons() {
+		var earlier []guide.Beat
+		for stop, s := range openLesson(t, builtin.Code(), file).Stops() {
+			name := fmt.Sprint(file.Name, " ", stop+1)
+			if s.Ask != nil && earlier != nil {
+				words := regexp.MustCompile("(?i)" + giveaways[name]) // a question without an entry matches everything
+				for _, b := range earlier {
+					if words.MatchString(b.Text) {
+						t.Errorf("%s asks %q after the caption %q, want none of the words %q before it", name, s.Text, b.Text, giveaways[name])
+					}
+				}
+			}
+			earlier = append(earlier, guide.BeatsAfter(file.Name, stop)...)
+		}
+	}
+}
+
+func TestNoNoteAppearsWhileAnOverwriteIsMoving(t *testing.T) {
+	const animationTicks = playback.TicksPerSecond * 11 / 10
+	for _, file := range builtInLessons() {
+		g := openLesson(t, builtin.Code(), file)
+		for stop := range len(g.Stops()) - 1 {
+			var seen netsim.EventID
+			ticksLeft := 0
+			playStretch(t, g, stop, pressNext, func() {
+				v := &g.player.View
+				ticksLeft--
+				for _, s := range v.Servers {
+					if seen > 0 && s.LastOverwrite.Event > seen {
+						ticksLeft = animationTicks
+					}
+				}
+				seen = v.Events
+			})
+			if ticksLeft > 0 {
+				t.Errorf("%s: stop %d appears %d ticks before an overwrite has ended, want it afterwards", file.Name, stop+2, ticksLeft)
+			}
+		}
+	}
+}
+
+func TestABeatAfterAQuestionKeepsTheUsersAnswer(t *testing.T) {
+	g := openLesson(t, builtin.Code(), lessonNamed("lesson-6"))
+	playStretch(t, g, 3, pressNext, func() {
+		if got, want := g.Caption().More, []string{"Your answer: No disk has to fail"}; !slices.Equal(got, want) {
+			t.Fatalf("at %v, the lines below the caption are %q, want %q", g.player.View.Now, got, want)
+		}
+	})
+}
+
+func TestAStudentsRaftGetsNoBeats(t *testing.T) {
+	code := builtin.Code()
+	code.Raft.Name = "mine"
+	g := openLesson(t, code, lessonNamed("lesson-6"))
+	playStretch(t, g, 1, pressNext, func() {
+		if got, want := g.Caption().Text, "Watch S5 crash, and S1 return with its entry 2."; got != want {
+			t.Fatalf("at %v, the caption is %q, want %q", g.player.View.Now, got, want)
+		}
+	})
+}
