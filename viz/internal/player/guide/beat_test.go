@@ -413,3 +413,25 @@ func TestAStudentsRaftGetsNoBeats(t *testing.T) {
 		}
 	})
 }
+
+// The timetables of one stretch would never reach the end of a later one.
+func TestPlayReachesTheNextStopAfterAJumpAndAChangeOfSpeed(t *testing.T) {
+	const ticks = 20 * playback.TicksPerSecond
+	g := openLesson(t, builtin.Code(), lessonNamed("lesson-1"))
+	g.Questions.SkipBefore(len(g.Stops()))
+	playFrom := func(at time.Duration) {
+		g.player.JumpToTime(netsim.Time(at), playback.Arrival{})
+		for g.player.ContinueSeek() {
+		}
+		g.player.Playing = true
+	}
+
+	playFrom(200 * time.Millisecond)
+	g.Advance(time.Millisecond, playback.Auto)
+	playFrom(700 * time.Millisecond)
+	g.Advance(time.Millisecond, playback.Fastest)
+	for tick := 0; tick < ticks && g.player.Playing; tick++ {
+		g.Advance(time.Millisecond, playback.Auto)
+	}
+	expect.Equal(t, "the guide is at stop 10 after twenty seconds", g.At(9), true)
+}

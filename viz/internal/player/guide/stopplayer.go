@@ -23,7 +23,7 @@ type stopPlayer struct {
 	holds holdTimers
 	// timetables replace pace in a lesson at Auto speed, one after the other. They may be nil.
 	timetables []*timetable
-	// timedAt is where the last tick ended. Without a destination, the user may have moved the playhead
+	// timedAt is where the last tick at Auto speed ended. Without a destination, the user may have moved the playhead
 	// since, and the timetables then no longer apply.
 	timedAt playback.Playhead
 }
@@ -115,7 +115,9 @@ func (s *stopPlayer) advance(stop int, d time.Duration, speed playback.Speed) {
 		p.Travel.AdvanceTo(to, p.Budget)
 		p.Refresh()
 	}
-	s.timedAt = p.Playhead()
+	if isPaced {
+		s.timedAt = p.Playhead()
+	}
 	if p.View.Events >= to.Events {
 		s.arrive()
 	}
