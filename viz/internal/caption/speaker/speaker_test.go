@@ -23,6 +23,7 @@ func (*quietOwner) Settled()                 {}
 func (*quietOwner) Say(string, bool)         {}
 func (*quietOwner) ShowError(_, _ string)    {}
 func (*quietOwner) ShowsStory() bool         { return false }
+func (*quietOwner) NeedsAnswer()             {}
 func (*quietOwner) ExplainsViolations() bool { return false }
 
 // playerWithLeader returns a paused player whose cluster has a leader.

@@ -55,6 +55,7 @@ func (*quietOwner) Settled()                      {}
 func (*quietOwner) Say(string, bool)              {}
 func (*quietOwner) ShowError(_, _ string)         {}
 func (*quietOwner) ShowsStory() bool              { return false }
+func (*quietOwner) NeedsAnswer()                  {}
 func (*quietOwner) ExplainsViolations() bool      { return false }
 
 // guided is a guide with its player.

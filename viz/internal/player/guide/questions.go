@@ -43,6 +43,11 @@ func (q *Questions) choice(stop int) int {
 // reveal the answer, such as other futures.
 func (q *Questions) HasOpen() bool { return q.pos.Active() && q.open != NoStop }
 
+// IsOpenIn reports whether the open question is one of f's stops.
+func (q *Questions) IsOpenIn(f *travel.Future) bool {
+	return q.HasOpen() && q.stops.Future(q.open) == f
+}
+
 // OpenText returns the text of the open question, or "".
 func (q *Questions) OpenText() string {
 	if !q.HasOpen() {
@@ -69,6 +74,9 @@ func (q *Questions) ChoicesShown() bool {
 	s := q.owner.Setting()
 	return !s.Presenting || s.Embedded || q.choicesListed
 }
+
+// ShowChoices reveals the open question's choices in a presentation.
+func (q *Questions) ShowChoices() { q.listChoices(true) }
 
 func (q *Questions) listChoices(listed bool) { q.choicesListed = listed }
 

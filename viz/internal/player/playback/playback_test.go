@@ -21,6 +21,7 @@ func (*recorder) Halted()                     {}
 func (*recorder) Jumped()                     {}
 func (*recorder) Settled()                    {}
 func (*recorder) ShowsStory() bool            { return false }
+func (*recorder) NeedsAnswer()                {}
 func (r *recorder) Say(text string, _ bool)   { r.said = append(r.said, text) }
 func (r *recorder) ShowError(title, _ string) { r.said = append(r.said, title) }
 func (r *recorder) ExplainsViolations() bool  { return r.explains }
