@@ -135,6 +135,13 @@ func (p *Position) Following() int {
 	return current + 1
 }
 
+// NextStopIsElsewhere reports whether the run pauses at stops, but the current future never reaches the following one.
+// Only Next leads there.
+func (p *Position) NextStopIsElsewhere() bool {
+	next := p.Following()
+	return p.PausesAtStops() && p.inScriptedFuture() && next != NoStop && !p.leadsTo(next)
+}
+
 // preceding returns the stop before the playhead, or NoStop.
 func (p *Position) preceding() int {
 	current := p.Current()
