@@ -1,10 +1,12 @@
 package shell
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"raftarium/netsim/cluster/lecture"
-	"raftarium/raft"
+	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/caption/steptext"
 	"raftarium/viz/internal/player/guide"
@@ -78,19 +80,48 @@ func (m *model) atStopEvent() bool {
 	return m.guide.Active() && (isNote || m.guide.At(m.guide.Current()))
 }
 
-// stepCard returns the content of the step's card, which must be on screen.
+// stepCard returns the content of the step's card, while the user is stepping.
 func (m *model) stepCard() steptext.Card {
 	card := steptext.Describe(steptext.In{
-		World:        m.player.World,
-		View:         m.view,
-		Before:       m.step.before,
-		HidesAnswers: m.stepHidesAnswers(),
-		AskedLater:   m.entriesAskedLater(),
+		World:             m.player.World,
+		View:              m.view,
+		Before:            m.step.before,
+		HidesAnswers:      m.stepHidesAnswers(),
+		EntryIsAskedLater: m.entryIsAskedLater(),
 	})
-	if m.approachesQuestion() {
+	switch {
+	case m.approachesQuestion():
 		card.Reason = hiddenUntilAnswered
+	case m.guide.NextStopIsElsewhere() && !m.stepHidesAnswers():
+		card = withPointerToNextStop(card, m.presenting)
 	}
 	return card
+}
+
+// withPointerToNextStop adds how to reach a stop that no step leads to. That is news, so the card is no longer dim.
+func withPointerToNextStop(card steptext.Card, presenting bool) steptext.Card {
+	pointer := "The next stop is in another future. Press Next to go there."
+	if presenting { // a slide has no buttons
+		pointer = "The next stop is in another future. Press Page Down to go there."
+	}
+
+	if card.Routine {
+		return steptext.Card{Text: entrytext.Text{Title: card.Title, Verdict: card.Verdict, Reason: pointer, Icon: card.Icon, Marks: card.Marks}}
+	}
+	card.ShortReason = cmp.Or(card.ShortReason, card.Reason)
+	card.Reason = strings.TrimSpace(card.ShortReason + " " + pointer)
+	return card
+}
+
+// withStepText adds the text of a step's card to the paragraphs of the violation's card that hides it. The next step
+// replaces both, so the user would otherwise never read about the very event that breaks safety.
+func (m *model) withStepText(paragraphs []string) []string {
+	if !m.isStepping() {
+		return paragraphs
+	}
+	card := m.stepCard()
+	text := strings.TrimSpace(card.Verdict + " " + cmp.Or(card.ShortReason, card.Reason))
+	return append([]string{text}, paragraphs...)
 }
 
 // hiddenUntilAnswered says why a card only names its event.
@@ -115,10 +146,8 @@ func (m *model) approachesQuestion() bool {
 	return g.Stops()[next].Ask != nil && next >= g.Questions.Passed()
 }
 
-// entriesAskedLater returns the indexes that the open question names, while the user follows the lesson.
-func (m *model) entriesAskedLater() []raft.Index {
-	if m.guide.InUnscriptedFuture() {
-		return nil
-	}
-	return pointing.Indexes(m.guide.Questions.OpenText())
+// entryIsAskedLater reports whether the open question is in this future, and names an entry.
+func (m *model) entryIsAskedLater() bool {
+	questions := m.guide.Questions
+	return questions.IsOpenIn(m.travel.Current()) && len(pointing.Indexes(questions.OpenText())) > 0
 }

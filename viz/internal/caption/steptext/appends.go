@@ -98,6 +98,8 @@ func tellEntries(s *serverStep, m *raft.AppendEntries) {
 		if conflict.Index <= s.was.commit {
 			s.bold += ", and deletes a committed entry"
 			s.state("That breaks Raft's safety")
+		} else {
+			s.bold += ", and deletes " + rangeNoun(s.firstDeleted, s.was.last)
 		}
 	case kept != nil && kept.Term == ownTerm:
 		s.state("%s, yet %s keeps it", reason, s.name)

@@ -547,21 +547,37 @@ var leaderClaims = map[string]claim{
 		was, now := w.follower()
 		return now.Next == index(m[0]) && now.Next != was.Next
 	},
-	`<s> knows that entry # is committed, but ME doesn't yet`: func(w *witness, m []string) bool {
-		other, i := w.after.Server(w.endpoint(m[0]).Server), index(m[1])
-		isSameEntry := termAt(other, i) == termAt(w.now, i) || i <= other.Raft.Snapshot.Index
-		return other.Raft.Commit >= i && isSameEntry && w.now.Raft.Commit < i
+	`Unlike Figure 2, ME raised nextIndex when it sent entry #`: func(w *witness, m []string) bool {
+		was, _ := w.follower()
+		return was.Next == index(m[0])+1 && w.raises[w.progress()].highest >= was.Next
+	},
+	`Entry # is from an earlier term, so counting can't tell ME that it's already committed`: func(w *witness, m []string) bool {
+		i := index(m[0])
+		knows := func(other cluster.ServerView) bool {
+			return other.Raft.Commit >= i && termAt(&other, i) == termAt(w.now, i)
+		}
+		return w.waitsForOwnTerm(i) && slices.ContainsFunc(w.after.Servers, knows)
+	},
+	`That count includes <list>, which (lacks|lack) the entry`: func(w *witness, m []string) bool {
+		lacking := w.lacking(w.countedIndex())
+		named := strings.Split(strings.ReplaceAll(m[0], " and ", ", "), ", ")
+		isNamed := func(name string, id raft.ID) bool { return w.endpoint(name).Server == id }
+		return slices.EqualFunc(named, lacking, isNamed) && (m[1] == "lacks") == (len(lacking) == 1)
 	},
 	`Entry # is already committed`: func(w *witness, m []string) bool { return w.was.Raft.Commit >= index(m[0]) },
 	`Entry # is confirmed on <share> servers, not yet a majority`: func(w *witness, m []string) bool {
 		ids := w.confirmers(index(m[0]))
-		return w.hasShare(m[1], ids) && !w.isMajority(ids)
+		return w.hasShare(m[1], ids) && !w.isMajority(ids) && !w.waitsForOwnTerm(index(m[0]))
 	},
-	`Entry # is confirmed on a majority, but it's from an earlier term, so counting doesn't commit it`: func(w *witness, m []string) bool {
-		i := index(m[0])
-		return w.isMajority(w.confirmers(i)) && termAt(w.now, i) < w.now.Raft.Term && w.now.Raft.Commit < i
+	`Entry # is confirmed on (?:a majority|<share> servers), but it's from an earlier term, so counting doesn't commit it`: func(w *witness, m []string) bool {
+		ids := w.confirmers(index(m[0]))
+		hasCopies := w.isMajority(ids) == (m[1] == "") && (m[1] == "" || w.hasShare(m[1], ids))
+		return hasCopies && w.waitsForOwnTerm(index(m[0]))
 	},
-	`commits (?:it|them|<entries>)`: func(w *witness, m []string) bool {
+	`commits (?:it|them|<entries>)( on a false count)?`: func(w *witness, m []string) bool {
+		if (m[1] != "") != w.commitsOnFalseCount() {
+			return false
+		}
 		first, last := w.was.Raft.Commit+1, w.now.Raft.Commit
 		if m[0] == "" {
 			stored, _, _ := strings.Cut(w.card.Verdict, ", and commits")

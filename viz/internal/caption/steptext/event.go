@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/facts"
 )
@@ -19,7 +18,7 @@ type event struct {
 	before *Before
 	notes  []cluster.Note
 
-	askedLater []raft.Index // see In
+	entryIsAskedLater bool // see In
 }
 
 // owner returns the server or client that the event happens to. For a message, that's the receiver.

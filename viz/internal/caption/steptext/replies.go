@@ -4,15 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/scene"
 )
 
-// This file tells how a leader handles the replies to its AppendEntries, and how it commits.
+// This file tells how a leader handles the replies to its AppendEntries.
 
 func tellAppendReply(s *serverStep, m *raft.AppendEntriesReply) {
 	if !m.Success {
@@ -149,6 +146,7 @@ func tellRefusal(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.PeerS
 		return
 	}
 
+	tellEarlierOptimism(s, was)
 	lowers := fmt.Sprintf("lowers its nextIndex for %s from %d to %d", s.peer, was.Next, now.Next)
 	results := append([]string{lowers}, s.untold.take(toServers)...)
 	if m.Index == 0 {
@@ -158,83 +156,5 @@ func tellRefusal(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.PeerS
 	s.because(fmt.Sprintf("The check at entry %d failed", m.Index), results...)
 	if now.Next < m.Index && m.ConflictIndex != 0 && now.Next >= m.ConflictIndex {
 		s.state("The reply's hint lets it go back several entries at once (not in Figure 2)")
-	}
-}
-
-// countAt returns the leader's count for its entry at index, and shows it. ok is false if the run lacks the facts.
-func countAt(s *serverStep, index raft.Index) (t tally, isFromOwnTerm, ok bool) {
-	c, ok := s.view.CountOf(s.now.ID, index)
-	if !ok || c.Index != index {
-		return tally{}, false, false
-	}
-
-	// A copy whose reply is still in flight doesn't count, so it gets no frame.
-	comparison := entrytext.CompareCount(s.view, s.now.ID, index)
-	comparison.Cells = slices.DeleteFunc(comparison.Cells, func(cell scene.Cells) bool { return !c.Confirmed(cell.Server) })
-	s.compare(comparison)
-	return newTally(c.Voters, c.Outgoing, c.Confirmed), c.LogTerm == c.Term, true
-}
-
-// tellCount says why a new copy of the entry at index commits nothing.
-func tellCount(s *serverStep, index raft.Index) {
-	if index <= s.was.commit {
-		s.state("Entry %d is already committed", index)
-		return
-	}
-
-	if entry := s.now.Raft.Entry(index); entry != nil && entry.Term < s.now.Raft.Term {
-		// The logs show this entry as committed, so "counting doesn't commit it" would look like a contradiction.
-		knowsCommit := func(other cluster.ServerView) bool { return other.Raft.Commit >= index && facts.Stores(&other, entry) }
-		if i := slices.IndexFunc(s.view.Servers, knowsCommit); i >= 0 && s.now.Raft.Commit < index {
-			s.state("%s knows that entry %d is committed, but %s doesn't yet", words.Name(s.view.Servers[i].ID), index, s.name)
-			return
-		}
-		if slices.Contains(s.askedLater, index) { // that its copies commit nothing could be the answer
-			return
-		}
-	}
-
-	switch t, isFromOwnTerm, ok := countAt(s, index); {
-	case !ok:
-	case !t.isMajority():
-		s.state("Entry %d is confirmed on %s", index, t.progress("server"))
-	case !isFromOwnTerm:
-		s.state("Entry %d is confirmed on a majority, but it's from an earlier term, so counting doesn't commit it", index)
-	}
-}
-
-// tellCommit gives the reason for a leader's commit, if there is one in this event.
-func tellCommit(s *serverStep) {
-	commit := s.now.Raft.Commit
-	if commit <= s.was.commit || s.was.role != raft.Leader {
-		return
-	}
-	committed := s.entries(s.was.commit+1, commit)
-	s.bold += ", and commits " + either(committed == s.stored, either(commit == s.was.commit+1, "it", "them"), committed)
-
-	// The leader may have compacted the entry already. The narration saw the count before that.
-	t, isFromOwnTerm, hasCount := countAt(s, commit)
-	because := cluster.BecauseUnstated
-	if n := s.note(cluster.SaysCommit); n != nil && n.Index == commit {
-		because = n.Because
-	}
-	followsRule := hasCount && t.isMajority() && isFromOwnTerm
-	hadBothMajorities := !hasCount && because == cluster.BecauseJointMajorities
-	hadMajority := !hasCount && because == cluster.BecauseMajorityStored
-
-	raises := s.untold.take(onCommit)
-	switch {
-	case followsRule || hadMajority || hadBothMajorities:
-		majority := either(t.isJoint() || hadBothMajorities, "both majorities", "a majority")
-		s.state("%s counts %s for entry %d, from the current term, so commitIndex becomes %[3]d", s.name, majority, commit)
-		if commit > s.was.commit+1 {
-			s.state("Earlier entries commit with it")
-		}
-	case !hasCount:
-		s.does(raises...)
-	case !t.isMajority():
-		s.state("Entry %d is confirmed on only %s, yet commitIndex becomes %[1]d", commit, t.share("server"))
-	default:
-		s.state("Entry %d is from an earlier term, yet commitIndex becomes %[1]d", commit)
 	}
 }

@@ -89,7 +89,12 @@ var rareRuns = map[string]string{
 		"at 800ms fire 5 x\nat 900ms restart s3\nat 1.2s heal\n",
 	"a late refusal of an old term": paper + "at 1ms timeout s1\nat 50ms isolate s1\nat 60ms timeout s2\nat 100ms heal\n" +
 		"at 200ms timeout s1\nat 300ms resend s1 -> s2\nat 400ms heal\n",
-	"a nextIndex that is too low":           paper + "at 1ms timeout s1\nat 100ms append c1 x A via s1\nat 250ms corrupt s3 nextIndex 1\nat 400ms heal\n",
+	"a nextIndex that is too low": paper + "at 1ms timeout s1\nat 100ms append c1 x A via s1\nat 250ms corrupt s3 nextIndex 1\nat 400ms heal\n",
+	"a matchIndex that is too high": paper + "at 1ms timeout s1\nat 100ms isolate s1\nat 100ms append c1 x A via s1\n" +
+		"at 150ms corrupt s3 matchIndex 2\nat 150ms append c2 x B via s1\nat 200ms heal\n",
+	"a lost AppendEntries": paper + "at 1ms timeout s1\nat 100ms cut s1 s3\nat 100ms append c1 x A via s1\nat 140ms heal\nat 300ms heal\n",
+	"a new leader counts a committed entry": "without leader-noop pre-vote leader-stickiness check-quorum\nat 1ms timeout s1\n" +
+		"at 60ms append c1 x A via s1\nat 300ms crash s2\nat 300ms restart s2\nat 300ms timeout s2\nat 400ms heal\n",
 	"a full backlog":                        "clients 5\nuncommitted 1\nat 1ms timeout s1\nat 100ms isolate s2\nat 100ms isolate s3\nat 100ms fire 5 x\nat 200ms heal\n",
 	"a renewed lease":                       "reads lease\nlatency 1ms\nat 1ms timeout s1\nat 100ms get c1 x\nat 600ms heal\n",
 	"a pre-vote's reply waits for the disk": "disk 400ms\nat 1ms timeout s1\nat 3s heal\n",

@@ -61,11 +61,12 @@ func sendsNewEntries(d *difference, request *raft.AppendEntries) bool {
 }
 
 // tellOptimism tells that a leader has raised a follower's nextIndex on sending entries. Figure 2 waits for the reply.
-// Without this sentence, a later card would lower nextIndex from a value that the reader has never seen.
+// The sentence would come with every command, so it ends once the followers have confirmed something and have been sent
+// an entry of the leader's term. After that, tellEarlierOptimism takes over.
 func tellOptimism(l *line, d *difference) {
 	var raising []*cluster.MessageView // the requests whose receivers' nextIndex has risen
 	var raisedTo []raft.Index
-	raisesAll := true
+	raisesAll, isEarlyInTerm := true, false
 	for _, m := range d.sent {
 		now := facts.Peer(d.now, m.To.Server)
 		request, isAppend := m.Payload.(*raft.AppendEntries)
@@ -80,8 +81,9 @@ func tellOptimism(l *line, d *difference) {
 		}
 		raising = append(raising, m)
 		raisedTo = append(raisedTo, now.Next)
+		isEarlyInTerm = isEarlyInTerm || request.PrevTerm != request.Term || now.Match == 0
 	}
-	if len(raising) == 0 {
+	if !isEarlyInTerm {
 		return
 	}
 
@@ -93,6 +95,17 @@ func tellOptimism(l *line, d *difference) {
 		raises += fmt.Sprint(" to ", raisedTo[0])
 	}
 	l.state("Unlike Figure 2, %s %s as it sends", l.subject, raises)
+}
+
+// tellEarlierOptimism explains a nextIndex that the leader is about to lower, if the reader may never have seen it rise.
+// In Figure 2, nextIndex only passes an entry of the leader's term once the follower has confirmed that entry.
+func tellEarlierOptimism(s *serverStep, was *raft.PeerStatus) {
+	last := was.Next - 1
+	isAhead := last > was.Match && s.was.termAt(last) == s.was.term
+	mayBeSet := was.Match == 0 || s.view.BrokenAssumptions // for a new member, or by an action
+	if isAhead && !mayBeSet {
+		s.state("Unlike Figure 2, %s raised nextIndex when it sent entry %d", s.name, last)
+	}
 }
 
 // sendFormat returns the predicate for a Raft message without entries. Its argument is the receivers.

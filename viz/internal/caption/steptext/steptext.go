@@ -21,7 +21,6 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene"
@@ -36,9 +35,9 @@ type In struct {
 	Before *Before
 	// HidesAnswers means that an outcome or a reason could give away an answer, so the card only names the event.
 	HidesAnswers bool
-	// AskedLater lists the indexes that a later question names. The card doesn't explain why a majority fails to commit
-	// one of those entries.
-	AskedLater []raft.Index
+	// EntryIsAskedLater means that a later question is about an entry. The card then doesn't explain why copies fail to
+	// commit an entry, or which of the counted copies are missing.
+	EntryIsAskedLater bool
 }
 
 // Card is the content of a step's card.
@@ -57,7 +56,7 @@ func Describe(in In) (card Card) {
 	if !ok {
 		return Card{}
 	}
-	e := &event{Record: record, view: in.View, before: in.Before, notes: latestNotes(in.World), askedLater: in.AskedLater}
+	e := &event{Record: record, view: in.View, before: in.Before, notes: latestNotes(in.World), entryIsAskedLater: in.EntryIsAskedLater}
 
 	lacksFacts := !facts.CoversInternals(in.View)
 	hasSecretBug := in.View.Bug != ""
