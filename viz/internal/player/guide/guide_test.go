@@ -51,11 +51,11 @@ func (*quietOwner) Moved(error)                   {}
 func (*quietOwner) Hinted()                       {}
 func (*quietOwner) LimitChanged()                 {}
 func (*quietOwner) Jumped()                       {}
+func (*quietOwner) NeedsAnswer()                  {}
 func (*quietOwner) Settled()                      {}
 func (*quietOwner) Say(string, bool)              {}
 func (*quietOwner) ShowError(_, _ string)         {}
 func (*quietOwner) ShowsStory() bool              { return false }
-func (*quietOwner) NeedsAnswer()                  {}
 func (*quietOwner) ExplainsViolations() bool      { return false }
 
 // guided is a guide with its player.
