@@ -23,7 +23,7 @@ func tellAppend(s *serverStep, m *raft.AppendEntries) {
 	if !d.Yes {
 		return
 	}
-	tellEntries(s, m)
+	tellEntries(s, m, passes)
 	keepsExtra := passes && tellExtraEntries(s, m)
 	tellLeaderCommit(s, m)
 	s.routine = passes && isHeartbeat(m) && !keepsExtra
@@ -78,8 +78,8 @@ func passedCheck(s *serverStep, d *cluster.RequestDecision) string {
 	return fmt.Sprintf("Entry %d's term matches prevLogTerm", d.Index)
 }
 
-// tellEntries gives the reason why a follower deletes entries, or appends none.
-func tellEntries(s *serverStep, m *raft.AppendEntries) {
+// tellEntries gives the reason why a follower deletes entries, or appends none. passes means that Raft accepts the request.
+func tellEntries(s *serverStep, m *raft.AppendEntries, passes bool) {
 	conflict := s.was.firstConflict(m.Entries)
 	if conflict == nil {
 		isNew := func(e raft.Entry) bool { return s.was.termAt(e.Index) != e.Term }
@@ -102,7 +102,11 @@ func tellEntries(s *serverStep, m *raft.AppendEntries) {
 			s.bold += ", and deletes " + rangeNoun(s.firstDeleted, s.was.last)
 		}
 	case kept != nil && kept.Term == ownTerm:
-		s.state("%s, yet %s keeps it", reason, s.name)
+		s.bold += ", yet it keeps a conflicting entry"
+		s.state("%s", reason)
+		if passes {
+			s.state("Raft requires a deletion here")
+		}
 		s.markCells(conflict.Index, conflict.Index)
 	}
 }

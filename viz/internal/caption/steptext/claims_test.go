@@ -426,14 +426,20 @@ var appendClaims = map[string]claim{
 		namesRequest := is(w, func(r *raft.AppendEntries) bool { return r.PrevIndex == index(m[0]) && r.PrevTerm == term(m[3]) })
 		return namesRequest && m[0] == m[1] && termAt(w.was, index(m[0])) == term(m[2]) && m[2] != m[3]
 	},
-	`ME's entry # \(term #\) conflicts with PEER's \(term #\)(, yet ME keeps it)?`: func(w *witness, m []string) bool {
+	`ME's entry # \(term #\) conflicts with PEER's \(term #\)`: func(w *witness, m []string) bool {
 		i := index(m[0])
 		request := w.event.Payload.(*raft.AppendEntries)
 		conflicts := termAt(w.was, i) == term(m[1]) && request.Entries[i-request.PrevIndex-1].Term == term(m[2]) && m[1] != m[2]
-		if m[3] != "" {
+		if strings.Contains(w.card.Verdict, "keeps") {
 			return conflicts && termAt(w.now, i) == term(m[1])
 		}
 		return conflicts && w.firstChange() == i
+	},
+	`keeps a conflicting entry`: func(w *witness, _ []string) bool { return w.keepsConflict() },
+	`Raft requires a deletion here`: func(w *witness, _ []string) bool {
+		request := w.event.Payload.(*raft.AppendEntries)
+		matches := request.PrevIndex < w.was.Raft.FirstIndex() || termAt(w.was, request.PrevIndex) == request.PrevTerm
+		return w.keepsConflict() && matches && request.Term >= w.was.Raft.Term
 	},
 	`(?:deletes a committed entry|That breaks Raft's safety)`: func(w *witness, _ []string) bool {
 		return w.firstChange() <= w.was.Raft.Commit
