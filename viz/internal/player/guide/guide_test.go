@@ -52,6 +52,7 @@ func (*quietOwner) Moved(error)                   {}
 func (*quietOwner) Hinted()                       {}
 func (*quietOwner) LimitChanged()                 {}
 func (*quietOwner) Jumped()                       {}
+func (*quietOwner) NeedsAnswer()                  {}
 func (*quietOwner) Settled()                      {}
 func (*quietOwner) Say(string, bool)              {}
 func (*quietOwner) ShowError(_, _ string)         {}
