@@ -30,7 +30,8 @@ func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
 		}
 		// Only the new results show whether the file needs a copy, so this can't be an error yet.
 		if outfile.HasContents(f.name) && tryCreatingIn(filepath.Dir(f.name)) != nil {
-			fmt.Fprintf(diag, "note: %s: the folder of %s is read-only, so grade can't replace that file if it needs a backup copy\n", f.flag, f.name)
+			fmt.Fprintf(diag, "note: %s: the folder of %s is read-only. If the results have changed, grade may need to keep a copy "+
+				"of that file there, and will then fail to save them. To be safe, name a file in another folder\n", f.flag, f.name)
 			reported[f.flag] = true
 		}
 	}

@@ -42,7 +42,8 @@ func TestListingAServerOfAnotherClusterGetsAdviceThatWorks(t *testing.T) {
 				warnings := strings.Count(c.log.String(), otherClusterWarning+id.String())
 				expect.Equal(t, fmt.Sprintf("the number of %v's warnings", id), warnings, 1)
 				command := fmt.Sprintf("kv member add %s --cluster %s", virtualAddress(other), virtualAddress(id))
-				expect.Contains(t, "the servers' log", c.log.String(), command)
+				flags := fmt.Sprintf("--id %[1]d --cluster %[2]d=%[3]s,%[1]d=%[4]s", other, id, virtualAddress(id), virtualAddress(other))
+				expect.Contains(t, "the servers' log", c.log.String(), command, flags)
 			}
 			c.want("ready", "1")
 

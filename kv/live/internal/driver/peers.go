@@ -93,17 +93,18 @@ func (s *server) watchListed(id raft.ID, address string) {
 		}
 		conn.Close()
 		if peer.Cluster != "" && peer.Cluster != me.Cluster {
-			s.warn("--cluster names a server of another cluster", otherClusterAdvice(id, address, s.Cluster[s.ID]))
+			s.warn("--cluster names a server of another cluster", otherClusterAdvice(id, address, s.ID, s.Cluster[s.ID]))
 		}
 	}
 }
 
-// otherClusterAdvice says how the server at address can leave its cluster, and join the one at ownAddress as id.
-func otherClusterAdvice(id raft.ID, address, ownAddress string) string {
+// otherClusterAdvice says how the server at address can leave its cluster, and join this server's as id.
+func otherClusterAdvice(id raft.ID, address string, ownID raft.ID, ownAddress string) string {
 	return fmt.Sprintf("the server at %[2]s shares no data with this one, so clients that use both get different results. "+
-		"Choose one cluster to keep. To keep this one, save the other's data with `raftarium kv export --cluster %[2]s`, "+
-		"restart that server with --id %[1]d and an empty data folder, and run `raftarium kv member add %[2]s --cluster %[3]s`. "+
-		"If the clusters should stay separate, remove %[2]s from --cluster", id, address, ownAddress)
+		"Choose one cluster to keep. To keep this one, save the other's data with `raftarium kv export --cluster %[2]s > other.jsonl`, "+
+		"restart that server with `--id %[1]d --cluster %[3]d=%[4]s,%[1]d=%[2]s` and an empty data folder, "+
+		"and run `raftarium kv member add %[2]s --cluster %[4]s`. `raftarium kv import` can then add the saved data. "+
+		"If the clusters should stay separate, remove %[2]s from --cluster", id, address, ownID, ownAddress)
 }
 
 // waitToRedial sleeps for redialInterval. It returns false if ctx is done first.

@@ -15,11 +15,11 @@ import (
 // This file divides two step cards into what they share and what each has alone. It compares their clauses, and so
 // relies on their grammar, but not on their words:
 //
-//	without the rule  S5 accepts S3's AppendEntries. S5's entry 7 conflicts with S3's, yet S5 keeps it.
-//	with the rule     S5 accepts S3's AppendEntries. S5's entry 7 conflicts with S3's, so S5 deletes entry 7.
+//	without the rule  S5 accepts S3's AppendEntries, yet it keeps a conflicting entry.
+//	with the rule     S5 accepts S3's AppendEntries, and deletes entry 7.
 //
-//	shared            S5 accepts S3's AppendEntries. S5's entry 7 conflicts with S3's.
-//	decisions         S5 keeps it.  |  S5 deletes entry 7.
+//	shared            S5 accepts S3's AppendEntries.
+//	decisions         S5 keeps a conflicting entry.  |  S5 deletes entry 7.
 
 // contrast returns the text for a server's two cards, without its time, and reports whether they differ.
 func contrast(server raft.ID, without, with entrytext.Text) (d scene.Decision, differs bool) {
