@@ -18,7 +18,10 @@ type beat struct {
 	text string
 	// until is a virtual time just after the event. No scripted action may be due at exactly this time.
 	until time.Duration
-	pace  pace
+	// pace applies from the virtual time paceFrom on. Earlier messages, such as the heartbeat that finds a gap in a log,
+	// only lead up to those that the caption announces, and pass quickly.
+	pace     pace
+	paceFrom time.Duration
 	// cells lists the log cells to outline, so that the user knows where to look. They may still be empty.
 	cells []scene.Cells
 }
@@ -34,14 +37,18 @@ type pace struct {
 const second = playback.TicksPerSecond
 
 var (
-	// quick is for events that only set the scene, such as most elections.
+	// quick is too fast to follow a message, so the caption must not announce one, or an election.
 	quick = pace{hop: 0.2 * second, trips: second, pause: 0.1 * second}
+	// brisk is for messages that only set the scene, such as those of most elections.
+	brisk = pace{hop: 0.45 * second, trips: 1.8 * second, pause: quick.pause}
 	// steady is for the events that lead up to the decisive one, or follow from it.
 	steady = pace{hop: 0.5 * second, trips: 2 * second, pause: 0.25 * second}
 	// decisive is for the event that the next note is about.
 	decisive = pace{hop: 0.55 * second, trips: 2.2 * second, pause: second}
 	// overwrite replaces decisive for an overwrite, which the logs animate for 1.1 s, if no further beat follows.
 	overwrite = pace{hop: decisive.hop, trips: decisive.trips, pause: 1.5 * second}
+	// wholeLog is for a single message that fills an empty log.
+	wholeLog = pace{hop: 1.2 * second, trips: decisive.trips, pause: 0.4 * second}
 	// afterLastBeat is for the rest of the stretch.
 	afterLastBeat = pace{hop: quick.hop, trips: quick.trips}
 	// wholeStretch is for a stretch without beats.

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/internal/testutil/expect"
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -41,12 +42,13 @@ var claims = map[string][]claim{
 	"lesson-1 9": {
 		{passing: "s1 reaches s3, s3 stores 5 1, s4 stores 5 1", event: "s1 commits 5"},
 		{states: "committed 5 1", passing: "s5 up", event: "s5 stores 6 1"},
-		{states: "s5 stores 6 1", passing: "s5 stores 7 1", event: "s1 commits 7, s5 votes"},
+		// A leader uses a configuration as soon as it's in its own log (section 6).
+		{states: "s5 stores 6 1", event: "s1 stores 7 1, s5 votes, not s5 stores 7 1"},
 	},
 	"lesson-3 2": {
 		{passing: "s1 cut s5, s1 stores 3 1", event: "copies b 2"},
 		{passing: "s5 candidate", event: "s5 leads"},
-		{states: "s5 leads, s5 term 2, not s5 term 3", passing: "c2 waits", event: "value x ac"},
+		{states: "s5 leads, s5 term 2, not s5 term 3", passing: "c2 waits", event: "s5 stores 4 2"},
 	},
 	"lesson-3 6": {{passing: "s1 reaches s5", event: "s1 stores 3 2, s2 stores 3 2"}},
 	"lesson-4 7": {
@@ -69,13 +71,14 @@ var claims = map[string][]claim{
 	},
 	"lesson-6 4": {
 		{passing: "s1 down, s5 up, s5 candidate", event: "s5 answered"},
-		{states: "s1 stores 3 4", passing: "s5 term 5", event: "s5 leads"},
+		{states: "s2 elected s1 4, s3 elected s1 4", passing: "s5 term 5", event: "s5 leads"},
 		{states: "s5 leads", event: "s2 stores 2 3, s3 stores 2 3, copies a 1"},
 	},
 	"lesson-6 7": {
+		{states: "not s2 stores 3 4, not s3 stores 3 4", event: "s2 refuses, s3 refuses"},
 		{passing: "s2 stores 3 4, s3 stores 3 4", event: "s1 commits 3"},
 		{passing: "s1 down, s5 up, s5 candidate", event: "s5 answered"},
-		{states: "s1 stores 3 4", passing: "s5 candidate", event: "s5 term 5, s5 answered"},
+		{states: "s2 elected s1 4, s3 elected s1 4", passing: "s5 candidate", event: "s5 term 5, s5 answered"},
 	},
 	"lesson-7 7": {
 		{passing: "s3 down", event: "s3 up, s3 commits 0"},
@@ -118,7 +121,8 @@ func holds(t *testing.T, p *playback.Player, fact string) bool {
 	t.Helper()
 	var id, otherID raft.ID
 	var verb string
-	_, _ = fmt.Sscanf(fact, "s%d %s s%d", &id, &verb, &otherID) // most facts lack the later parts
+	var term raft.Term
+	_, _ = fmt.Sscanf(fact, "s%d %s s%d %d", &id, &verb, &otherID, &term) // most facts lack the later parts
 	v := &p.View
 	s := v.Server(id)
 	isCut := func() bool { return v.IsCut(script.Endpoint{Server: id}, script.Endpoint{Server: otherID}) }
@@ -143,6 +147,8 @@ func holds(t *testing.T, p *playback.Player, fact string) bool {
 		return s.Raft.Role == raft.Candidate && s.Writing == 0 && !electionIsBusy(v)
 	case "declines":
 		return hasRefusedVote(v, id, otherID)
+	case "elected":
+		return hasGrantedVote(v, id, otherID, term)
 	}
 
 	action, err := script.ParseAction("expect " + fact)
@@ -168,6 +174,15 @@ func electionIsBusy(v *cluster.View) bool {
 func hasRefusedVote(v *cluster.View, voter, candidate raft.ID) bool {
 	for d := range v.Decisions() {
 		if d.Kind == raft.KindRequestVote && d.Server == voter && d.From == candidate && d.Replied && !d.Yes {
+			return true
+		}
+	}
+	return false
+}
+
+func hasGrantedVote(v *cluster.View, voter, candidate raft.ID, term raft.Term) bool {
+	for d := range v.Decisions() {
+		if d.Kind == raft.KindRequestVote && d.Server == voter && d.From == candidate && d.Term == term && d.Yes {
 			return true
 		}
 	}
@@ -334,6 +349,82 @@ func TestEachBeatShowsItsEventUnderATrueCaption(t *testing.T) {
 						checkShowing(t, s, beats[i])
 					}
 				})
+			}
+		}
+	}
+}
+
+// The words by which a caption tells the user to watch a kind of message.
+var (
+	announcesVotes   = regexp.MustCompile(`(?i)watch.* (win|elect|votes?|try)\b`)
+	announcesRequest = regexp.MustCompile(`(?i)watch.* C\d (send|append)`)
+	announcesEntries = regexp.MustCompile(`(?i)watch (S\d|it) (copy|send)`)
+	announcesLog     = regexp.MustCompile(`the (whole )?log\.`)
+)
+
+// ticksToFollow returns the least time for which m must move under the caption, or 0 if the caption doesn't announce it.
+func ticksToFollow(caption string, m *cluster.MessageView) int {
+	const glance = playback.TicksPerSecond * 2 / 5
+	switch q := m.Payload.(type) {
+	case *raft.RequestVote, *raft.RequestVoteReply:
+		if announcesVotes.MatchString(caption) {
+			return glance
+		}
+	case *kv.Request:
+		if announcesRequest.MatchString(caption) {
+			return glance
+		}
+	case *raft.AppendEntries:
+		isWholeLog := q.PrevIndex == 0 && len(q.Entries) > 1
+		if isWholeLog && announcesLog.MatchString(caption) {
+			return playback.TicksPerSecond
+		}
+		if len(q.Entries) > 0 && announcesEntries.MatchString(caption) {
+			return glance
+		}
+	}
+	return 0
+}
+
+// trip is a message that a caption announces.
+type trip struct {
+	caption, message string
+	wantTicks        int
+}
+
+// announcedTrips returns the messages in flight that b announces, and that arrive before it ends.
+func announcedTrips(v *cluster.View, b guide.Beat) (all []trip) {
+	for _, m := range v.InFlight {
+		to := v.Server(m.To.Server)
+		arrives := to != nil && to.Up && !v.IsCut(m.From, m.To) && m.Due <= b.Until
+		if want := ticksToFollow(b.Text, &m); want > 0 && arrives {
+			all = append(all, trip{b.Text, fmt.Sprintf("%T from %v to %v, sent at %v", m.Payload, m.From, m.To, m.Sent), want})
+		}
+	}
+	return all
+}
+
+func TestTheMessagesThatABeatAnnouncesAreSlowEnoughToFollow(t *testing.T) {
+	for _, file := range builtInLessons() {
+		g := openLesson(t, builtin.Code(), file)
+		for stop := range g.Stops() {
+			beats := guide.BeatsAfter(file.Name, stop)
+			if beats == nil {
+				continue
+			}
+
+			ticks := map[trip]int{}
+			playStretch(t, g, stop, pressNext, func() {
+				text := g.Caption().Text
+				shown := slices.IndexFunc(beats, func(b guide.Beat) bool { return b.Text == text })
+				for _, tr := range announcedTrips(&g.player.View, beats[shown]) {
+					ticks[tr]++
+				}
+			})
+			for tr, got := range ticks {
+				if got < tr.wantTicks {
+					t.Errorf("%s, %q: the %s is shown for %d ticks, want at least %d", file.Name, tr.caption, tr.message, got, tr.wantTicks)
+				}
 			}
 		}
 	}

@@ -197,10 +197,13 @@ func mentionsHeartbeats(text string) bool {
 	return slices.ContainsFunc(heartbeatWords, func(word string) bool { return strings.Contains(text, word) })
 }
 
-// discussesHeartbeats reports whether the current or destination stop mentions heartbeats.
+// discussesHeartbeats reports whether the current beat, the current stop or the destination mentions heartbeats.
 func (p *Picture) discussesHeartbeats() bool {
 	if !p.pos.inScriptedFuture() {
 		return false
+	}
+	if beat, ok := p.pos.currentBeat(); ok && mentionsHeartbeats(beat.text) {
+		return true
 	}
 	mentions := func(stop int) bool { return stop != NoStop && mentionsHeartbeats(p.stops.all[stop].Text) }
 	return mentions(p.pos.Current()) || mentions(p.pos.destination)

@@ -73,9 +73,10 @@ func newTimetables(world *cluster.Session, stop travel.Moment, beats []beat, cap
 	}
 	periods := findPeriods(world.Clone(), stop)
 	start := world.Now()
-	add := func(end netsim.Time, p pace, lead int, caption string) {
+	add := func(paceFrom, end netsim.Time, p pace, lead int, caption string) {
+		leadUp := clip(periods, start, paceFrom)
 		t := &timetable{
-			periods:         clip(periods, start, end),
+			periods:         slices.Concat(leadUp, clip(periods, max(start, paceFrom), end)),
 			firstEvent:      end,
 			end:             end,
 			endsAtStop:      end == stop.At,
@@ -86,23 +87,24 @@ func newTimetables(world *cluster.Session, stop travel.Moment, beats []beat, cap
 		if i := slices.IndexFunc(t.periods, period.beginsWithEvent); i >= 0 {
 			t.firstEvent = t.periods[i].from
 		}
-		t.assignTicks(p)
+		t.assignTicks(t.periods[:len(leadUp)], quick)
+		t.assignTicks(t.periods[len(leadUp):], p)
 		all = append(all, t)
 		start = end + 1 // see beatAt
 	}
 
 	if beats == nil {
-		add(stop.At, wholeStretch, leadTicks, caption)
+		add(start, stop.At, wholeStretch, leadTicks, caption)
 		return all
 	}
 	lead := leadTicks
 	for _, b := range beats {
 		if end := netsim.Time(b.until); end >= start {
-			add(end, b.pace, lead, b.text)
+			add(netsim.Time(b.paceFrom), end, b.pace, lead, b.text)
 			lead = laterLeadTicks
 		}
 	}
-	add(stop.At, afterLastBeat, 0, "") // that beat's caption has been read
+	add(start, stop.At, afterLastBeat, 0, "") // that beat's caption has been read
 	return all
 }
 
@@ -157,17 +159,17 @@ func clip(periods []period, start, end netsim.Time) (parts []period) {
 	return parts
 }
 
-// assignTicks sets each period's length in real time.
-func (t *timetable) assignTicks(pace pace) {
+// assignTicks sets the length in real time of the given periods, which are a part of t's.
+func (t *timetable) assignTicks(periods []period, pace pace) {
 	var hops float64
-	for _, p := range t.periods {
+	for _, p := range periods {
 		if p.hop > 0 {
 			hops += float64(p.to-p.from) / float64(p.hop)
 		}
 	}
 
-	for i := range t.periods {
-		p := &t.periods[i]
+	for i := range periods {
+		p := &periods[i]
 		length := float64(p.to - p.from)
 		switch {
 		case p.hop > 0:
