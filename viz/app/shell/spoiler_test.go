@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/internal/frame/navigation"
 )
@@ -38,6 +39,28 @@ func TestNoLessonPredictsAnOverwriteBeforeItsLastQuestion(t *testing.T) {
 	if text := lessonStop(t, laptop, "lesson-6", 9).pictureText(); !strings.Contains(text, "will be overwritten") {
 		t.Errorf("after its last question, lesson 6 says %q, want the prediction \"will be overwritten\"", text)
 	}
+}
+
+func TestLesson6StatesTheCommitRuleOnlyAfterItsFirstQuestion(t *testing.T) {
+	const rule = "needs an entry of term"
+	r := lessonStop(t, laptop, "lesson-6", 1)
+	r.followLesson(func() {}, func() {
+		if text := r.pictureText(); r.guide.Current() < 4 && strings.Contains(text, rule) {
+			t.Fatalf("%s: the picture says %q, want no %q yet", r.where(), text, rule)
+		}
+	})
+	expect.Contains(t, "the picture at the note on the rule", lessonStop(t, laptop, "lesson-6", 6).pictureText(), rule)
+}
+
+// The size of a majority of five is the task's first hint.
+func TestLesson1LeavesTheMajorityOfFiveToItsTask(t *testing.T) {
+	r := lessonStop(t, laptop, "lesson-1", 1)
+	r.followLesson(func() {}, func() {
+		if n := r.tree.Find("logs/voters"); n != nil {
+			t.Fatalf("%s: the legend says %q, want no line about the voters", r.where(), n.Label)
+		}
+	})
+	expect.Contains(t, "the picture of lesson 14, which is about voters", lessonStop(t, laptop, "lesson-14", 7).pictureText(), "are a majority")
 }
 
 func TestLesson10NamesTheMajoritiesOnlyAfterAnAnswer(t *testing.T) {

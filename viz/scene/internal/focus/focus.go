@@ -28,7 +28,7 @@ type Focus struct {
 
 // Room is the size to which a table of logs will grow. Reserving it keeps the cells from changing their size.
 type Room struct {
-	Servers int        // it also reserves the line that names the voters once a server has joined
+	Servers int
 	Last    raft.Index // the last index
 }
 
@@ -50,7 +50,7 @@ const (
 	Conflicts                      // the remark that an entry differs from the committed one; its outline stays
 	CommitRule                     // the remark that a leader needs an entry of its own term (section 5.4.2)
 	Votes                          // the "voted for S1" tag after S1 has won
-	Voters                         // the column showing each server's voters during a membership change
+	Voters                         // each server's voters during a membership change, and the line that names them afterwards
 
 	AllDetails = Logs | Values | Conflicts | CommitRule | Votes | Voters
 )

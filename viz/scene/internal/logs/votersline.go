@@ -7,6 +7,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/focus"
 	"raftarium/viz/ui"
 )
 
@@ -17,7 +18,7 @@ import (
 // the rows don't move each time.
 func reservesVotersLine(v *cluster.View, in *In) bool {
 	isSpecialTable := in.Series != nil || in.Answer != nil || in.Pair.Paired
-	if isSpecialTable || in.Hidden.Tools() {
+	if isSpecialTable || in.Hidden.Tools() || !in.Focus.Shows(focus.Voters) {
 		return false
 	}
 	for i := range v.Servers {
