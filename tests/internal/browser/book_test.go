@@ -31,6 +31,7 @@ func readTheBook(_ *testing.T, r *rig) {
 	r.part("a figure plays in place", playFigures)
 	r.part("Back and Next animate to the adjacent beat", stepWithButtons)
 	r.part("the keyboard steps through a film", stepWithKeys)
+	r.part("between two beats, the slider shows the earlier sentence", dragBetweenBeats)
 	r.part("answers and definitions open in place", answerAndLookUp)
 	r.part("the contents and the search open from the header", openTheHeader)
 	r.read("lesson-5.html")
@@ -209,8 +210,12 @@ func playFigures(t *testing.T, r *rig) {
 	})(raftariumFilm)`)
 	size := `[` + element(firstFilm) + `.offsetWidth, ` + element(firstFilm) + `.offsetHeight]`
 	atRest := r.js(size)
+	r.js(`((figure) => new MutationObserver(() => {
+		if (figure.querySelector('.moving')) window.firstSentences ??= ` + visible(firstFilm+" .beat") + `.length;
+	}).observe(figure, {attributes: true, subtree: true}))(` + element(firstFilm) + `)`)
 	r.tapElement(firstFilm + " .play")
 	r.untilBeat(firstFilm+".playing", 1)
+	r.untilEqual("sentences below the lead-in's first frame", `window.firstSentences`, "0")
 	r.untilEqual("a label that looks like a colour is shown unchanged", element(".moving > svg")+`.textContent.includes('="#00ff00"')`, "true")
 	r.untilEqual("the playing figure's [width, height] in pixels, which must not change", size, atRest)
 
@@ -235,13 +240,13 @@ func stepWithButtons(t *testing.T, r *rig) {
 	r.untilBeat(firstFilm, 1)
 	r.untilEqual("Back is disabled at the first beat", element(back)+`.ariaDisabled`, "true")
 
-	// onTheWay collects the sentence and the count of each frame between two beats.
+	// onTheWay collects what the frames between two beats show below the picture.
 	r.js(`((figure) => {
 		window.onTheWay = new Set();
 		new MutationObserver(() => {
 			const beat = [...figure.querySelectorAll('[aria-busy=true] .beat')].findIndex((p) => p.ariaHidden === 'false');
-			const isDim = beat >= 0 && getComputedStyle(figure.querySelectorAll('.beat')[beat]).opacity < 0.6;
-			if (beat >= 0) onTheWay.add((isDim ? 'dim ' : '') + 'sentence ' + (beat + 1) + ', ' + figure.querySelector('.count').textContent);
+			const hasSentence = [...figure.querySelectorAll('.beat')].some((p) => p.checkVisibility({visibilityProperty: true}));
+			if (beat >= 0) onTheWay.add((hasSentence ? 'a' : 'no') + ' sentence, ' + figure.querySelector('.count').textContent);
 		}).observe(figure, {attributes: true, subtree: true});
 	})(` + element(firstFilm) + `)`)
 	wantOnTheWay := func(button string, beat int) {
@@ -249,7 +254,7 @@ func stepWithButtons(t *testing.T, r *rig) {
 		r.js(`onTheWay.clear()`)
 		r.tapElement(button)
 		r.untilBeat(firstFilm, beat)
-		if got, want := r.js(`[...onTheWay]`), fmt.Sprintf("dim sentence %d, %[1]d of %d", beat, last); got != want {
+		if got, want := r.js(`[...onTheWay]`), fmt.Sprintf("no sentence, %d of %d", beat, last); got != want {
 			t.Errorf("on the way to beat %d, the figure shows %q, want %q", beat, got, want)
 		}
 	}
@@ -277,6 +282,18 @@ func stepWithKeys(_ *testing.T, r *rig) {
 		r.ok(r.Key(step.key))
 		r.untilBeat(firstFilm, step.beat)
 	}
+}
+
+func dragBetweenBeats(_ *testing.T, r *rig) {
+	last := r.beatsOf(firstFilm)
+	halfwayToThirdBeat := 1500 / (last - 1)
+	r.js(fmt.Sprintf(`((slider) => { slider.value = %d; slider.dispatchEvent(new Event('input')); })(%s)`, halfwayToThirdBeat, element(firstFilm+" input")))
+	sentences := visible(firstFilm+" .beat") + `.map((p) => [p.matches(':nth-child(2)'), getComputedStyle(p).opacity < 0.6])`
+	r.untilEqual("the visible sentence [is the second, is dim] between beats 2 and 3", sentences, "true,true")
+
+	r.tapElement(firstFilm + " .play")
+	r.untilBeat(firstFilm+".playing", 3)
+	r.tapElement(firstFilm + " .play")
 }
 
 func chooseARun(t *testing.T, r *rig) {

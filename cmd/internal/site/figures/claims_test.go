@@ -35,7 +35,8 @@ func TestNoFilmPlaysAFailedElectionWithoutABeat(t *testing.T) {
 			for _, s := range contents.view.Servers {
 				e := election{s.ID, s.Raft.Term}
 				if s.Up && s.Raft.Role != raft.Follower {
-					explained[e] = explained[e] || c.atBeat
+					isOldLeader := c.isInLeadIn() && s.Raft.Role == raft.Leader // the first beat may be its crash
+					explained[e] = explained[e] || c.atBeat || isOldLeader
 					frames[e] = append(frames[e], contents.view.Now)
 				}
 			}

@@ -52,11 +52,16 @@ func thingsOf(nodes []article.Node) (things []scene.Thing) {
 	return things
 }
 
-// markMessages marks the latest message from sender to each receiver, which must be in flight or just lost.
-func (f *frame) markMessages(sender article.Node, receivers []article.Node) error {
-	visible := slices.DeleteFunc(slices.Concat(f.view.Lost, f.view.InFlight), func(m cluster.MessageView) bool {
+// visibleMessages returns the messages that are in flight or have just been lost.
+func (f *frame) visibleMessages() []cluster.MessageView {
+	return slices.DeleteFunc(slices.Concat(f.view.Lost, f.view.InFlight), func(m cluster.MessageView) bool {
 		return m.Lost && f.view.Now.Sub(m.LostAt) > lossTime
 	})
+}
+
+// markMessages marks the latest message from sender to each receiver, which must be in flight or just lost.
+func (f *frame) markMessages(sender article.Node, receivers []article.Node) error {
+	visible := f.visibleMessages()
 	for _, receiver := range receivers {
 		from := rows.Endpoint(sender)
 		to := rows.Endpoint(receiver)

@@ -141,6 +141,8 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		link("step=1&view=commit"): "add logs to it",
 		link("step=1&form=1s"):     `found the key "form"`,
 		link("step=1&servers=1"):   `found the server "1"`,
+		link("step=1&start=soon"):  `found the time "soon"`,
+		link("step=1&start=1ms"):   "want a time before its first beat",
 
 		"[Play the puzzle](../scenarios/lesson-6.txt#step=1)\n": "has no task",
 		"[Play the puzzle](../scenarios/puzzle-1.txt#step=4)\n": "want the task at step 3",

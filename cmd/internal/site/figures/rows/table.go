@@ -62,11 +62,6 @@ func (t *Table) hasSnapshot() bool {
 	return slices.ContainsFunc(t.rows, func(r row) bool { return r.snapshot.index > 0 })
 }
 
-// HasMessageInFlight reports whether the table shows a message in flight.
-func (t *Table) HasMessageInFlight() bool {
-	return slices.ContainsFunc(t.arrows, func(a arrow) bool { return a.travelled < 1 && !a.lost })
-}
-
 // stateTone returns the tone for row i's state label. A mark on the row's name overrides the tone, but a reply keeps
 // its own unless the mark is toneHarm.
 func (t *Table) stateTone(i int) tone {

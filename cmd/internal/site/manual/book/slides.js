@@ -149,7 +149,7 @@
 
       const step = stepAt(place, this.firstStep, player.resumeStep());
       this.earliestStep = Math.min(step, this.firstStep);
-      await player.begin(step);
+      await player.begin(step, place === 'start');
     }
 
     shownStep() {
