@@ -50,3 +50,23 @@ func returnToASlide(t *testing.T, r *rig) {
 	r.untilReturnedTo("blockquote")
 	r.untilEqual("location.hash after Escape ends the presentation", `location.hash`, "")
 }
+
+// linkToBeats checks that an inserted beat leaves the addresses of a film's other beats alone.
+func linkToBeats(t *testing.T, r *rig) {
+	const film = ".slide figure"
+	r.read("lesson-4.html")
+	r.present(`figure[data-film="lesson-4.3"]`) // its beats 5 to 7 are inserted ones
+	r.untilBeat(film, 1)
+	slide := "#slide-" + r.js(element("progress")+`.value`)
+
+	for i, number := range []int{2, 3, 4, 4, 4, 4, 5} {
+		r.ok(r.Key(kb.PageDown))
+		r.untilBeat(film, i+2)
+		r.untilEqual(fmt.Sprint("the address of beat ", i+2), `location.hash`, fmt.Sprintf("%s.%d", slide, number))
+	}
+	for _, link := range []struct{ number, beat int }{{4, 4}, {5, 8}} {
+		t.Logf("opening %s.%d", slide, link.number)
+		r.js(fmt.Sprintf(`location.hash = '%s.%d'`, slide, link.number))
+		r.untilBeat(film, link.beat)
+	}
+}

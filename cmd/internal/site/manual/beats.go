@@ -17,12 +17,15 @@ import (
 // This file parses the table of beats below a figure's link. A beat is a point where the film pauses with a caption.
 // See docs/contributing/chapters.md for the syntax.
 
-const maxBeats = 6
+const maxBeats = 8
 
 // beat is one row of a beat table.
 type beat struct {
 	article.Beat
 	captionCell ast.Node // in the beat table
+	// isAdded is set for a beat that was inserted after a release. It shares the slide address of the beat before it,
+	// so that links to the later beats stay valid.
+	isAdded bool
 }
 
 // tableRows returns the cells of each body row, or nil if the node isn't a table.
@@ -50,7 +53,8 @@ func readBeats(table ast.Node, source []byte) (beats []beat, err error) {
 		b.Sentence = plainText(cells[1], source)
 
 		var timeText string
-		timeText, b.Before = strings.CutPrefix(plainText(cells[0], source), "before ")
+		timeText, b.isAdded = strings.CutPrefix(plainText(cells[0], source), "+ ")
+		timeText, b.Before = strings.CutPrefix(timeText, "before ")
 		if b.At, err = parseTime(timeText); err != nil {
 			return nil, err
 		}

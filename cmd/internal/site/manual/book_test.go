@@ -154,7 +154,8 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		beats("2 ms | A |", "1 ms | B |"):                  "sort the beats by time",
 		beats("2 ms | A |", "before 2 ms | B |"):           "sort the beats by time",
 		beats("1 ms | A | S1, cell 2"):                     `found the mark "cell 2"`,
-		beats(slices.Repeat([]string{"1 ms | A |"}, 7)...): "has 7 beats",
+		beats(slices.Repeat([]string{"1 ms | A |"}, 9)...): "has 9 beats",
+		beats("+ 1 ms | A |", "2 ms | B |"):                "no earlier beat whose address",
 
 		strings.Repeat(choice, 8):                                   "has 8 choices",
 		choice + strings.Replace(choice, "lesson-6", "lesson-5", 1): "the same scenario",

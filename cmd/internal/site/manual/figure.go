@@ -34,8 +34,14 @@ type figure struct {
 	Line     string // the film's last caption
 	Autoplay bool
 
-	Beats  []template.HTML // a book figure's captions
-	Shared int             // number of leading beats shared with the other choices
+	Beats  []caption // a book figure's captions
+	Shared int       // number of leading beats shared with the other choices
+}
+
+// caption is the template data for a beat.
+type caption struct {
+	Text    template.HTML
+	IsAdded bool // the beat has no slide address of its own
 }
 
 // IsLast reports whether beat is the last one, which is what the still image shows.
@@ -43,7 +49,7 @@ func (f *figure) IsLast(beat int) bool { return beat == len(f.Beats)-1 }
 
 // withCaption sets text as a still figure's only beat, and returns f.
 func (f *figure) withCaption(text string) *figure {
-	f.Beats = []template.HTML{template.HTML(template.HTMLEscapeString(text))}
+	f.Beats = []caption{{Text: template.HTML(template.HTMLEscapeString(text))}}
 	return f
 }
 

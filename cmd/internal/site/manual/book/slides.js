@@ -7,8 +7,8 @@
 //   heading            its section's title
 //   mount(stage)       fills the stage element, putting any copied text in .words
 //   arrange()          fits the layout to the window
-//   begin(place)       shows a step: "start", "end", "here" (whichever the page is showing), or a 0-based index
-//   shownStep()        returns the current step's index
+//   begin(place)       shows a step: "start", "end", "here" (whichever the page is showing), or a 0-based number
+//   shownStep()        returns the current step's number, as used by begin and by the slide's address
 //   advance(by)        steps forward (1) or back (-1), and reports whether it could
 //   unmount(isLast)    returns any borrowed elements to the page
 (() => {
@@ -147,13 +147,28 @@
         return;
       }
 
-      const step = stepAt(place, this.firstStep, player.resumeStep());
+      const step = Number.isInteger(place) ? this.stepWithNumber(place) : stepAt(place, this.firstStep, player.resumeStep());
       this.earliestStep = Math.min(step, this.firstStep);
       await player.begin(step, place === 'start');
     }
 
     shownStep() {
-      return this.figure.player?.shownStep?.() ?? 0;
+      const step = this.figure.player?.shownStep?.() ?? 0;
+      return step - this.addedSteps().filter((added) => added <= step).length;
+    }
+
+    // addedSteps returns the indexes of the beats that share the number of the beat before them, in ascending order.
+    addedSteps() {
+      return [...this.figure.querySelectorAll('.beat')].flatMap((beat, i) => (beat.matches('.added') ? [i] : []));
+    }
+
+    // stepWithNumber returns the index of the first step that has this number.
+    stepWithNumber(number) {
+      let step = number;
+      for (const added of this.addedSteps()) {
+        if (added <= step) step++;
+      }
+      return step;
     }
 
     advance(by) {
