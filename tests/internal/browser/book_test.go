@@ -176,6 +176,7 @@ func (r *rig) choose(n int) {
 
 func startByItself(_ *testing.T, r *rig) {
 	r.untilEqual("playing films after the page loads", visible(".playing .moving")+`.length`, "1")
+	r.untilEqual("the film's buttons are in the window without scrolling", element(".player")+`.getBoundingClientRect().bottom + scrollY <= innerHeight`, "true")
 	r.tapElement(".play")
 	r.untilEqual("[playing films, visible film frames] after Pause", `[`+visible(".playing")+`.length, `+visible(".moving")+`.length]`, "0,1")
 }

@@ -126,3 +126,47 @@ func TestTheSnapshotQuestionShowsTheSessionTableOnlyInMemory(t *testing.T) {
 		}
 	}
 }
+
+func TestTheIntroductionDrawsAllTermsInOneColour(t *testing.T) {
+	laterTerms := []draw.Color{ui.Light.Term(2), ui.Light.Term(3), ui.Light.Term(4)}
+	hasLaterTerm := func(c draw.Cmd) bool {
+		return slices.Contains(laterTerms, c.Fill) || slices.Contains(laterTerms, c.Stroke)
+	}
+	elsewhere := 0
+	for p := range beatPictures(t) {
+		if !slices.ContainsFunc(p.List.Cmds, hasLaterTerm) {
+			continue
+		}
+		if strings.HasPrefix(p.name, "intro.") {
+			t.Errorf("%v has the colour of a later term, want only that of term 1, because terms aren't introduced yet", p)
+		} else {
+			elsewhere++
+		}
+	}
+	if elsewhere == 0 {
+		t.Error("no picture has the colour of a later term, want some in the chapters")
+	}
+}
+
+func TestTheIntroductionShowsThatC2IsCutOff(t *testing.T) {
+	places := textsOfBeat(t, "gets only its own vote")
+	client, note := placeOfText(t, places, "C2"), placeOfText(t, places, "cut off with S3")
+	if below := note.Y - client.Y; below < 0 || below > 60 || note.X+note.W < client.X {
+		t.Errorf("the note is at %+v, want it just below C2's name at %+v", note, client)
+	}
+}
+
+// The stage draws a message's label only if the message stands out.
+func TestTheFirstFilmsLabelNoBookkeeping(t *testing.T) {
+	for _, figure := range bookFilms(t) {
+		if figure.name != "book.1" && figure.name != "intro.5" {
+			continue
+		}
+		data, _ := recordFilm(t, figure.storyboard(t), false)
+		for _, word := range []string{"no-op", "refused", "heartbeat"} {
+			if slices.ContainsFunc(data.Elements, func(element string) bool { return strings.Contains(element, word) }) {
+				t.Errorf("a frame of %s says %q, want no such label, because the book hasn't explained it yet", figure.name, word)
+			}
+		}
+	}
+}

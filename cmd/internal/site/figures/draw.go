@@ -1,6 +1,8 @@
 package figures
 
 import (
+	"fmt"
+
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/site/figures/rows"
 	"raftarium/viz/draw"
@@ -54,9 +56,8 @@ func fitLogs(canvas *scene.Frame, area draw.Rect) draw.Rect {
 
 func drawService(canvas scene.Frame, area draw.Rect) { canvas.Service(area, 0) }
 
-// drawRingNotes draws the marks' labels above their servers on the ring, or below if they don't fit.
+// drawRingNotes draws the marks' labels next to their servers and clients on the ring.
 func drawRingNotes(frame scene.Frame, g *scene.Geometry, area draw.Rect, notes []article.Mark) {
-	const height, distance = 18, 9
 	theme := frame.Options.Theme
 	for _, m := range notes {
 		colour := theme.Accent
@@ -64,20 +65,40 @@ func drawRingNotes(frame scene.Frame, g *scene.Geometry, area draw.Rect, notes [
 			colour = theme.Danger
 		}
 		for _, n := range m.Nodes {
-			at, isServer := g.ServerPos(rows.Endpoint(n).Server)
-			if !isServer {
-				continue
+			if target, isShown := boundsOnRing(frame, g, n); isShown {
+				box, tip := placeNote(m.Label, target, area)
+				rows.DrawNote(frame.List, theme, m.Label, box, tip, colour)
 			}
-			box := draw.Rect{Y: at.Y - g.Radius - distance - height, W: rows.NoteWidth(m.Label), H: height}
-			tip := draw.Point{X: at.X, Y: at.Y - g.Radius - distance/2}
-			if box.Y < area.Y {
-				box.Y = at.Y + g.Radius + distance
-				tip.Y = at.Y + g.Radius + distance/2
-			}
-			box.X = max(min(at.X-box.W/2, area.X+area.W-box.W), area.X)
-			rows.DrawNote(frame.List, theme, m.Label, box, tip, colour)
 		}
 	}
+}
+
+// boundsOnRing returns the bounds of a server's disc or a client's card, which frame has already drawn.
+func boundsOnRing(frame scene.Frame, g *scene.Geometry, n article.Node) (bounds draw.Rect, isShown bool) {
+	if !n.IsClient {
+		at, isShown := g.ServerPos(rows.Endpoint(n).Server)
+		return draw.Rect{X: at.X - g.Radius, Y: at.Y - g.Radius, W: 2 * g.Radius, H: 2 * g.Radius}, isShown
+	}
+	for _, node := range frame.Tree.Nodes {
+		if node.ID == fmt.Sprint("client/", n.ID) {
+			return node.Rect, true
+		}
+	}
+	return draw.Rect{}, false
+}
+
+// placeNote returns the bounds of a label and the tip of its pointer. The label goes above target, or below it if it
+// would stick out of area.
+func placeNote(label string, target, area draw.Rect) (box draw.Rect, tip draw.Point) {
+	const height, distance = 18, 9
+	box = draw.Rect{Y: target.Y - distance - height, W: rows.NoteWidth(label), H: height}
+	tip = draw.Point{X: target.Center().X, Y: target.Y - distance/2}
+	if box.Y < area.Y {
+		box.Y = target.Y + target.H + distance
+		tip.Y = target.Y + target.H + distance/2
+	}
+	box.X = max(min(tip.X-box.W/2, area.X+area.W-box.W), area.X)
+	return box, tip
 }
 
 // span is a horizontal range.

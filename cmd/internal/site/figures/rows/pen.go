@@ -22,7 +22,7 @@ func (p pen) colour(t tone) draw.Color {
 // termColour returns the colour for term. A figure's light theme has a different background from [ui.Light], so its own
 // Term method would pick the yellow meant for the dark theme.
 func (p pen) termColour(term raft.Term) draw.Color {
-	if p.theme.Name == ui.Light.Name {
+	if p.theme.Name == ui.Light.Name && !p.theme.OneTermColor {
 		return ui.Light.Term(term)
 	}
 	return p.theme.Term(term)
