@@ -127,7 +127,7 @@ func TestTheSnapshotQuestionShowsTheSessionTableOnlyInMemory(t *testing.T) {
 	}
 }
 
-func TestTheIntroductionDrawsAllTermsInOneColour(t *testing.T) {
+func TestTheFirstPagesDrawAllTermsInOneColour(t *testing.T) {
 	laterTerms := []draw.Color{ui.Light.Term(2), ui.Light.Term(3), ui.Light.Term(4)}
 	hasLaterTerm := func(c draw.Cmd) bool {
 		return slices.Contains(laterTerms, c.Fill) || slices.Contains(laterTerms, c.Stroke)
@@ -137,7 +137,7 @@ func TestTheIntroductionDrawsAllTermsInOneColour(t *testing.T) {
 		if !slices.ContainsFunc(p.List.Cmds, hasLaterTerm) {
 			continue
 		}
-		if strings.HasPrefix(p.name, "intro.") {
+		if strings.HasPrefix(p.name, "book.") || strings.HasPrefix(p.name, "intro.") {
 			t.Errorf("%v has the colour of a later term, want only that of term 1, because terms aren't introduced yet", p)
 		} else {
 			elsewhere++

@@ -4,39 +4,44 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/scene"
 )
+
+// maxFollowed is the most messages that a reader can follow at once: one broadcast in a cluster of five.
+const maxFollowed = 4
 
 // emphasis decides which of the ring's messages stand out during one transition, so that the reader knows where to
 // look. The others are faint dots without labels.
 type emphasis struct {
 	named     []scene.Thing // the messages that the beats at both ends mark
-	isCrowded bool          // at some point, there are too many messages to follow
+	isCrowded bool          // at some point, the news exceeds maxFollowed
 }
 
-// apply marks the messages in f. While a named message is visible, it has its arrow and all others are faint. At other
-// times, messages look as they do in the visualizer, unless there are too many or they're all bookkeeping.
+// apply marks the messages that stand out in f. These are the named ones while any of them is visible. At other times,
+// they are the news, unless there is too much of it.
 func (e emphasis) apply(f *frame) {
-	visible := f.visibleMessages()
+	noMessage := scene.ThingMessage(0) // the ring fades the unmarked messages only if some message is marked
+	f.marked = append([]scene.Thing{noMessage}, e.named...)
+
 	isNamed := func(m cluster.MessageView) bool { return slices.Contains(e.named, scene.ThingMessage(m.ID)) }
-	tellsStory := func(m cluster.MessageView) bool { return !isBookkeeping(&f.view, &m) }
-	if e.isCrowded || slices.ContainsFunc(visible, isNamed) || !slices.ContainsFunc(visible, tellsStory) {
-		noMessage := scene.ThingMessage(0) // the ring fades the unmarked messages only if some message is marked
-		f.marked = append(slices.Clone(e.named), noMessage)
+	if !e.isCrowded && !slices.ContainsFunc(f.visibleMessages(), isNamed) {
+		f.marked = append(f.marked, newsIn(&f.view)...)
 	}
 }
 
-// isCrowded reports whether v has more news in flight than one broadcast in a cluster of five.
-func isCrowded(v *cluster.View) bool {
-	const broadcast = 4
-	news := 0
+// newsIn returns the messages in flight that are worth following, but only one from each sender to each receiver.
+func newsIn(v *cluster.View) (news []scene.Thing) {
+	taken := map[[2]script.Endpoint]bool{}
 	for i := range v.InFlight {
-		if isNews(v, &v.InFlight[i]) {
-			news++
+		m := &v.InFlight[i]
+		if link := [2]script.Endpoint{m.From, m.To}; isNews(v, m) && !taken[link] {
+			taken[link] = true
+			news = append(news, scene.ThingMessage(m.ID))
 		}
 	}
-	return news > broadcast
+	return news
 }
 
 // isNews reports whether m is worth following even if no beat marks it.
