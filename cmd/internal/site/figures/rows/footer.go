@@ -96,19 +96,23 @@ func arrangeFooter(st *style, tables []*Table, nameX, width float32) footer {
 		}
 	}
 
-	x := width // force a new line for the first item
+	// Each item goes on the first line that has space for it, because a phone can't spare another line.
+	var lineEnds []float32
 	for s := range shapeCount {
 		if widths[s] == 0 {
 			continue
 		}
-		if x+legendIcon+widths[s] > width {
-			x = f.x
-			f.legendLines++
+		itemWidth := legendIcon + widths[s]
+		line := slices.IndexFunc(lineEnds, func(x float32) bool { return x+itemWidth <= width })
+		if line < 0 {
+			line = len(lineEnds)
+			lineEnds = append(lineEnds, f.x)
 		}
-		f.legend = append(f.legend, legendItem{shape: s, x: x, line: f.legendLines - 1})
-		f.right = max(f.right, x+legendIcon+widths[s])
-		x += legendIcon + widths[s] + itemGap
+		f.legend = append(f.legend, legendItem{shape: s, x: lineEnds[line], line: line})
+		f.right = max(f.right, lineEnds[line]+itemWidth)
+		lineEnds[line] += itemWidth + itemGap
 	}
+	f.legendLines = len(lineEnds)
 	return f
 }
 

@@ -158,7 +158,7 @@ func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point)
 			nodes.client(i, r, t.stateTone(i))
 		case !r.absent:
 			nodes.name(i, r)
-			logs.log(i, r)
+			logs.log(i, r, t.marks)
 			nodes.fields(i, r)
 			nodes.state(i, r, t.stateTone(i))
 		}

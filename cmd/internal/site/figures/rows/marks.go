@@ -17,6 +17,10 @@ type mark struct {
 	leader      int    // the other row of a comparison
 }
 
+func (m *mark) outlinesCell(row int, i raft.Index) bool {
+	return m.kind == cellsMark && m.row == row && m.first <= i && i <= m.last
+}
+
 type markKind int
 
 const (

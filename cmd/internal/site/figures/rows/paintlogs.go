@@ -1,6 +1,8 @@
 package rows
 
 import (
+	"slices"
+
 	"raftarium/raft"
 	"raftarium/viz/draw"
 )
@@ -11,8 +13,9 @@ type logPainter struct {
 	layout *Layout
 }
 
-// log draws row i's log and what the leader believes about it.
-func (p *logPainter) log(i int, r *row) {
+// log draws row i's log and what the leader believes about it. A crashed server's cells are pale, except for the marked
+// ones, which the reader is meant to look at.
+func (p *logPainter) log(i int, r *row, marks []mark) {
 	if r.snapshot.index > 0 {
 		box := p.layout.snapshotRect(i, r.snapshot.index)
 		left := p.layout.log.x
@@ -23,7 +26,8 @@ func (p *logPainter) log(i int, r *row) {
 		p.stubBox(p.layout.rect(i, p.layout.stub))
 	}
 	for _, c := range r.cells {
-		p.cell(c, p.layout.cellRect(i, c.index), r.up)
+		isMarked := slices.ContainsFunc(marks, func(m mark) bool { return m.outlinesCell(i, c.index) })
+		p.cell(c, p.layout.cellRect(i, c.index), r.up || isMarked)
 	}
 	for _, c := range r.believed {
 		box := p.layout.cellRect(i, c.index)
