@@ -170,3 +170,11 @@ func TestTheFirstFilmsLabelNoBookkeeping(t *testing.T) {
 		}
 	}
 }
+
+func TestAJoiningServerIsNewAndNotRemoved(t *testing.T) {
+	places := textsOfBeat(t, "under a new name, S4")
+	name, state := placeOfText(t, places, "S4"), placeOfText(t, places, "new")
+	if math.Abs(float64(name.Center().Y-state.Center().Y)) > 2 {
+		t.Errorf(`"new" is at %+v, want it in the row of S4, at %+v`, state, name)
+	}
+}

@@ -108,9 +108,10 @@ type FrameInput struct {
 	View *cluster.View
 	// Messages lists the messages to draw as arrows. They must already have been sent.
 	Messages []*Message
-	// Moving is set between beats, when entries and snapshots slide. Since is then the previous beat's time.
-	Moving bool
-	Since  netsim.Time
+	// Moving is set between beats, when entries and snapshots slide. Since and Until are then the times of those beats,
+	// or 0 in a film without beats.
+	Moving       bool
+	Since, Until netsim.Time
 	// Marks must be valid for View.
 	Marks []article.Mark
 }
@@ -229,12 +230,19 @@ func (h *History) addMessage(t *Table, message *Message, m FrameInput) {
 	}
 	t.arrows = append(t.arrows, a)
 
-	hasPayload := len(message.cells) > 0 || message.snapshot > 0
+	hasPayload := (len(message.cells) > 0 && !message.refused) || message.snapshot > 0
 	conflicts := slices.ContainsFunc(message.cells, func(c cell) bool { // conflicting entries don't slide in until the old ones are out
 		old := t.rows[a.to].cellAt(c.index)
 		return old != nil && old.term != c.term
 	})
-	if m.Moving && hasPayload && !conflicts && !message.lost && now < message.End && h.options.Logs {
+	// A beat shows no entry between two rows. So a payload slides only in the transition in which it arrives, and stays
+	// in place at a beat just before that arrival.
+	arrivesBy := func(at netsim.Time) bool { return message.End <= at.Add(almost) }
+	slides := arrivesBy(now)
+	if m.Moving {
+		slides = m.Until == 0 || arrivesBy(m.Until)
+	}
+	if slides && hasPayload && !conflicts && !message.lost && now < message.End && h.options.Logs {
 		t.slides = append(t.slides, slide{
 			from:      a.from,
 			to:        a.to,

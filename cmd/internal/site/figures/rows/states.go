@@ -47,10 +47,10 @@ func (w *stateWriter) roleOf(v *cluster.View, s *cluster.ServerView) (label, ton
 	if isLearner(s) {
 		return label{title: "learner"}, toneNeutral
 	}
-	if len(s.Raft.Config.Members()) == 0 { // it hasn't received the entry that adds it
-		return label{title: "new"}, toneDim
-	}
 	if s.Raft.Role == raft.Follower && !slices.Contains(s.Raft.Config.Members(), s.ID) {
+		if s.Raft.Last() == 0 { // it hasn't received the entry that adds it
+			return label{title: "new"}, toneDim
+		}
 		return label{title: "removed"}, toneDim
 	}
 	// Omit the term. With Vote it's already in the columns, and after a plain log it would look like the last entry's

@@ -24,6 +24,7 @@ func (t *Traffic) record(o *Options, v *cluster.View) {
 			if t.byID[m.ID] == nil {
 				t.byID[m.ID] = newMessage(o, v, m)
 				t.messages = append(t.messages, t.byID[m.ID])
+				t.recordRefusal(m)
 			}
 			// Relabel replies in flight, because an earlier reply may have made them redundant.
 			reply, isReply := m.Payload.(*raft.AppendEntriesReply)
@@ -34,6 +35,20 @@ func (t *Traffic) record(o *Options, v *cluster.View) {
 				t.byID[m.ID].lost = true
 				t.byID[m.ID].End = m.LostAt
 			}
+		}
+	}
+}
+
+// recordRefusal flags the AppendEntries that a new message refuses, if any. That's the last one to have reached its
+// sender from its receiver.
+func (t *Traffic) recordRefusal(m *cluster.MessageView) {
+	if reply, isReply := m.Payload.(*raft.AppendEntriesReply); !isReply || reply.Success {
+		return
+	}
+	for _, request := range slices.Backward(t.messages) {
+		if request.From == m.To && request.To == m.From && request.End <= m.Sent && !request.lost {
+			request.refused = true
+			return
 		}
 	}
 }
@@ -68,7 +83,7 @@ func (t *Traffic) Latest(from, to script.Endpoint, since, now netsim.Time) (late
 func (t *Traffic) News(since, until netsim.Time) (news []*Message) {
 	for _, m := range t.messages {
 		arrives := !m.lost && since < m.End && m.End <= until
-		if arrives && !m.routine && m.betweenRows && !t.isSuperseded(m, until) {
+		if arrives && !m.routine && !m.trailsEntry && m.betweenRows && !t.isSuperseded(m, until) {
 			news = append(news, m)
 		}
 	}
