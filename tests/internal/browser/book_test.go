@@ -212,7 +212,7 @@ func playFigures(t *testing.T, r *rig) {
 	size := `[` + element(firstFilm) + `.offsetWidth, ` + element(firstFilm) + `.offsetHeight]`
 	atRest := r.js(size)
 	r.js(`((figure) => new MutationObserver(() => {
-		if (figure.querySelector('.moving')) window.firstSentences ??= ` + visible(firstFilm+" .beat") + `.length;
+		if (figure.querySelector('.moving')) window.firstSentences ??= ` + visible(firstFilm+":has(.moving) .beat") + `.length;
 	}).observe(figure, {attributes: true, subtree: true}))(` + element(firstFilm) + `)`)
 	r.tapElement(firstFilm + " .play")
 	r.untilBeat(firstFilm+".playing", 1)
@@ -289,7 +289,7 @@ func dragBetweenBeats(_ *testing.T, r *rig) {
 	last := r.beatsOf(firstFilm)
 	halfwayToThirdBeat := 1500 / (last - 1)
 	r.js(fmt.Sprintf(`((slider) => { slider.value = %d; slider.dispatchEvent(new Event('input')); })(%s)`, halfwayToThirdBeat, element(firstFilm+" input")))
-	sentences := visible(firstFilm+" .beat") + `.map((p) => [p.matches(':nth-child(2)'), getComputedStyle(p).opacity < 0.6])`
+	sentences := visible(firstFilm+":has(.moving) .beat") + `.map((p) => [p.matches(':nth-child(2)'), getComputedStyle(p).opacity < 0.6])`
 	r.untilEqual("the visible sentence [is the second, is dim] between beats 2 and 3", sentences, "true,true")
 
 	r.tapElement(firstFilm + " .play")

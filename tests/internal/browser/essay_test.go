@@ -59,8 +59,8 @@ func (r *rig) savedFile(figure, format string) (name string, data []byte) {
 func saveAPicture(t *testing.T, r *rig) {
 	r.tapElement(firstFilm + " .next")
 	r.untilBeat(firstFilm, 1)
-	// The slider is now between the first two beats, below the sentence of the second.
-	r.js(`((slider) => { slider.value = 250; slider.dispatchEvent(new Event('input')); })(` + element(firstFilm+" input") + `)`)
+	// The slider is now between the second and the third beat, below the sentence of the second.
+	r.js(`((slider) => { slider.value = 750; slider.dispatchEvent(new Event('input')); })(` + element(firstFilm+" input") + `)`)
 	r.untilEqual("the film is between two beats after the slider moved", element(firstFilm+" .now")+`.ariaBusy`, "true")
 
 	name, data := r.savedFile(firstFilm, "svg")

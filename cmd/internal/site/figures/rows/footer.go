@@ -54,7 +54,7 @@ func legendText(o *Options, t *Table, s shape) string {
 		return "not known to be committed"
 	case s == plainCell && o.Logs && o.Plain:
 		return "entry with its term"
-	case s == stub && o.omitsEntries():
+	case s == stub && o.omitsEntries() && !o.Logs: // before a log, the heading "entry 3" explains it
 		return "other entries"
 	case s == tick && o.Ticks:
 		return "a leader has committed it"
@@ -96,23 +96,19 @@ func arrangeFooter(st *style, tables []*Table, nameX, width float32) footer {
 		}
 	}
 
-	// Each item goes on the first line that has space for it, because a phone can't spare another line.
-	var lineEnds []float32
+	x := width // force a new line for the first item
 	for s := range shapeCount {
 		if widths[s] == 0 {
 			continue
 		}
-		itemWidth := legendIcon + widths[s]
-		line := slices.IndexFunc(lineEnds, func(x float32) bool { return x+itemWidth <= width })
-		if line < 0 {
-			line = len(lineEnds)
-			lineEnds = append(lineEnds, f.x)
+		if x+legendIcon+widths[s] > width {
+			x = f.x
+			f.legendLines++
 		}
-		f.legend = append(f.legend, legendItem{shape: s, x: lineEnds[line], line: line})
-		f.right = max(f.right, lineEnds[line]+itemWidth)
-		lineEnds[line] += itemWidth + itemGap
+		f.legend = append(f.legend, legendItem{shape: s, x: x, line: f.legendLines - 1})
+		f.right = max(f.right, x+legendIcon+widths[s])
+		x += legendIcon + widths[s] + itemGap
 	}
-	f.legendLines = len(lineEnds)
 	return f
 }
 
