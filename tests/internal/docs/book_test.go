@@ -220,7 +220,7 @@ func checkStopLink(label, file, fragment string) error {
 		return err
 	}
 	for key := range values {
-		if keys := []string{"step", "view", "servers", "rows", "from", "key", "without", "default"}; !slices.Contains(keys, key) {
+		if keys := []string{"step", "view", "servers", "rows", "from", "key", "start", "without", "default"}; !slices.Contains(keys, key) {
 			return fmt.Errorf("found the key %q, want one of %v", key, keys)
 		}
 	}

@@ -204,10 +204,11 @@ func (h *History) serverRow(v *cluster.View, node script.Endpoint) row {
 	return r
 }
 
-func (h *History) addMessage(t *Table, message *Message, m FrameInput) {
-	// A beat just before a message arrives already shows the receiver's decision, so treat the message as delivered.
-	const almost = 100 * time.Microsecond
+// almost is how long before its arrival a message counts as delivered, because a beat just before that arrival already
+// shows the receiver's decision.
+const almost = 100 * time.Microsecond
 
+func (h *History) addMessage(t *Table, message *Message, m FrameInput) {
 	now := m.View.Now
 	a := arrow{from: t.rowOf(message.From), to: t.rowOf(message.To), label: message.label, tone: message.tone, travelled: 1}
 	if now.Add(almost) < message.End {
@@ -230,19 +231,7 @@ func (h *History) addMessage(t *Table, message *Message, m FrameInput) {
 	}
 	t.arrows = append(t.arrows, a)
 
-	hasPayload := (len(message.cells) > 0 && !message.refused) || message.snapshot > 0
-	conflicts := slices.ContainsFunc(message.cells, func(c cell) bool { // conflicting entries don't slide in until the old ones are out
-		old := t.rows[a.to].cellAt(c.index)
-		return old != nil && old.term != c.term
-	})
-	// A beat shows no entry between two rows. So a payload slides only in the transition in which it arrives, and stays
-	// in place at a beat just before that arrival.
-	arrivesBy := func(at netsim.Time) bool { return message.End <= at.Add(almost) }
-	slides := arrivesBy(now)
-	if m.Moving {
-		slides = m.Until == 0 || arrivesBy(m.Until)
-	}
-	if slides && hasPayload && !conflicts && !message.lost && now < message.End && h.options.Logs {
+	if h.options.Logs && payloadSlides(message, &t.rows[a.to], m) {
 		t.slides = append(t.slides, slide{
 			from:      a.from,
 			to:        a.to,
@@ -251,6 +240,28 @@ func (h *History) addMessage(t *Table, message *Message, m FrameInput) {
 			snapshot:  h.servers[message.From.Server].snapshotAt(&h.options, message.snapshot),
 		})
 	}
+}
+
+// payloadSlides reports whether the frame shows message's entries or snapshot on their way to the receiver's row.
+func payloadSlides(message *Message, receiver *row, m FrameInput) bool {
+	hasPayload := len(message.cells) > 0 || message.snapshot > 0
+	if !hasPayload || message.lost || message.refused || message.End <= m.View.Now {
+		return false
+	}
+	conflicts := func(c cell) bool {
+		old := receiver.cellAt(c.index)
+		return old != nil && old.term != c.term
+	}
+	if slices.ContainsFunc(message.cells, conflicts) { // they don't slide in until the old entries are out
+		return false
+	}
+
+	// A beat shows no entry between two rows. So a payload slides only in the transition in which it arrives, and stays
+	// in place at a beat just before that arrival.
+	if !m.Moving {
+		return message.End <= m.View.Now.Add(almost)
+	}
+	return m.Until == 0 || message.End <= m.Until.Add(almost)
 }
 
 // elapsedFraction returns how far now is through the interval [from, to].
