@@ -35,7 +35,8 @@ func TestNoFilmPlaysAFailedElectionWithoutABeat(t *testing.T) {
 			for _, s := range contents.view.Servers {
 				e := election{s.ID, s.Raft.Term}
 				if s.Up && s.Raft.Role != raft.Follower {
-					explained[e] = explained[e] || c.atBeat
+					isOldLeader := c.isInLeadIn() && s.Raft.Role == raft.Leader // the first beat may be its crash
+					explained[e] = explained[e] || c.atBeat || isOldLeader
 					frames[e] = append(frames[e], contents.view.Now)
 				}
 			}
@@ -123,5 +124,57 @@ func TestTheSnapshotQuestionShowsTheSessionTableOnlyInMemory(t *testing.T) {
 		if strings.HasPrefix(words, "sessions:") || words == "no session table" {
 			t.Errorf("the snapshot says %q, want no word on sessions, which would give away the question's answer", words)
 		}
+	}
+}
+
+func TestTheFirstPagesDrawAllTermsInOneColour(t *testing.T) {
+	laterTerms := []draw.Color{ui.Light.Term(2), ui.Light.Term(3), ui.Light.Term(4)}
+	hasLaterTerm := func(c draw.Cmd) bool {
+		return slices.Contains(laterTerms, c.Fill) || slices.Contains(laterTerms, c.Stroke)
+	}
+	elsewhere := 0
+	for p := range beatPictures(t) {
+		if !slices.ContainsFunc(p.List.Cmds, hasLaterTerm) {
+			continue
+		}
+		if strings.HasPrefix(p.name, "book.") || strings.HasPrefix(p.name, "intro.") {
+			t.Errorf("%v has the colour of a later term, want only that of term 1, because terms aren't introduced yet", p)
+		} else {
+			elsewhere++
+		}
+	}
+	if elsewhere == 0 {
+		t.Error("no picture has the colour of a later term, want some in the chapters")
+	}
+}
+
+func TestTheIntroductionShowsThatC2IsCutOff(t *testing.T) {
+	places := textsOfBeat(t, "gets only its own vote")
+	client, note := placeOfText(t, places, "C2"), placeOfText(t, places, "cut off with S3")
+	if below := note.Y - client.Y; below < 0 || below > 60 || note.X+note.W < client.X {
+		t.Errorf("the note is at %+v, want it just below C2's name at %+v", note, client)
+	}
+}
+
+// The stage draws a message's label only if the message stands out.
+func TestTheFirstFilmsLabelNoBookkeeping(t *testing.T) {
+	for _, figure := range bookFilms(t) {
+		if figure.name != "book.1" && figure.name != "intro.5" {
+			continue
+		}
+		data, _ := recordFilm(t, figure.storyboard(t), false)
+		for _, word := range []string{"no-op", "refused", "heartbeat"} {
+			if slices.ContainsFunc(data.Elements, func(element string) bool { return strings.Contains(element, word) }) {
+				t.Errorf("a frame of %s says %q, want no such label, because the book hasn't explained it yet", figure.name, word)
+			}
+		}
+	}
+}
+
+func TestAJoiningServerIsNewAndNotRemoved(t *testing.T) {
+	places := textsOfBeat(t, "under a new name, S4")
+	name, state := placeOfText(t, places, "S4"), placeOfText(t, places, "new")
+	if math.Abs(float64(name.Center().Y-state.Center().Y)) > 2 {
+		t.Errorf(`"new" is at %+v, want it in the row of S4, at %+v`, state, name)
 	}
 }

@@ -54,7 +54,7 @@ func legendText(o *Options, t *Table, s shape) string {
 		return "not known to be committed"
 	case s == plainCell && o.Logs && o.Plain:
 		return "entry with its term"
-	case s == stub && o.omitsEntries():
+	case s == stub && o.omitsEntries() && !o.Logs: // before a log, the heading "entry 3" explains it
 		return "other entries"
 	case s == tick && o.Ticks:
 		return "a leader has committed it"
