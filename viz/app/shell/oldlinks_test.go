@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -24,4 +26,18 @@ func TestAnOldLinkExplainsTheViolationAtWhichItWasShared(t *testing.T) {
 	r.tick(1)
 
 	expect.Equal(t, "the explanation's subject", r.explanation.About(), story.Subject{Violation: 2, Event: 198})
+}
+
+// The sample's view is "futures:1:session-table", and its second future forks just before the duplicate is applied.
+func TestTheSampleOfALinkToARulesDecisionOpens(t *testing.T) {
+	address, err := os.ReadFile("testdata/decision.url")
+	if err != nil {
+		t.Fatalf("reading the sample: %v", err)
+	}
+	r := open(t, wide)
+	r.OpenAddress(strings.TrimSpace(string(address)), true)
+	r.settle()
+
+	expect.Contains(t, "the decision without the rule", r.node("pair/decision/A").Label, "applies D again")
+	expect.Contains(t, "the decision with the rule", r.node("pair/decision/B").Label, "skips D")
 }
