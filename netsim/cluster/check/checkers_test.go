@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/evidence"
 	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
@@ -108,4 +109,44 @@ func TestViolationHasTimeServerAndProperty(t *testing.T) {
 		named:   bit(1) | bit(2),
 	}
 	expect.DeepEqual(t, "violations after S2 sent AppendEntries in S1's term", p.j.Violations(), []Violation{want})
+}
+
+func TestTwoLeadersAreBlamedOnTheOneThatWasNotElected(t *testing.T) {
+	keepsRole := func(p *play) { p.j.Status(1, &raft.Status{Role: raft.Leader, Term: 2}) }
+	wins := func(p *play) {
+		p.elect(2, 2, 3)
+		p.send(2, 3, &raft.AppendEntries{Term: 2})
+	}
+	usurps := func(p *play) { p.send(2, 3, &raft.AppendEntries{Term: 2}) }
+	for _, c := range []struct {
+		name          string
+		first, second func(*play)
+		server        raft.ID // enters the digest
+		text          string
+		evidence      any
+	}{
+		{
+			name: "the old leader claims the term first", first: keepsRole, second: wins, server: 2,
+			text:     "S1 acted as leader in term 2 without being elected, and then S2 won that term's election",
+			evidence: evidence.UnelectedRival{Rival: 1},
+		},
+		{
+			name: "the winner claims the term first", first: wins, second: keepsRole, server: 1,
+			text: "S1 became leader in term 2, but S2 was already that term's leader",
+		},
+		{
+			name: "neither was elected", first: keepsRole, second: usurps, server: 2,
+			text: "S2 sent AppendEntries in term 2, but S1 was already that term's leader",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			p := led()
+			c.first(p)
+			c.second(p)
+			v := p.j.Violations()[0]
+			expect.Equal(t, "the text", v.Text, c.text)
+			expect.Equal(t, "the server", v.Server, c.server)
+			expect.Equal(t, "the evidence", v.Evidence(), c.evidence)
+		})
+	}
 }

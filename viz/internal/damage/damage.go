@@ -55,7 +55,15 @@ func (r Report) Violator() raft.ID {
 	case evidence.Repeat, evidence.Divergence: // its server merely applied what its log held
 		return raft.None
 	}
-	return worst.Server
+	return Culprit(worst)
+}
+
+// Culprit returns the server that v's text blames. That is usually, but not always, the server whose event revealed v.
+func Culprit(v *check.Violation) raft.ID {
+	if e, ok := v.Evidence().(evidence.UnelectedRival); ok {
+		return e.Rival
+	}
+	return v.Server
 }
 
 // PropertyToName returns the property that stands for v, which must have a violation. It's the sentence's property, or

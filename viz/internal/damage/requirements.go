@@ -9,7 +9,7 @@ import (
 // clause must not name one that the run has passed. It returns "" for a property that only recordings have.
 func Requirement(v *check.Violation) string {
 	switch v.Evidence().(type) {
-	case evidence.NoMajority:
+	case evidence.NoMajority, evidence.UnelectedRival:
 		return "a leader needs the votes of a majority"
 	case evidence.Divergence:
 		return "servers must apply the same entry at each index"

@@ -182,8 +182,11 @@ func nameResult(get evidence.Operation) string {
 	if get.ResultLen == 0 {
 		return "an empty value"
 	}
-	return "“" + shorten(get.ResultTail) + "”"
+	return Quote(get.ResultTail)
 }
+
+// Quote puts a key or a value in quotes. It escapes it, and keeps only the end of a long one.
+func Quote(value string) string { return "“" + shorten(value) + "”" }
 
 // shorten escapes a value, and cuts a long one down to its end, where the newest Appends are.
 func shorten(value string) string {
