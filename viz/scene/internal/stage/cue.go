@@ -1,6 +1,8 @@
 package stage
 
 import (
+	"slices"
+
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/plane"
@@ -39,23 +41,37 @@ type placedCue struct {
 var (
 	besideThing = []draw.Point{{Y: 1}, {X: 1}, {X: -1}, {Y: -1}}
 	amidServers = []draw.Point{{}, {Y: 1}, {Y: -1}, {X: 1}, {X: -1}}
+	// The diagonals go so far that the button ends up in a corner of the area.
+	amidServersOrInCorners = slices.Concat(amidServers, []draw.Point{{X: 99, Y: 99}, {X: -99, Y: 99}, {X: 99, Y: -99}, {X: -99, Y: -99}})
 )
 
 // placeCue positions the cue and reserves its space. It picks the first position that covers no servers or reserved
 // rectangles or, failing that, the one that covers the least. Call it after cards and text have reserved their space
 // but before messages do, so that the button doesn't move around.
 func placeCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag) (best placedCue) {
-	const large = 16 // preferred font size
 	if cue.ID == "" {
 		return best
 	}
 
+	if !g.boundsOf(cue.Beside).Empty() {
+		best = leastCoveringCue(cv, g, cue, tags, besideThing)
+	} else {
+		best = leastCoveringCue(cv, g, cue, tags, amidServers)
+		if g.coversServer(best.rect, raft.None) { // as in a phone's small ring
+			best = leastCoveringCue(cv, g, cue, tags, amidServersOrInCorners)
+		}
+	}
+	cv.Reserve(best.rect)
+	return best
+}
+
+// leastCoveringCue tries the cue in each direction and font size, and returns the first place that covers the least.
+func leastCoveringCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag, directions []draw.Point) (best placedCue) {
+	const large = 16 // preferred font size
 	target := g.boundsOf(cue.Beside)
-	directions := besideThing
 	hasTip := !target.Empty()
 	if !hasTip {
 		target = plane.SquareWithin(g.servers.centroid(), 2*g.Radius, g.Area)
-		directions = amidServers
 	}
 
 	var leastCovered float32
@@ -81,7 +97,6 @@ func placeCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag) (best placed
 			}
 		}
 	}
-	cv.Reserve(best.rect)
 	return best
 }
 
