@@ -13,7 +13,9 @@ import (
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/ui"
 )
 
@@ -32,6 +34,10 @@ type obedientUser struct {
 	ticks   int      // since the rule was switched off
 	delay   float64  // extra seconds before each press
 	pressed []string // the captions that were obeyed
+
+	obeyed   string   // the caption at the last press
+	proposed []string // the captions that have proposed a step since then
+	repeated []string // the captions that were the next proposal after being obeyed
 }
 
 func newObedientUser(t *testing.T, seed uint64) *obedientUser {
@@ -50,8 +56,20 @@ func (u *obedientUser) wait(least, most float64) {
 		}
 		u.Update(Tick{Size: u.size})
 		u.ticks++
+		u.noteProposal()
 	}
 	u.Layout()
+}
+
+func (u *obedientUser) noteProposal() {
+	c := u.currentCaption()
+	if c.Next == voice.NoStep || u.captionCover() != noCover || slices.Contains(u.proposed, c.Text) {
+		return
+	}
+	if c.Text == u.obeyed && len(u.proposed) == 0 {
+		u.repeated = append(u.repeated, c.Text)
+	}
+	u.proposed = append(u.proposed, c.Text)
 }
 
 func (u *obedientUser) switchOff(name string) {
@@ -107,6 +125,8 @@ func (u *obedientUser) obey(seconds int) {
 			continue
 		}
 		u.pressed = append(u.pressed, fmt.Sprintf("%d s: %s", u.ticks/TicksPerSecond, text))
+		u.obeyed = u.currentCaption().Text
+		u.proposed = nil
 		for _, label := range labels {
 			u.pressButton(label)
 		}
@@ -125,6 +145,27 @@ func TestObeyingTheCaptionBreaksTheRule(t *testing.T) {
 				}
 				u.switchOff(name)
 				u.obey(60)
+			})
+		}
+	}
+}
+
+// At a slow speed, there's time between the news for a caption about every passing state.
+func TestARecipeProposesNothingWhileAStepPlaysOut(t *testing.T) {
+	const fiftieth = playback.Speed(4)
+	for _, name := range rulesWithRecipes {
+		for seed := range uint64(slow.Count(1, 6)) {
+			t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
+				u := newObedientUser(t, seed)
+				u.switchOff(name)
+				u.Apply(setSpeed{[]playback.Speed{fiftieth, playback.Auto}[seed/2%2]})
+				u.obey(240)
+				if len(u.proposed) > 0 {
+					t.Errorf("between the last step and the violation, the caption proposed %q, want nothing", u.proposed)
+				}
+				if len(u.repeated) > 0 {
+					t.Errorf("the caption repeated %q just after the user had obeyed it, want the next step", u.repeated)
+				}
 			})
 		}
 	}
@@ -205,4 +246,38 @@ func TestARecipeAlsoWorksInAViewWithoutTheCluster(t *testing.T) {
 	u.Apply(showTab{onscreen.TabHistories})
 	u.switchOff("reads-through-log")
 	u.obey(60)
+}
+
+func TestOnAPhoneARecipesButtonCoversNoServer(t *testing.T) {
+	u := newObedientUser(t, 1)
+	u.switchOff("election-restriction")
+	u.mustDo("isolate s" + fmt.Sprint(int(u.leader())%5+1))
+	u.mustDo("fire 5 x")
+	u.wait(20, 20)
+	button := u.node(recipeButtonID)
+	expect.Contains(t, "the button", button.Label, "Heal and time out")
+	for id := 1; id <= 5; id++ {
+		server := u.node(fmt.Sprint("server/", id)).Rect
+		if middle := server.Inset(server.W / 5); !button.Rect.Intersect(middle).Empty() {
+			t.Errorf("the button at %+v covers S%d at %+v, want it beside the servers", button.Rect, id, server)
+		}
+	}
+}
+
+func TestAutoLeavesTimeToReadThatALeaderDidNotStepDown(t *testing.T) {
+	u := newObedientUser(t, 0)
+	u.switchOff("step-down-on-higher-term")
+	u.wait(8, 8)
+	u.pressButton("Time out")
+
+	shown := 0
+	for range 30 * TicksPerSecond {
+		u.Update(Tick{Size: u.size})
+		if !u.player.Alarm && strings.Contains(u.currentCaption().Text, "stays leader") {
+			shown++
+		}
+	}
+	if shown < 3*TicksPerSecond {
+		t.Errorf("the caption says for %d ticks that the leader stays, want at least 3 s", shown)
+	}
 }

@@ -57,6 +57,11 @@ var recipeClaims = []claim{
 }
 
 var damageClaims = []claim{
+	{name: "unelected leader", pattern: `S# moves to term #, but stays leader, although it wasn't elected in that term`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return leading(s) && int(s.Raft.Term) == m.number(2) && s.Raft.Vote != s.ID
+		}},
 	{name: "overwrite of a committed entry", pattern: `S# overwrites NOUN with the leader's entry, although it was committed`,
 		happened: func(p *player, m match) bool {
 			s, old := p.server(m.server(1)), p.subjectEntry(m[2])
@@ -188,6 +193,13 @@ func TestWithoutTheStepDownALeaderIsSaidToFollowAnother(t *testing.T) {
 	}
 	p.play(200*time.Millisecond, 0)
 	p.expectSaid(fmt.Sprintf("S4 gets a message from another leader, S%d, and follows it.", leader))
+}
+
+func TestWithoutTheStepDownALeaderIsSaidToStay(t *testing.T) {
+	p := newPlayer(t, "without pre-vote leader-stickiness check-quorum step-down-on-higher-term\n")
+	p.do("timeout s4; 100ms; timeout s1")
+	p.play(100*time.Millisecond, 0)
+	p.expectSaid("S4 moves to term 2, but stays leader")
 }
 
 func TestAWinWithoutAMajorityIsNotBlamedOnTwoLeaders(t *testing.T) {

@@ -86,6 +86,7 @@ func (r *newsReader) readStates(in *RunState, q *newsQueue) {
 		describeCannotCommit(run),
 		describeSplitVote(run),
 		tellLaggingCandidate(run),
+		tellUnelectedLeader(run),
 		tellCompactedEntries(run, in.Notes),
 		describeViolation(run, in.OmitsOldEntries),
 	}

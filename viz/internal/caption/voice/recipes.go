@@ -62,12 +62,23 @@ func describeRecipeStep(in *RunState) fact {
 	if next == nil || leader == nil || in.HasBlocker(leader) || isSettling(&in.Run, in.OmitsOldEntries) {
 		return fact{}
 	}
+	if query.ElectionIsRunning(&in.Run) || minorityMayElect(&in.Run) { // the leader may not have noticed, or may ignore it
+		return fact{}
+	}
 
 	e := experiment{run: &in.Run, leader: leader, controls: &in.Controls, losesReply: in.LosesReply}
 	if f := e.reviveServer(); f.Text != "" {
 		return f
 	}
 	return next(e)
+}
+
+// minorityMayElect reports whether a candidate that needs no majority is waiting for votes that can reach it.
+func minorityMayElect(run *diagnosis.Run) bool {
+	awaitsVotes := func(s cluster.ServerView) bool {
+		return s.Raft.Role == raft.Candidate && len(query.ReachedVoters(run, &s)) > 0 && query.VotesArePending(run, s.Raft.Term)
+	}
+	return rule.IsOff(run.View, rule.MajorityToWin) && slices.ContainsFunc(run.Servers, awaitsVotes)
 }
 
 // experiment is the input of a recipe: a settled cluster with a working leader.

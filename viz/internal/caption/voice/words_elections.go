@@ -404,6 +404,21 @@ func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
 	return f.aboutServer(id).trueWhile(func(run *diagnosis.Run) bool { return !facts.Leads(run.Server(id)) })
 }
 
+// tellUnelectedLeader announces that a leader has moved to a later term without stepping down.
+func tellUnelectedLeader(run *diagnosis.Run) fact {
+	i := slices.IndexFunc(run.Servers, func(s cluster.ServerView) bool { return query.IsUnelectedLeader(run, &s) })
+	if i < 0 {
+		return fact{}
+	}
+
+	id, term := run.Servers[i].ID, run.Servers[i].Raft.Term
+	text := compose("%v moves to term %v, but stays leader, although it wasn't elected in that term.", id, term)
+	f := newsFact(rankMajor, topic{kind: topicUnelectedLeader, server: id, term: term}, text)
+	return f.aboutServer(id).withTone(Warning).trueWhile(func(run *diagnosis.Run) bool {
+		return diagnosis.LeadsTerm(run.Server(id), term)
+	})
+}
+
 // tellIgnoredVote announces that a vote request was ignored because of leader stickiness: a server stays out of
 // elections if it leads, or has recently heard from a leader.
 func tellIgnoredVote(n *cluster.Note) fact {
