@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/evidence"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/words"
@@ -17,6 +18,8 @@ import (
 	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/damage"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 )
@@ -165,6 +168,40 @@ func checkComparison(t *testing.T, r *rig, rule string, violation check.Violatio
 	checkLayout(t, r)
 	r.checkCardTextFits("tip")
 	checkColumnsLineUp(t, r)
+	if violation.Property != check.ElectionSafety { // otherwise the clusters matter more
+		checkDifferingEntryIsVisible(t, r, d.Server)
+	}
+}
+
+// checkDifferingEntryIsVisible checks that the first entry in which a server's two logs differ is on the screen.
+func checkDifferingEntryIsVisible(t *testing.T, r *rig, id raft.ID) {
+	t.Helper()
+	var logs [2]raft.Status
+	for side, f := range []*travel.Future{r.travel.Current().Parent(), r.travel.Current()} {
+		s := r.travel.Replay(nil, f, func(s *cluster.Session) bool { return s.Now() < r.view.Now }).Session
+		for !s.AdvanceTo(r.view.Now) { // it stops at each violation
+		}
+		var v cluster.View
+		s.View(&v)
+		logs[side] = v.Server(id).Raft
+	}
+
+	for i := raft.Index(1); i <= max(logs[0].Last(), logs[1].Last()); i++ {
+		a, b := logs[0].Entry(i), logs[1].Entry(i)
+		if a != nil && b != nil && a.Term == b.Term {
+			continue
+		}
+		side := "A"
+		if a == nil {
+			side = "B"
+		}
+		const minHeight = 12
+		cell := r.tree.Find(fmt.Sprintf("pair/%s/cell/%d/%d", side, id, i))
+		if cell == nil || cell.Rect.H < minHeight {
+			t.Errorf("%s: future %s shows %v's entry %d as %+v, want a visible cell", r.where(), side, id, i, cell)
+		}
+		return
+	}
 }
 
 // checkColumnsLineUp checks that a cell which both futures show has the same place on each side.
@@ -216,9 +253,33 @@ func TestTheSessionTableIsComparedWhereTheRetryIsApplied(t *testing.T) {
 	expect.Equal(t, "the events that the futures share", r.travel.Current().Fork().Events, violation.Event-1)
 	r.find("pair/decision/A", "again")
 	r.find("pair/decision/B", "duplicate")
+	value, _ := facts.ValueAt(r.view.Server(violation.Server), "x")
+	repeated := violation.Evidence().(evidence.Repeat).Op.Value
+	r.find("pair/decision/A", damage.Quote(string(value)+repeated))
+	r.find("pair/decision/B", damage.Quote(string(value)))
 
 	r.perform("3s")
 	expect.Len(t, "the replay's violations", r.view.Verdict.Violations, 0)
+}
+
+func TestALoggedReadIsSaidToMakeTheClientWait(t *testing.T) {
+	r := brokenRun(t, handset, "reads-through-log")
+	r.compare()
+	r.find("pair/decision/B", "can't commit the entry, so C1 waits")
+}
+
+func TestALeaderThatDidNotStepDownIsBlamedInsteadOfTheWinner(t *testing.T) {
+	for seed := range uint64(slow.Count(3, 12)) {
+		r := open(t, laptop)
+		if !breakageOf("step-down-on-higher-term").play(r, seed+1) {
+			t.Fatalf("no violation after %q, want one", r.lines())
+		}
+		i := slices.IndexFunc(r.view.Servers, func(s cluster.ServerView) bool { return facts.Leads(&s) && s.Raft.Vote != s.ID })
+		unelected := r.view.Servers[i].ID
+		expect.Equal(t, "the ringed server", damage.In(r.view).Violator(), unelected)
+		expect.Equal(t, "the card's subject", r.markedSubject().Server, unelected)
+		expect.Equal(t, "the card's first word", strings.Fields(r.node("violation/text").Label)[0], words.Name(unelected))
+	}
 }
 
 func TestARepeatedWriteOffersTheReplayAlsoInASecondFuture(t *testing.T) {

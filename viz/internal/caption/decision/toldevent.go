@@ -11,11 +11,12 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// toldEvent is an event with its step card, and the state before it.
+// toldEvent is an event with its step card, and the states before and after it.
 type toldEvent struct {
 	netsim.Record
 	card   steptext.Card
 	before cluster.View
+	after  cluster.View
 }
 
 // tellNext runs and describes the next event of s. It returns nil if there is none.
@@ -31,10 +32,9 @@ func tellNext(s *cluster.Session) *toldEvent {
 	}
 	e.Record = *record
 
-	var after cluster.View
-	s.View(&after)
-	after.RuleWasOff = true // otherwise the two runs' cards would use different words for the same thing
-	e.card = steptext.Describe(steptext.In{World: s, View: &after, Before: steptext.Remember(&e.before)})
+	s.Checkpoint().View(&e.after)
+	e.after.RuleWasOff = true // otherwise the two runs' cards would use different words for the same thing
+	e.card = steptext.Describe(steptext.In{World: s, View: &e.after, Before: steptext.Remember(&e.before)})
 	return e
 }
 
@@ -45,6 +45,9 @@ func (e *toldEvent) server() *cluster.ServerView {
 	}
 	return e.before.Server(facts.EndpointOf(e.Node).Server)
 }
+
+// serverAfter is like server, but returns the later state. e must be a server's event.
+func (e *toldEvent) serverAfter() *cluster.ServerView { return e.after.Server(e.server().ID) }
 
 // isTwinOf reports whether e gives the same server, in the same state, the same input as other, which is a server's
 // event in another future.
