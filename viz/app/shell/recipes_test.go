@@ -35,6 +35,8 @@ type obedientUser struct {
 	delay   float64  // extra seconds before each press
 	pressed []string // the captions that were obeyed
 
+	watchesSlowly bool // plays the first few messages after each press in slow motion
+
 	obeyed   string   // the caption at the last press
 	proposed []string // the captions that have proposed a step since then
 	repeated []string // the captions that were the next proposal after being obeyed
@@ -130,6 +132,11 @@ func (u *obedientUser) obey(seconds int) {
 		for _, label := range labels {
 			u.pressButton(label)
 		}
+		if u.watchesSlowly {
+			u.Apply(setSpeed{playback.Slowest})
+			u.wait(40, 40)
+			u.Apply(setSpeed{playback.Auto})
+		}
 	}
 	u.t.Logf("%s after %d s and %d presses", u.player.Violation().Property, u.ticks/TicksPerSecond, len(u.pressed))
 }
@@ -152,14 +159,13 @@ func TestObeyingTheCaptionBreaksTheRule(t *testing.T) {
 
 // At a slow speed, there's time between the news for a caption about every passing state.
 func TestARecipeProposesNothingWhileAStepPlaysOut(t *testing.T) {
-	const fiftieth = playback.Speed(4)
 	for _, name := range rulesWithRecipes {
 		for seed := range uint64(slow.Count(1, 6)) {
 			t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
 				u := newObedientUser(t, seed)
 				u.switchOff(name)
-				u.Apply(setSpeed{[]playback.Speed{fiftieth, playback.Auto}[seed/2%2]})
-				u.obey(240)
+				u.watchesSlowly = seed/2%2 == 0
+				u.obey(300)
 				if len(u.proposed) > 0 {
 					t.Errorf("between the last step and the violation, the caption proposed %q, want nothing", u.proposed)
 				}
@@ -249,17 +255,22 @@ func TestARecipeAlsoWorksInAViewWithoutTheCluster(t *testing.T) {
 }
 
 func TestOnAPhoneARecipesButtonCoversNoServer(t *testing.T) {
-	u := newObedientUser(t, 1)
-	u.switchOff("election-restriction")
-	u.mustDo("isolate s" + fmt.Sprint(int(u.leader())%5+1))
-	u.mustDo("fire 5 x")
-	u.wait(20, 20)
-	button := u.node(recipeButtonID)
-	expect.Contains(t, "the button", button.Label, "Heal and time out")
-	for id := 1; id <= 5; id++ {
-		server := u.node(fmt.Sprint("server/", id)).Rect
-		if middle := server.Inset(server.W / 5); !button.Rect.Intersect(middle).Empty() {
-			t.Errorf("the button at %+v covers S%d at %+v, want it beside the servers", button.Rect, id, server)
+	for seed := uint64(1); seed < 8; seed += 2 { // the odd seeds use a phone
+		u := newObedientUser(t, seed)
+		u.switchOff("election-restriction")
+		for _, label := range []string{"Isolate", "Fire"} {
+			u.wait(8, 8)
+			u.pressButton(label)
+		}
+		u.wait(20, 20)
+
+		button := u.node(recipeButtonID)
+		expect.Contains(t, "the button", button.Label, "Heal and time out")
+		for id := 1; id <= 5; id++ {
+			server := u.node(fmt.Sprint("server/", id)).Rect
+			if middle := server.Inset(server.W / 5); !button.Rect.Intersect(middle).Empty() {
+				t.Errorf("%s: the button at %+v covers S%d at %+v, want it beside the servers", u.where(), button.Rect, id, server)
+			}
 		}
 	}
 }
