@@ -13,7 +13,9 @@ import (
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/ui"
 )
 
@@ -32,6 +34,12 @@ type obedientUser struct {
 	ticks   int      // since the rule was switched off
 	delay   float64  // extra seconds before each press
 	pressed []string // the captions that were obeyed
+
+	watchesSlowly bool // plays the first few messages after each press in slow motion
+
+	obeyed   string   // the caption at the last press
+	proposed []string // the captions that have proposed a step since then
+	repeated []string // the captions that were the next proposal after being obeyed
 }
 
 func newObedientUser(t *testing.T, seed uint64) *obedientUser {
@@ -50,8 +58,20 @@ func (u *obedientUser) wait(least, most float64) {
 		}
 		u.Update(Tick{Size: u.size})
 		u.ticks++
+		u.noteProposal()
 	}
 	u.Layout()
+}
+
+func (u *obedientUser) noteProposal() {
+	c := u.currentCaption()
+	if c.Next == voice.NoStep || u.captionCover() != noCover || slices.Contains(u.proposed, c.Text) {
+		return
+	}
+	if c.Text == u.obeyed && len(u.proposed) == 0 {
+		u.repeated = append(u.repeated, c.Text)
+	}
+	u.proposed = append(u.proposed, c.Text)
 }
 
 func (u *obedientUser) switchOff(name string) {
@@ -107,8 +127,15 @@ func (u *obedientUser) obey(seconds int) {
 			continue
 		}
 		u.pressed = append(u.pressed, fmt.Sprintf("%d s: %s", u.ticks/TicksPerSecond, text))
+		u.obeyed = u.currentCaption().Text
+		u.proposed = nil
 		for _, label := range labels {
 			u.pressButton(label)
+		}
+		if u.watchesSlowly {
+			u.Apply(setSpeed{playback.Slowest})
+			u.wait(40, 40)
+			u.Apply(setSpeed{playback.Auto})
 		}
 	}
 	u.t.Logf("%s after %d s and %d presses", u.player.Violation().Property, u.ticks/TicksPerSecond, len(u.pressed))
@@ -125,6 +152,26 @@ func TestObeyingTheCaptionBreaksTheRule(t *testing.T) {
 				}
 				u.switchOff(name)
 				u.obey(60)
+			})
+		}
+	}
+}
+
+// At a slow speed, there's time between the news for a caption about every passing state.
+func TestARecipeProposesNothingWhileAStepPlaysOut(t *testing.T) {
+	for _, name := range rulesWithRecipes {
+		for seed := range uint64(slow.Count(1, 6)) {
+			t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
+				u := newObedientUser(t, seed)
+				u.switchOff(name)
+				u.watchesSlowly = seed/2%2 == 0
+				u.obey(300)
+				if len(u.proposed) > 0 {
+					t.Errorf("between the last step and the violation, the caption proposed %q, want nothing", u.proposed)
+				}
+				if len(u.repeated) > 0 {
+					t.Errorf("the caption repeated %q just after the user had obeyed it, want the next step", u.repeated)
+				}
 			})
 		}
 	}
@@ -205,4 +252,43 @@ func TestARecipeAlsoWorksInAViewWithoutTheCluster(t *testing.T) {
 	u.Apply(showTab{onscreen.TabHistories})
 	u.switchOff("reads-through-log")
 	u.obey(60)
+}
+
+func TestOnAPhoneARecipesButtonCoversNoServer(t *testing.T) {
+	for seed := uint64(1); seed < 8; seed += 2 { // the odd seeds use a phone
+		u := newObedientUser(t, seed)
+		u.switchOff("election-restriction")
+		for _, label := range []string{"Isolate", "Fire"} {
+			u.wait(8, 8)
+			u.pressButton(label)
+		}
+		u.wait(20, 20)
+
+		button := u.node(recipeButtonID)
+		expect.Contains(t, "the button", button.Label, "Heal and time out")
+		for id := 1; id <= 5; id++ {
+			server := u.node(fmt.Sprint("server/", id)).Rect
+			if middle := server.Inset(server.W / 5); !button.Rect.Intersect(middle).Empty() {
+				t.Errorf("%s: the button at %+v covers S%d at %+v, want it beside the servers", u.where(), button.Rect, id, server)
+			}
+		}
+	}
+}
+
+func TestAutoLeavesTimeToReadThatALeaderDidNotStepDown(t *testing.T) {
+	u := newObedientUser(t, 0)
+	u.switchOff("step-down-on-higher-term")
+	u.wait(8, 8)
+	u.pressButton("Time out")
+
+	shown := 0
+	for range 30 * TicksPerSecond {
+		u.Update(Tick{Size: u.size})
+		if !u.player.Alarm && strings.Contains(u.currentCaption().Text, "stays leader") {
+			shown++
+		}
+	}
+	if shown < 3*TicksPerSecond {
+		t.Errorf("the caption says for %d ticks that the leader stays, want at least 3 s", shown)
+	}
 }
