@@ -9,8 +9,10 @@ import (
 // clause must not name one that the run has passed. It returns "" for a property that only recordings have.
 func Requirement(v *check.Violation) string {
 	switch v.Evidence().(type) {
-	case evidence.NoMajority, evidence.UnelectedRival:
+	case evidence.NoMajority:
 		return "a leader needs the votes of a majority"
+	case evidence.UnelectedRival:
+		return "a term allows only one leader"
 	case evidence.Divergence:
 		return "servers must apply the same entry at each index"
 	}
@@ -28,7 +30,7 @@ var requirements = map[check.Property]string{
 	check.Contract:           "code must not panic or break the simulator's rules",
 	check.LeaderTruth:        "a follower must have all entries up to matchIndex",
 	check.ExactlyOnce:        "each operation must take effect exactly once",
-	check.Linearizability:    "some order of the operations must explain all results",
+	check.Linearizability:    "results must fit an order that respects real time",
 	check.Progress:           "a healthy majority must commit entries and answer clients",
 	check.ChangeEnds:         "joint consensus must end",
 }
