@@ -407,3 +407,21 @@ func TestTwoFuturesListsTheActionsBeforeTheTable(t *testing.T) {
 		t.Errorf("the last action is at %+v and the table at %+v, want the action above it", action, table)
 	}
 }
+
+func TestALongListOfActionsLeavesTheTableInView(t *testing.T) {
+	const crashes = 8
+	r := open(t, laptop)
+	r.perform("2s")
+	for range crashes {
+		r.perform("crash s1", "10ms", "restart s1", "10ms")
+	}
+	r.must(r.Seek("1500ms"))
+	r.perform("fire 5 x", "1s")
+	r.shows("%")
+
+	if row := r.node("pair/A/fact/1").Rect; row.H < 12 {
+		t.Errorf("the table's first row has the visible area %+v, want a whole line", row)
+	}
+	expect.Equal(t, "the note after the first actions", r.node("pair/actions/count").Label, "14 more are listed below the table.")
+	r.node(fmt.Sprint("pair/action/", 2*crashes+1))
+}

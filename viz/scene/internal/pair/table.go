@@ -33,8 +33,10 @@ func (d tablePlot) drawTable(r draw.Rect) (bottom float32) {
 
 	if r.W < d.Pt(wideTable) {
 		d.drawFirstEvents(&r)
-		d.drawActions(&r)
+		listed := d.actionsBeforeTable()
+		d.drawActions(&r, listed)
 		d.drawDifferences(&r)
+		d.drawRemainingActions(&r, listed)
 		return r.Y
 	}
 
@@ -43,7 +45,7 @@ func (d tablePlot) drawTable(r draw.Rect) (bottom float32) {
 	r.X = r.X + first.W + gap
 	r.W = r.W - first.W - gap
 	d.drawFirstEvents(&first)
-	d.drawActions(&first)
+	d.drawActions(&first, len(d.in.actions))
 	d.drawDifferences(&r)
 	return max(r.Y, first.Y)
 }
@@ -78,22 +80,50 @@ func (d tablePlot) drawFirstEvents(r *draw.Rect) {
 	r.Y += 10
 }
 
-// drawActions lists the actions in which the futures differ, and advances r. A title gives only the first of them, which
-// need not be the cause of a different outcome. A single action needs no list, because it's the first event that differs.
-func (d tablePlot) drawActions(r *draw.Rect) {
+// actionsBeforeTable returns how many actions to list above the table. A long list would push the table out of view.
+func (d tablePlot) actionsBeforeTable() int {
+	const longestList, startOfLongList = 5, 3
+	if len(d.in.actions) > longestList {
+		return startOfLongList
+	}
+	return len(d.in.actions)
+}
+
+// drawActions lists the first count actions in which the futures differ, and advances r. A title gives only the first of
+// them, which need not be the cause of a different outcome. A single action needs no list, because it's the first event
+// that differs.
+func (d tablePlot) drawActions(r *draw.Rect, count int) {
 	if len(d.in.actions) < 2 {
 		return
 	}
 	d.drawParagraph(r, "pair/actions", "How B's actions differ from A's", draw.SansBold, d.Theme.Text)
-
-	const maxLines = 4
-	for i, action := range d.in.actions {
-		line := capitalized(action)
-		r.H = d.DrawWrapped(*r, line, draw.Sans, canvas.Small, maxLines, d.Theme.Text) + 4
-		d.addText("pair/action/"+strconv.Itoa(i+1), line, *r)
-		r.Y += r.H
+	for i := range count {
+		d.drawAction(r, i)
+	}
+	if remaining := len(d.in.actions) - count; remaining > 0 {
+		d.drawParagraph(r, "pair/actions/count", strconv.Itoa(remaining)+" more are listed below the table.", draw.Sans, d.Theme.Dim)
 	}
 	r.Y += 10
+}
+
+// drawRemainingActions lists the actions from index first on, and advances r.
+func (d tablePlot) drawRemainingActions(r *draw.Rect, first int) {
+	if first == len(d.in.actions) {
+		return
+	}
+	r.Y += 10
+	d.drawParagraph(r, "pair/actions/more", "More actions that differ", draw.SansBold, d.Theme.Text)
+	for i := first; i < len(d.in.actions); i++ {
+		d.drawAction(r, i)
+	}
+}
+
+func (d tablePlot) drawAction(r *draw.Rect, i int) {
+	const maxLines = 4
+	line := capitalized(d.in.actions[i])
+	r.H = d.DrawWrapped(*r, line, draw.Sans, canvas.Small, maxLines, d.Theme.Text) + 4
+	d.addText("pair/action/"+strconv.Itoa(i+1), line, *r)
+	r.Y += r.H
 }
 
 // isLater reports whether side's first event comes after the other side's. If their times are equal, an action comes
