@@ -144,7 +144,7 @@ func (e *electionWatcher) withdrawalText(v *cluster.View, r *netsim.Record, s *c
 		return v.Playback.Transition(s.ID, r.At, false) // such as "crashes"
 	case s.Raft.Role == raft.Candidate:
 		return fmt.Sprintf("has not won and tries again in term %d", s.Raft.Term)
-	case s.Raft.Term > e.term && s.Raft.Leader != raft.None && slices.Contains(v.Without, rulename.StepDown):
+	case s.Raft.Term > e.term && s.Raft.Leader != raft.None && slices.Contains(v.Without, rulename.StepDownOnHigherTerm):
 		return fmt.Sprintf("accepts %s as leader of term %d", words.Upper(s.Raft.Leader), s.Raft.Term)
 	case s.Raft.Term > e.term:
 		return fmt.Sprintf("learns of term %d and steps down", s.Raft.Term)

@@ -52,7 +52,7 @@ func stepDownNote(w World, s Server, before *previousState) Note {
 	checksQuorum := resigns && (quorumTimer || timerExpires(w, s, raft.TimerHeartbeat)) // etcd counts heartbeats
 
 	// Without this rule a higher term deposes nobody, but a server still follows a leader that contacts it.
-	yieldsToTerms := !slices.Contains(w.Without(), rulename.StepDown)
+	yieldsToTerms := !slices.Contains(w.Without(), rulename.StepDownOnHigherTerm)
 
 	note := roleNote(s, before)
 	switch {
