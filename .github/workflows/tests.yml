@@ -48,10 +48,11 @@ jobs:
             ~/.cache/go-build
             ~/.cache/staticcheck
             /go/pkg/mod
+            /var/cache/ci-of-raftarium/home
           key: ci-run-${{ github.sha }}
           restore-keys: ci-run-
       - run: .ci/run
       # When Go uses a cache entry, it refreshes the timestamp if that's over an hour old. It keeps unused entries for
       # five days, which would soon exceed the repository's cache quota.
       - name: Drop the entries of Go's cache that this run has not used
-        run: find ~/.cache/go-build -mindepth 2 -maxdepth 2 -mmin +180 -exec rm -rf {} +
+        run: find ~/.cache/go-build /var/cache/ci-of-raftarium/home/.cache/go-build -mindepth 2 -maxdepth 2 -mmin +180 -exec rm -rf {} +
