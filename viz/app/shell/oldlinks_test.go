@@ -2,6 +2,7 @@ package shell
 
 import (
 	"os"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -35,7 +36,14 @@ func TestTheSampleOfALinkToARulesDecisionOpens(t *testing.T) {
 		t.Fatalf("reading the sample: %v", err)
 	}
 	r := open(t, wide)
-	r.OpenAddress(strings.TrimSpace(string(address)), true)
+	opened := make(chan struct{})
+	go func() {
+		defer close(opened)
+		runtime.LockOSThread() // as in the desktop window, whose ticks then run on another thread
+		defer runtime.UnlockOSThread()
+		r.OpenAddress(strings.TrimSpace(string(address)), true)
+	}()
+	<-opened
 	r.settle()
 
 	expect.Contains(t, "the decision without the rule", r.node("pair/decision/A").Label, "applies D again")
