@@ -130,15 +130,23 @@ func (c imageCopier) load(address string) (name string, data []byte, err error) 
 	return name, data, nil
 }
 
+// percentEscape matches one escaped byte. A browser keeps any other percent sign, as in width='100%'.
+var percentEscape = regexp.MustCompile(`%[[:xdigit:]]{2}`)
+
+// base64Parameter matches the end of a data URL's parameters if its data is in base64.
+var base64Parameter = regexp.MustCompile(`(?i);\s*base64\s*$`)
+
 // decodeDataURL returns the contents of a data URL, given the text before and after its comma.
 func decodeDataURL(parameters, text string) ([]byte, error) {
-	if unescaped, err := url.PathUnescape(text); err == nil { // otherwise it's plain text, such as width="100%"
-		text = unescaped
-	}
-	if !strings.HasSuffix(strings.ToLower(parameters), ";base64") {
+	text = percentEscape.ReplaceAllStringFunc(text, func(escape string) string {
+		unescaped, _ := url.PathUnescape(escape) // the pattern matches only valid escapes
+		return unescaped
+	})
+	if !base64Parameter.MatchString(parameters) {
 		return []byte(text), nil
 	}
 
+	text = strings.Join(strings.Fields(text), "")
 	data, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(text, "="))
 	if err != nil {
 		return nil, errors.New("its data is damaged. Save it as a file beside that page, link to the file, and rebuild raftarium")
