@@ -34,3 +34,14 @@ func TestAnotherUsersFolderIsLeftAlone(t *testing.T) {
 	expect.Equal(t, "the second user's folder", dir, taken+"-2")
 	expect.Equal(t, "the first user's permissions", testdir.Permissions(t, taken), 0o777)
 }
+
+func TestAnotherUsersFileIsNotReused(t *testing.T) {
+	taken := mustWriteNew(t, filepath.Join(t.TempDir(), "a.raft"), "text")
+
+	file, err := writeNewFor(os.Geteuid()+1, taken, []byte("text"))
+
+	if err != nil {
+		t.Fatalf("writing beside %s: %v", taken, err)
+	}
+	expect.Equal(t, "the file", filepath.Base(file), "a-2.raft")
+}

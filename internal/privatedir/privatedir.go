@@ -1,4 +1,5 @@
-// Package privatedir creates folders in the shared temporary folder that other users can't read.
+// Package privatedir creates folders in the shared temporary folder that other users can't read. It also writes single
+// files there without touching anybody else's.
 //
 // Unlike those from os.MkdirTemp, these folders keep their paths, so a later run finds and reuses its files. Use them
 // only for defaults: a folder that the user names keeps its permissions.
