@@ -29,7 +29,8 @@ func TestALinkIsShortenedOnlyIfAnotherWouldNotFit(t *testing.T) {
 	for width, want := range map[float32]string{300: short, 390: long} {
 		t.Run(fmt.Sprint(width, " points wide"), func(t *testing.T) {
 			in := In{Card: Card{ID: PlainCaptionID}, Screen: Screen{Narrow: true, Scale: 1}}
-			in.Links = []ui.Button{{ID: "rule", Label: short, Name: long, Kind: ui.Link}, {ID: "undo", Label: "Undo", Kind: ui.Link}}
+			in.Links = []ui.Button{{ID: "rule", Label: short, Name: long, Kind: ui.Link}}
+			in.Undo = ui.Button{ID: "undo", Label: "Undo", Kind: ui.Link}
 			s := widgettest.New(t, nil, func(s *widgettest.Screen) {
 				new(Panel).Draw(s.Surface, draw.Rect{W: width, H: in.Height(s.Surface, width)}, in)
 			})

@@ -15,6 +15,7 @@ type In struct {
 	// Toast, if it has any text, replaces a plain caption or a card's first line.
 	Toast  Toast
 	Links  []ui.Button // right-aligned in the footer, or in a card's first line
+	Undo   ui.Button   // a link to the left of Links, which stay in place when it expires; no ID if there is none
 	Notice ui.Node     // left-aligned in the footer; Value is a shorter fallback for Label
 	Note   ui.Node     // dim, pressable text, right-aligned in the footer; plain captions only
 	// Covered means that a step's card takes the place of the text, which keeps its nodes but isn't painted. The title,

@@ -64,7 +64,9 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	p.overflow = max(height-text.H-1, 0) // tolerate one point of overflow
 	p.scrollY = min(max(p.scrollY, 0), p.overflow)
 	if buttonsHeight > 0 && text.H < c.RowHeight() {
-		in.Links = nil // their hit areas would cover the buttons
+		// The links' hit areas would cover the buttons.
+		in.Links = nil
+		in.Undo = ui.Button{}
 	}
 	// The scroll area extends 2 points above and below the text, and includes the side margins.
 	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*m.margin, H: text.H + 4}, height, p.scrollY, func(top float32) {
@@ -124,37 +126,50 @@ const (
 	linksShare  = 0.65 // the maximum fraction of a line that links can occupy
 )
 
+// UndoLink is [In.Undo] without its ID.
+var UndoLink = ui.Button{Label: "Undo", Kind: ui.Link}
+
 // layOutLinks measures or draws the links that fit at the right end of r, and returns their total width. Links show
 // their full Name if there is room for all of them, and otherwise their shorter Label.
 func layOutLinks(c widget.Surface, r draw.Rect, in *In, pass layoutPass) (width float32) {
 	r.W += linkPadding // align the last link's text, not its padding, with the margin
 	maxWidth := r.W * linksShare
-	var fullWidth float32
+	// Always leave room for Undo, or the names would change when it expires.
+	fullWidth := c.ButtonWidth(UndoLink)
 	for _, link := range in.Links {
 		fullWidth += c.ButtonWidth(withFullName(link))
 	}
 
+	place := func(link ui.Button) {
+		w := c.ButtonWidth(link)
+		if width+w > maxWidth {
+			return
+		}
+		width += w
+		if pass == drawing {
+			drawLink(c, draw.Rect{X: r.X + r.W - width, Y: r.Y, W: w, H: r.H}, link, in.isPlainCaption())
+		}
+	}
 	for _, link := range in.Links {
 		if fullWidth <= maxWidth {
 			link = withFullName(link)
 		}
-		w := c.ButtonWidth(link)
-		if width+w > maxWidth {
-			continue
-		}
-		width += w
-		if pass == measuring {
-			continue
-		}
-		at := draw.Rect{X: r.X + r.W - width, Y: r.Center().Y - linkHeight/2, W: w, H: linkHeight}
-		c.Button(at, link)
-		target := &c.Tree.Find(link.ID).Rect // extend the hit area towards the text
-		target.H = c.RowHeight()
-		if in.isPlainCaption() {
-			target.Y = r.Y + r.H - target.H // end with the footer, because another control may start below it
-		}
+		place(link)
+	}
+	if in.Undo.ID != "" {
+		place(in.Undo)
 	}
 	return width
+}
+
+// drawLink draws a link in r, and extends its hit area towards the text.
+func drawLink(c widget.Surface, r draw.Rect, link ui.Button, inFooter bool) {
+	c.Button(draw.Rect{X: r.X, Y: r.Center().Y - linkHeight/2, W: r.W, H: linkHeight}, link)
+	target := &c.Tree.Find(link.ID).Rect
+	target.H = c.RowHeight()
+	if inFooter {
+		target.Y = r.Y + r.H - target.H // end with the footer, because another control may start below it
+	}
 }
 
 func withFullName(link ui.Button) ui.Button {
