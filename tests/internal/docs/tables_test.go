@@ -49,8 +49,8 @@ func keys() string {
 		if c.Key == "" {
 			continue
 		}
-		if c.Group != group {
-			group = c.Group
+		if c.Heading() != group {
+			group = c.Heading()
 			fmt.Fprintf(&b, "\n## %s\n\n| key | action |\n|---|---|\n", group)
 		}
 		fmt.Fprintf(&b, "| %s | %s |\n", code(c.KeyCap()), cell(c.Label))

@@ -62,8 +62,8 @@ func (l *keyList) countRows() int {
 	total := len(l.commands) + footnoteRows + l.columns - 1 // l.columns-1 is for the repeated heading
 	group := ""
 	for _, command := range l.commands {
-		if command.Group != group {
-			group = command.Group
+		if command.Heading != group {
+			group = command.Heading
 			total++
 		}
 	}
@@ -89,14 +89,14 @@ func (l *keyList) draw(r draw.Rect, top float32) {
 	for i := range l.commands {
 		command := &l.commands[i]
 		hasNextColumn := l.columns > 1 && row.X == r.X
-		if hasNextColumn && l.isFull(used, command.Group != group) {
+		if hasNextColumn && l.isFull(used, command.Heading != group) {
 			row.X = r.X + width + columnGap
 			row.Y = top
 			used = 0
 			group = "" // a group that continues in this column repeats its heading
 		}
-		if command.Group != group {
-			group = command.Group
+		if command.Heading != group {
+			group = command.Heading
 			at := draw.Point{X: row.X, Y: row.Y + row.H*headingOffset}
 			c.Text(at, group, draw.SansBold, ui.SizeBody, draw.Left, width, c.Theme.Accent)
 			row.Y += row.H

@@ -10,11 +10,12 @@ import (
 
 // CommandInfo describes a shell command. Clicking the command's button runs it, so the button needs no binding.
 type CommandInfo struct {
-	ID    string
-	Label string
-	Key   string // name of the shortcut key, or ""
-	Group string // heading in the shortcut list
-	Node  string // node ID of the command's button
+	ID      string
+	Label   string
+	Key     string // name of the shortcut key, or ""
+	Group   string // the command's subject, such as [TimeGroup]
+	Node    string // node ID of the command's button
+	Heading string // its heading in the shortcut list
 }
 
 // TimeGroup is the group of commands that move the playhead.

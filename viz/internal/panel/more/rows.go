@@ -111,7 +111,7 @@ func (ctl *controls) faultRows() []row {
 	return []row{
 		ctl.rowWithoutSuggested(ctl.loseButtons()...),
 		buttonRow("", ctl.button("slice", "Cut links"), ctl.button("oneway", "Cut one way")),
-		buttonRow("", ctl.button("lasso", "Isolate a group"), ctl.button("drop", "Drop a message")),
+		buttonRow("", ctl.button("lasso", "Isolate a group"), ctl.button("drop", "")),
 		buttonRow("", restart, ctl.button("add", ctl.AddLabel)),
 		actions,
 	}
@@ -176,7 +176,7 @@ func (ctl *controls) settingRow(label, command, value string) row {
 }
 
 func (ctl *controls) runRows() []row {
-	start := buttonRow("Start", ctl.button("logs", "Edit logs"))
+	start := buttonRow("Start", ctl.button("logs", ""))
 	seed := ctl.settingRow("Seed", "seed", strconv.FormatUint(ctl.View.Seed, 10))
 	seed.buttons = append(seed.buttons, ctl.button("dice", "New seed"))
 	return append([]row{start, seed}, ctl.fileRows()...)
