@@ -10,6 +10,15 @@ import (
 // including its "#".
 var bookLink = regexp.MustCompile(`\[([^\[\]]+)\]\((?:\.\./)+docs/book/([\w-]+)\.md(#[\w-]+)?\)`)
 
+// bookSection returns the section of the handout's README that says where to find the book. site may be nil.
+func bookSection(site *url.URL) string {
+	const intro = "## The book\n\nThe exercises refer to chapters of raftarium's book, which isn't in this folder because it quotes a complete Raft.\n"
+	if site == nil {
+		return intro + "Ask your teacher for its address. You can also do the exercises without it.\n"
+	}
+	return intro + fmt.Sprintf("Read it [on your course's site](<%s>).\n", site.JoinPath("manual", "book.html"))
+}
+
 // redirectBookLinks rewrites readme's book links to point to site. If site is nil, it turns them into plain text,
 // because a handout doesn't include the book.
 func redirectBookLinks(readme []byte, site *url.URL) []byte {

@@ -3,6 +3,7 @@ package handout
 import (
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/web"
 )
 
@@ -23,4 +24,14 @@ func TestLinksToTheBookLeadToTheSiteOrBecomeText(t *testing.T) {
 	if got := string(redirectBookLinks([]byte(readme), nil)); got != want {
 		t.Errorf("the README's links without a site: got\n%s\nwant\n%s", got, want)
 	}
+}
+
+func TestTheReadmeSaysWhereTheBookIs(t *testing.T) {
+	site, err := web.ParseURL("https://example.org/raft/")
+	if err != nil {
+		t.Fatalf("parsing the site's URL: %v", err)
+	}
+
+	expect.Contains(t, "the README without a site", rootReadme(nil), "Ask your teacher for its address.")
+	expect.Contains(t, "the README with a site", rootReadme(site), "(<https://example.org/raft/manual/book.html>)")
 }

@@ -116,11 +116,11 @@ func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
 	if err != nil {
 		t.Fatalf("the manual's command %q: %v", teacher[0], err)
 	}
-	expect.Contains(t, "handout's output", out, "only reference, course and README.md", "the same version of raftarium")
+	expect.Contains(t, "handout's output", out, "--url", "only reference, course and README.md", "the same version of raftarium")
 	execute(t, outside, strings.Fields(teacher[1])...)
 
 	student := strings.Split(block(t, "teaching.md", "tar -xf"), "\n")
-	expect.Contains(t, "the handout's README", rootReadme, student[0])
+	expect.Contains(t, "the handout's README", rootReadme(nil), student[0])
 	execute(t, own, strings.Fields(student[0])...)
 	want := filesBelow(t, newer)
 	want[node] = work

@@ -14,6 +14,10 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
+// missingBookNote is the remark for a handout without --url.
+const missingBookNote = "note: the exercises refer to the book, and the README tells students to ask you for its address.\n" +
+	"To link to it instead, publish the site from `raftarium web --out`, and give handout its address with --url.\n"
+
 // writeRemarks warns the teacher about anything in the handout that they may not have intended, with the most urgent
 // remark last. root, dir and solutions are as for [Write], and outdated is the result of [checkout.CheckProgram].
 func writeRemarks(w io.Writer, root, dir string, solutions []int, outdated error) {
