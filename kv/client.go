@@ -8,6 +8,9 @@ import (
 
 // Client is the client-side state machine. It sends each outstanding operation to the server that it believes is the
 // leader, and retries until it gets a result. It must follow the same rules as a [raft.Machine].
+//
+// Applications don't step a Client. They call Put, Append and Get of a [Service], which is in service.go. Our own
+// Client, with its retries, is in package kv/client.
 type Client interface {
 	Step(ev ClientEvent, out *ClientEffects)
 	Clone() Client
