@@ -10,6 +10,9 @@ import (
 //
 //	go test -v ./tests -twelve
 //
+// It runs each test on two seeds. These scenarios miss rare timings, such as Figure 8 of the paper, so follow them with
+// `go run ./cmd/raftarium hunt`.
+//
 // Their scenarios are in suite/play.go. A cluster has five servers, unless the test states a number.
 // Change a number or a fault here, and the test runs your scenario. Only the slow run, which CI
 // uses, insists on the original ones.
