@@ -85,7 +85,7 @@ func oneKey(r *run) {
 		}
 	}
 	if length != len(got) && !r.hasRepeatedWrite() {
-		failf("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))
+		reader.done.failResult("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))
 	}
 }
 
@@ -139,7 +139,7 @@ func onePartition(r *run) {
 func expectNoReply(users ...*user) {
 	for _, u := range users {
 		if !u.busy {
-			failf("%s got a result for %q, though it reaches only a minority, which must not commit anything", u.id, u.op)
+			u.done.failResult("%s got a result for %q, though it reaches only a minority, which must not commit anything", u.id, u.op)
 		}
 	}
 }

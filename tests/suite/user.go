@@ -24,6 +24,7 @@ type user struct {
 	op         kv.Op      // the outstanding operation, or the last one
 	got        []byte     // the result of the last Get
 	index      raft.Index // the log index of the last completed operation
+	done       completion // of the last completed operation
 	attachedTo raft.ID    // the disconnected server it is attached to, nowhere, or None; see attachUsers
 	written    []byte     // all values that startAppend appended
 	// next, if set, is called after each completed operation and may start another one.
@@ -68,7 +69,7 @@ func (u *user) get(key string) []byte {
 // expect reads key and checks its value.
 func (u *user) expect(key, want string) {
 	if got := u.get(key); string(got) != want && !u.run.isRepeatedPut(key, got) {
-		failf("%s read %q from the key %s, but the test expects %q", u.id, shorten(got), key, want)
+		u.done.failResult("%s read %q from the key %s, but the test expects %q", u.id, shorten(got), key, want)
 	}
 }
 
@@ -134,18 +135,18 @@ func shorten(v []byte) string {
 	return fmt.Sprintf("%s...(%d bytes)...%s", v[:end], len(v)-2*end, v[len(v)-end:])
 }
 
-// failAppends fails the test because value doesn't contain exactly the user's Appends. After a repeated write, it fails
-// only if an Append is missing or out of order.
+// failAppends fails the test because value, the result of the run's last Get, doesn't contain exactly the user's Appends.
+// After a repeated write, it fails only if an Append is missing or out of order.
 func (u *user) failAppends(value []byte, format string, args ...any) {
 	if !u.run.hasRepeatedWrite() {
-		failf(format, args...)
+		u.run.lastGet.failResult(format, args...)
 	}
 	rest := value
 	for j := u.replacedAppends; j < u.appends; j++ {
 		want := appendValue(u.number, j)
 		var found bool
 		if _, rest, found = bytes.Cut(rest, []byte(want)); !found {
-			failf("%s appended %q to %s, but a later Get returned %q; here a write may take effect twice, but each client's writes must all take effect, in order",
+			u.run.lastGet.failResult("%s appended %q to %s, but a later Get returned %q; here a write may take effect twice, but each client's writes must all take effect, in order",
 				u.id, want, u.key, shorten(value))
 		}
 	}

@@ -28,7 +28,37 @@ func Report(program, test, hint string, code cluster.Code, sc *script.Scenario, 
 
 // ReportIn is like [Report], but saves its files in the folder dir. If dir is "", it uses the temporary folder.
 func ReportIn(dir, program, test, hint string, code cluster.Code, sc *script.Scenario, violations []check.Violation) string {
-	file, err := storeIn(dir, sc, fmt.Sprintf("%s-seed%d", test, sc.Config.Seed))
+	failed := failedTest{dir: dir, program: program, name: test, hint: hint, code: code, scenario: sc}
+	if len(violations) > 0 {
+		return failed.report(violations[0])
+	}
+	return failed.report(check.Violation{At: netsim.Time(sc.Config.For)})
+}
+
+// ReportResult is like [Report], for a test that rejects the result which a client got in the given event. A wrong
+// result doesn't stop a run, so ReportResult replays it for the checkers' final verdict. The report shows their
+// violation if they find one at that event, and otherwise just the event.
+func ReportResult(program, test, hint string, code cluster.Code, sc *script.Scenario, at netsim.Time, event netsim.EventID) string {
+	failed := failedTest{program: program, name: test, hint: hint, code: code, scenario: sc}
+	untilTheEnd := func([]check.Violation) bool { return false }
+	all, _ := failure.Violations(context.Background(), code, sc, untilTheEnd) // the test has opened the same scenario
+	if all = check.ByPriority(all); len(all) > 0 && all[0].Event == event {
+		return failed.report(all[0])
+	}
+	return failed.report(check.Violation{At: at, Event: event})
+}
+
+// failedTest holds the arguments of [ReportIn].
+type failedTest struct {
+	dir, program, name, hint string
+	code                     cluster.Code
+	scenario                 *script.Scenario
+}
+
+// report saves the scenario and describes the failure v, which has no Property unless a checker found it.
+func (t failedTest) report(v check.Violation) string {
+	sc := t.scenario
+	file, err := storeIn(t.dir, sc, fmt.Sprintf("%s-seed%d", t.name, sc.Config.Seed))
 	var text strings.Builder
 	if err == nil {
 		_, err = sc.WriteTo(&text)
@@ -36,24 +66,34 @@ func ReportIn(dir, program, test, hint string, code cluster.Code, sc *script.Sce
 	if err != nil {
 		return fmt.Sprintf("the scenario could not be saved: %v", err)
 	}
-	report := failure.Report{Hint: hint, Indent: testIndent}
+
+	report := failure.Report{Hint: t.hint, Indent: testIndent}
 	start := link.Start{Scenario: text.String(), At: sc.Config.For}
 	at := start.At.String()
-	if len(violations) > 0 {
-		if before, n := failure.First(code, sc, violations[0].Property); n > 0 {
-			start, at, report.Captured = before, failure.At(n), savePictures(code, sc, file, n, before.Until)
+	switch {
+	case v.Property != "":
+		if before, n := failure.First(t.code, sc, v.Property); n > 0 {
+			start = before
+			at = failure.At(n)
+			report.Captured = savePictures(t.code, sc, file, n, before.Until)
 		}
-		report.Examine(code, sc, violations[0])
-	} else {
-		report.Title, report.Text = "the test has failed", "the checkers have found no violation up to here"
-		report.Examine(code, sc, check.Violation{At: netsim.Time(sc.Config.For)})
+	case v.Event != 0:
+		report.Title = "the test has failed"
+		report.Text = "it rejects the result that a client got here"
+		start.At = v.At.Duration()
+		at = start.At.String()
+	default:
+		report.Title = "the test has failed"
+		report.Text = "the checkers have found no violation up to here"
 	}
+	report.Examine(t.code, sc, v)
+
 	if strings.ContainsAny(file, ` '&()`) {
 		file = `"` + file + `"`
 	}
-	report.Captured = slices.Insert(report.Captured, 0, failure.Offer(program, failure.Link(start)))
-	report.Open = fmt.Sprintf("%s %s --at %s", program, file, at)
-	report.Explain = fmt.Sprintf("%s run %s --explain", program, file)
+	report.Captured = slices.Insert(report.Captured, 0, failure.Offer(t.program, failure.Link(start)))
+	report.Open = fmt.Sprintf("%s %s --at %s", t.program, file, at)
+	report.Explain = fmt.Sprintf("%s run %s --explain", t.program, file)
 	return strings.TrimSuffix(report.Format(nil), "\n")
 }
 
