@@ -305,6 +305,15 @@ func (w *World) Ignored() []check.Ignored { return w.requests.ignored(&w.code) }
 // ActedOn names the optional requests that a machine has acted on so far, as [check.Ignored.Request] does.
 func (w *World) ActedOn() []string { return w.requests.actedOn() }
 
+// OldTermCommits returns the steps so far in which a leader committed an earlier term's entry by counting replicas, in
+// time order. It needs [Code.WatchCommits], and finds nothing in a recording or with a seeded bug. The slice is read-only.
+func (w *World) OldTermCommits() []OldTermCommit {
+	if w.obs.commits == nil {
+		return nil
+	}
+	return slices.Clip(w.obs.commits.found)
+}
+
 // Obstacle describes a current fault or setting that could keep a correct cluster from serving its clients, or returns
 // "". While there is one, the checkers require no progress or allow more time.
 func (w *World) Obstacle() string { return w.progress.monitor.Obstacle(w.progress.describe(&w.system)) }

@@ -30,6 +30,18 @@ type Trial struct {
 	// the code acted on it in none of them.
 	Unchecked []check.Omission
 	Ignored   []check.Ignored
+	// OldTermCommit is the first such commit in any of the runs, or nil. It needs [cluster.Code.WatchCommits], and isn't
+	// a failure. OldTermScenario replays its run.
+	OldTermCommit   *cluster.OldTermCommit
+	OldTermScenario *script.Scenario
+}
+
+// noteOldTermCommit records the first old-term commit of a finished run, unless an earlier run had one.
+func (t *Trial) noteOldTermCommit(s *cluster.Session, scenario func() *script.Scenario) {
+	if found := s.OldTermCommits(); len(found) > 0 && t.OldTermCommit == nil {
+		t.OldTermCommit = new(found[0])
+		t.OldTermScenario = scenario()
+	}
 }
 
 // Try performs a seed's runs until one fails, as `raftarium hunt` does: first the long run from [Scenario], then up to
@@ -52,6 +64,7 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	var missed caveats
 	missed.add(session)
 	t.Unchecked, t.Ignored = missed.lists()
+	t.noteOldTermCommit(session, func() *script.Scenario { return long })
 	if t.Failed() {
 		return t, nil
 	}
@@ -69,6 +82,7 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 		t.ShortRuns++
 		missed.add(s)
 		t.Unchecked, t.Ignored = missed.lists()
+		t.noteOldTermCommit(s, func() *script.Scenario { return scenarioOf(s) })
 
 		if found != nil {
 			t.Result = found.Result
