@@ -44,6 +44,10 @@ const (
 	inputPerformed
 	inputApplied
 	inputKeys
+
+	// No checker needs these two, but the visualizer shows them. See Judge.Unreported.
+	inputVote
+	inputSessions
 )
 
 // omissions describes each input for the user.
@@ -100,7 +104,7 @@ func (in *inputs) omits(input inputSet) bool { return in.due&^in.supplied&input 
 // needsStatus reports whether noteStatus could still learn something from server s.
 func (in *inputs) needsStatus(s *server) bool {
 	awaitsConfig := len(s.configs) > 1 && !in.has(inputConfig)
-	return awaitsConfig || !in.has(inputRole|inputTerm|inputCommit|inputMatch)
+	return awaitsConfig || !in.has(inputRole|inputTerm|inputCommit|inputMatch|inputVote)
 }
 
 // noteStatus records the inputs in a node's status.
@@ -109,6 +113,7 @@ func (in *inputs) noteStatus(f *findings, rec *clusterRecord, s *server, st *raf
 	in.note(inputRole, hasApplied, st.Role == raft.Leader)
 	in.note(inputTerm, hasApplied, st.Term > 0)
 	in.note(inputCommit, hasApplied, st.Commit > 0)
+	in.note(inputVote, st.Role != raft.Follower, st.Vote != raft.None) // a candidate votes for itself
 
 	appliedChange := len(s.configs) > 1 && s.applied >= raft.Index(s.latestConfig().index)
 	in.note(inputConfig, appliedChange, len(st.Config.Voters) > 0)
@@ -144,6 +149,7 @@ func (in *inputs) noteStore(f *findings, m *model, s *server, st *kv.ServerStatu
 	hasWritten := mustHoldValues(m, s)
 	in.note(inputPerformed, hasWritten, false)
 	in.note(inputApplied, hasWritten, s.applied > 0 && st.Applied == s.applied)
+	in.note(inputSessions, hasWritten, len(st.Sessions) > 0)
 
 	// After a violation, the store may really be empty.
 	in.note(inputKeys, hasWritten && len(f.violations) == 0, len(st.Keys) > 0)

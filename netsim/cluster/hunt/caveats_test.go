@@ -37,6 +37,9 @@ func TestOwnMachinesNeverGetACaveat(t *testing.T) {
 					break
 				}
 			}
+			if votes, sessions := s.Judge().Unreported(); votes || sessions {
+				t.Errorf("seed %d without %q: unreported votes = %v and sessions = %v, want neither", seed, rule, votes, sessions)
+			}
 			if v := s.Final(); v.Caveats() != nil {
 				t.Errorf("seed %d without %q ends with the caveats %q, want none", seed, rule, v.Caveats())
 			}

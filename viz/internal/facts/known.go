@@ -10,9 +10,9 @@ import (
 	"raftarium/raft"
 )
 
-// This file tells callers what is known about a run. A simulation knows everything. A recording of real servers knows
-// less, and a recording of a lab (a student's own program) less still. Views should call these functions instead of
-// checking where the run came from, which is why several share the same body.
+// This file tells callers what is known about a run. A simulation knows everything that its machines report. A recording
+// of real servers knows less, and a recording of a lab (a student's own program) less still. Views should call these
+// functions instead of checking where the run came from, which is why several share the same body.
 //
 // View.Playback is nil in a simulation, and its methods accept a nil receiver. In a recording, exactly one of Real and
 // Lab returns true.
@@ -50,7 +50,16 @@ func HasExactState(v *cluster.View) bool { return !v.Playback.Lab() }
 func CoversWholeRun(v *cluster.View) bool { return !v.Playback.Real() }
 
 // CoversField reports whether v includes the named Figure 2 field, such as "commitIndex".
-func CoversField(v *cluster.View, name string) bool { return !v.Playback.Lacks(name) }
+func CoversField(v *cluster.View, name string) bool {
+	if name == "votedFor" && v.OmitsVotes {
+		return false
+	}
+	return !v.Playback.Lacks(name)
+}
+
+// CoversSessions reports whether the servers list their session tables. Somebody's own server may keep one without
+// listing it.
+func CoversSessions(v *cluster.View) bool { return !v.OmitsSessions }
 
 // OwnText returns the recorded program's own description of key, or "". key is a *kv.Request or the address of an
 // entry's data.

@@ -18,7 +18,7 @@ func describeServer(rows *table, v *cluster.View, s *cluster.ServerView, lastEve
 		return
 	}
 
-	addStateRows(rows, s)
+	addStateRows(rows, v, s)
 	addSnapshotRows(rows, s)
 	addMemberRows(rows, s)
 	addQuorumRow(rows, v, s)
@@ -52,13 +52,15 @@ func addRoleSection(rows *table, v *cluster.View, s *cluster.ServerView) {
 }
 
 // addStateRows adds the state that Figure 2 lists for all servers.
-func addStateRows(rows *table, s *cluster.ServerView) {
+func addStateRows(rows *table, v *cluster.View, s *cluster.ServerView) {
 	t, r := rows.texts, &s.Raft
 	if s.Failed != "" {
 		rows.addColored("stopped", s.Failed, danger)
 	}
 	rows.addNumber("currentTerm", uint64(r.Term))
-	rows.add("votedFor", t.Begin().Server(r.Vote).End())
+	if facts.CoversField(v, "votedFor") {
+		rows.add("votedFor", t.Begin().Server(r.Vote).End())
+	}
 	if s.Up && r.Role != raft.Leader {
 		rows.add("leader", t.Begin().Server(r.Leader).End())
 	}
