@@ -18,6 +18,8 @@ type Result struct {
 	Messages uint64
 	Digest   uint64 // see cluster.World.Digest
 	Leaders  int    // number of terms with a leader
+	// OldTermCommits is as in [cluster.World.OldTermCommits].
+	OldTermCommits []cluster.OldTermCommit
 }
 
 // Failed reports whether a property was violated. Undecided linearizability is not a failure.
@@ -70,5 +72,6 @@ func runWithin(code cluster.Code, sc *script.Scenario, events uint64) (Result, *
 	return Result{
 		Seed: sc.Config.Seed, Verdict: s.Final(), Events: uint64(s.Events()),
 		Messages: s.Stats().Messages, Digest: s.Digest(), Leaders: s.Judge().Leaders(),
+		OldTermCommits: s.OldTermCommits(),
 	}, s, nil
 }

@@ -182,6 +182,7 @@ func (hr *huntRunner) record(r *hunt.Trial) error {
 	hr.summary.Events += r.AllEvents
 	hr.summary.addUnjudged(unjudgedRunOf(r))
 	hr.summary.addCaveats(r.Unchecked, r.Ignored)
+	hr.recordOldTermCommit(r)
 	switch {
 	case r.Failed():
 		hr.summary.Failed = append(hr.summary.Failed, r.Seed)
@@ -210,6 +211,17 @@ func (hr *huntRunner) record(r *hunt.Trial) error {
 		return hr.printJSONLine(line)
 	}
 	return nil
+}
+
+// recordOldTermCommit counts a seed with an old-term commit. It warns of the first at once, because the hunt may take
+// much longer to find the damage.
+func (hr *huntRunner) recordOldTermCommit(r *hunt.Trial) {
+	found := oldTermSeedOf(r, hr.command)
+	if found != nil && hr.summary.OldTermCommits == nil && !hr.flags.json {
+		hr.clearProgress()
+		io.WriteString(hr.streams.Out, found.format(hr.streams.Style))
+	}
+	hr.summary.OldTermCommits = hr.summary.OldTermCommits.plus(found)
 }
 
 // seedCommand returns the command line that reruns one seed of a hunt.

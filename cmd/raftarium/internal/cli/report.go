@@ -35,6 +35,10 @@ type report struct {
 	ReplayFault string `json:"replay_fault,omitempty"`
 	// Assumed lists the features that a failing run needs, and that the server or client may lack.
 	Assumed []string `json:"assumed,omitempty"`
+	// OldTermCommits is nil unless a leader committed an earlier term's entry by counting replicas. LikelyCause is the
+	// one of those commits that the first violation is blamed on, or nil.
+	OldTermCommits *oldTermSteps      `json:"old_term_commits,omitempty"`
+	LikelyCause    *oldTermCommitJSON `json:"likely_cause,omitempty"`
 	// Open is the command that opens the run one event before its first violation. Link does the
 	// same in a browser; it is "" if it would be too long.
 	Open string `json:"open,omitempty"`
@@ -57,6 +61,8 @@ type textDetails struct {
 	// checked is the checkers' raw verdict. report.Verdict lists the same violations in the same order.
 	checked       check.Verdict
 	verdictStatus int // the verdict's exit status, ignoring expected violations
+
+	oldTermCommits []cluster.OldTermCommit
 }
 
 type opsReport struct {
@@ -81,7 +87,7 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 	cfg, st := s.Config(), s.Stats()
 	details := textDetails{
 		virtual: s.Now().Duration(), wall: wall, lost: st.Lost, without: cfg.Without,
-		program: o.program, replay: o.replay, explained: o.explain, checked: v,
+		program: o.program, replay: o.replay, explained: o.explain, checked: v, oldTermCommits: s.OldTermCommits(),
 	}
 	details.verdictStatus, _ = worstUnexpected(&v, s.Expectations())
 	ended := st.Puts + st.Appends + st.Gets + st.CompareAndSwaps + st.Expired
@@ -90,7 +96,9 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 	}
 
 	var assumed []string
+	var likelyCause *oldTermCommitJSON
 	if len(v.Violations) > 0 {
+		likelyCause = likelyCauseOf(details.oldTermCommits, &v.Violations[0])
 		assumed = assumptionsOf(played.code, played.scenario)
 	}
 
@@ -110,6 +118,9 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 		Interrupted:  played.interrupted(),
 		outcomes:     newOutcomes(played),
 		textDetails:  details,
+
+		OldTermCommits: newOldTermSteps(details.oldTermCommits),
+		LikelyCause:    likelyCause,
 	}
 }
 
