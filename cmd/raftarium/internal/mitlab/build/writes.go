@@ -3,6 +3,7 @@ package build
 import (
 	"fmt"
 	"go/ast"
+	"go/token"
 	"go/types"
 	"slices"
 	"strings"
@@ -13,6 +14,9 @@ import (
 // Reports cite the line that changed a server's term, vote, role, log, commitIndex or nextIndex, so this file inserts a
 // hook before each assignment that might. The name alone isn't enough: page.Log = rf.Log only reads the log. The hook
 // therefore passes the field's address, which the probe compares with the server's own field.
+//
+// A few changes get no hook, such as those made through a pointer, after a label, or in a loop's post statement. The
+// probe then reports no line.
 
 // markWrites inserts hooks for the assignments in list.
 func (r raftHooks) markWrites(list []ast.Stmt) {
@@ -23,12 +27,37 @@ func (r raftHooks) markWrites(list []ast.Stmt) {
 	}
 }
 
+// markElseIf inserts hooks for an assignment in the head of an else-if. The hooks need a block to stand in:
+//
+//	else if rf.x = y; ok {…}   becomes   else { hook; if rf.x = y; ok {…} }
+func (r raftHooks) markElseIf(s *ast.IfStmt) {
+	next, isElseIf := s.Else.(*ast.IfStmt)
+	if !isElseIf || len(assignmentTargets(next)) == 0 {
+		return
+	}
+	r.insert(next.Pos(), "{")
+	r.markWrites([]ast.Stmt{next})
+	r.insert(next.End(), "}")
+}
+
+// assignmentTargets returns the targets of the assignment that s begins with, if any. That may be s itself, or the head
+// of an if, switch or for.
 func assignmentTargets(s ast.Stmt) []ast.Expr {
 	switch s := s.(type) {
 	case *ast.AssignStmt:
-		return s.Lhs
+		if s.Tok != token.DEFINE {
+			return s.Lhs
+		}
 	case *ast.IncDecStmt:
 		return []ast.Expr{s.X}
+	case *ast.IfStmt:
+		return assignmentTargets(s.Init)
+	case *ast.SwitchStmt:
+		return assignmentTargets(s.Init)
+	case *ast.TypeSwitchStmt:
+		return assignmentTargets(s.Init)
+	case *ast.ForStmt:
+		return assignmentTargets(s.Init)
 	}
 	return nil
 }

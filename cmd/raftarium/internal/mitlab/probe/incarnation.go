@@ -42,6 +42,7 @@ type incarnation struct {
 	stateIsFresh  bool              // the state on the tape is current
 	isOutdated    bool              // an OutdatedRemark is in effect
 	writeSites    [job.Tracked]site // the last assignment to each field; job.OK is a reply's result
+	hooked        [job.Tracked]bool // the field has been assigned since the last read
 	firstLogWrite site              // first since the last read; often one line truncates and another appends
 	writesInMake  []write           // held until Make returns, when we can tell if they target the Raft
 	applySites    applySites        // used only in our Raft-only tests

@@ -83,6 +83,7 @@ func (inc *incarnation) noteWrite(w write) {
 	}
 
 	inc.writeSites[w.meaning] = w.at
+	inc.hooked[w.meaning] = true
 	if w.meaning == job.Log && !r.logAssigned {
 		r.logAssigned = true
 		inc.firstLogWrite = w.at
@@ -108,9 +109,31 @@ func (inc *incarnation) recordState() {
 		return
 	}
 	inc.recordTermSite()
-	if state, changed := inc.reader.read(); changed {
+	if state, changed := inc.readState(); changed {
 		inc.recordChange(state)
 	}
+}
+
+// readState is like stateReader.read. If a field has changed without a hook, as in an atomic store, it also forgets the
+// field's last assignment, because that older line isn't responsible for the new value. The caller holds mu.
+func (inc *incarnation) readState() (state tape.State, changed bool) {
+	before := inc.reader.last
+	lastIndex := inc.reader.log.Last()
+	state, changed = inc.reader.read()
+
+	forgetIf := func(f job.Field, differs bool) {
+		if differs && !inc.hooked[f] {
+			inc.writeSites[f] = site{}
+		}
+	}
+	if changed && before != nil {
+		forgetIf(job.Vote, state.Vote != before.Vote)
+		forgetIf(job.Role, state.Role != before.Role)
+		forgetIf(job.Commit, state.Commit != before.Commit)
+		forgetIf(job.Log, len(state.Entries) > 0 || inc.reader.log.Last() != lastIndex)
+	}
+	clear(inc.hooked[:])
+	return state, changed
 }
 
 // recordTermSite records the line, if any, that changed the term since the last read. The state must be recorded next.
@@ -129,7 +152,7 @@ func (inc *incarnation) recordChange(state tape.State) {
 	state.RoleSite = inc.writeSites[job.Role].String()
 	state.CommitSite = inc.writeSites[job.Commit].String()
 	state.LogSite = inc.writeSites[job.Log].String()
-	if first := inc.firstLogWrite.String(); first != "" && first != state.LogSite {
+	if first := inc.firstLogWrite.String(); first != "" && state.LogSite != "" && first != state.LogSite {
 		state.LogSite = first + ", then " + state.LogSite
 	}
 	emit(tape.Event{Kind: tape.Change, Server: inc.globalID, State: &state})
@@ -174,7 +197,7 @@ func (inc *incarnation) recordUnfinishedState() {
 	if inc == nil || raceDetectorOn || !inc.reader.raft.IsValid() {
 		return
 	}
-	if state, changed := inc.reader.read(); changed {
+	if state, changed := inc.readState(); changed {
 		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.LockedRemark + inc.lockSite().String()})
 		inc.recordChange(state)
 	}
