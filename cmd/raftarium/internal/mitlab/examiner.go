@@ -106,6 +106,7 @@ func (e examiner) newFailure(o *outcome) *Failure {
 		shown.Lines = e.layers.withoutIdleRaft(shown.Lines)
 	}
 	f.index = shown.Index
+	f.cutOff = cutOffServers(shown.Wait)
 	f.namesServer = shown.UsesNames()
 
 	// Students may share the report, so scrub it. scrubber.finding says where an account name can remain.

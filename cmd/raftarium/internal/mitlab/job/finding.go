@@ -21,8 +21,12 @@ type Finding struct {
 	Text    string
 	Lines   []Line
 
+	// Culprit is the server at fault. If it's nil, that is the server whose event revealed the failure.
+	Culprit *int
 	// Index is the bad entry in the failing server's log, or 0.
 	Index int
+	// Wait describes the wait that ended in a lack of progress, or is nil.
+	Wait *FailedWait
 	// Stuck is the clerk operation that never returned, or nil.
 	Stuck *tape.Operation
 	// NamesServer means that the finding mentions a server's Name, even if none of its lines does.

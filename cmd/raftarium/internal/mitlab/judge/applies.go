@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -14,19 +15,20 @@ import (
 type applies struct {
 	cluster *cluster
 	acks    *acknowledgements
+	commits *commits
 	// inOrder means that the tape lists the messages in the order the service received them. That holds only in our
 	// Raft-only tests, where the probe sees them arrive.
 	inOrder bool
 
-	first    map[int]*tape.Event // the first Apply of each index
+	first    map[int]*application // the first one of each index
 	channels [tape.MaxServers]applyChannel
 	// overtaken maps each Boot to the OvertakenRemarks of that incarnation. They are collected in advance, because such a
 	// remark follows the gap that it explains.
 	overtaken map[*tape.Event][]*tape.Event
 }
 
-func newApplies(c *cluster, acks *acknowledgements, events []tape.Event, inOrder bool) *applies {
-	a := &applies{cluster: c, acks: acks, inOrder: inOrder, first: map[int]*tape.Event{}, overtaken: map[*tape.Event][]*tape.Event{}}
+func newApplies(c *cluster, acks *acknowledgements, commits *commits, events []tape.Event, inOrder bool) *applies {
+	a := &applies{cluster: c, acks: acks, commits: commits, inOrder: inOrder, first: map[int]*application{}, overtaken: map[*tape.Event][]*tape.Event{}}
 	var boots [tape.MaxServers]*tape.Event
 	for i := range events {
 		switch e := &events[i]; {
@@ -49,7 +51,23 @@ type applyChannel struct {
 	lastAppliedAtBoot int           // lastApplied right after Make, or 0
 	unsent            []*tape.Event // the remarks on messages that a select didn't send
 	overtaken         []*tape.Event // the remarks on overtaken snapshots, including future ones
+	restart           *tape.Event   // the first Change, if the server had crashed before
+	commitChanges     []*tape.Event // the Changes that led to the current commitIndex, in ascending order of commitIndex
 	gapExplained      bool          // the last command skipped an unsent message, or overtook a snapshot
+}
+
+// firstCovering returns the position in commitChanges of the first commitIndex that covers index, or else the length.
+func (ch *applyChannel) firstCovering(index int) int {
+	i, _ := slices.BinarySearchFunc(ch.commitChanges, index, func(e *tape.Event, index int) int { return e.State.Commit - index })
+	return i
+}
+
+// commitCovering returns the Change in which commitIndex reached index, or nil.
+func (ch *applyChannel) commitCovering(index int) *tape.Event {
+	if i := ch.firstCovering(index); i < len(ch.commitChanges) {
+		return ch.commitChanges[i]
+	}
+	return nil
 }
 
 // droppedBefore returns the remark on the first message before index that a select didn't send and that the service
@@ -88,6 +106,17 @@ func (a *applies) onRemark(e *tape.Event) {
 	}
 }
 
+// onChange tracks a server's commitIndex. before is the previous state, or nil.
+func (a *applies) onChange(e *tape.Event, before *tape.State) {
+	ch := &a.channels[e.Server]
+	if before == nil && a.cluster.servers[e.Server].stateBeforeCrash != nil {
+		ch.restart = e
+	}
+	if hasCommit(e.State) && (before == nil || e.State.Commit != before.Commit) {
+		ch.commitChanges = append(ch.commitChanges[:ch.firstCovering(e.State.Commit)], e)
+	}
+}
+
 func (a *applies) onRestore(e *tape.Event) {
 	a.channels[e.Server].appliedUpTo = e.N
 	a.channels[e.Server].restored = true
@@ -95,7 +124,7 @@ func (a *applies) onRestore(e *tape.Event) {
 
 func (a *applies) onApply(e *tape.Event) {
 	if a.first[e.N] == nil {
-		a.first[e.N] = e
+		a.first[e.N] = a.newApplication(e)
 	}
 	ch := &a.channels[e.Server]
 	ch.gapExplained = ch.droppedBefore(e.N) != nil || ch.overtakenBy(e.N) != nil
@@ -104,29 +133,65 @@ func (a *applies) onApply(e *tape.Event) {
 	ch.commands++
 }
 
+// newApplication describes the current event, an Apply.
+func (a *applies) newApplication(e *tape.Event) *application {
+	ch := &a.channels[e.Server]
+	app := &application{apply: e, commit: ch.commitCovering(e.N), badSuccess: a.acks.despiteMismatch[e.Server]}
+	app.commitsAtRestart = app.commit != nil && app.commit == ch.restart
+	return app
+}
+
 // checkCommand compares a command with the first one that any server has applied at its index.
 func (a *applies) checkCommand(e *tape.Event) *job.Finding {
-	if first := a.first[e.N]; first != nil && first.Text != e.Text {
-		return a.differentCommandsViolation(first, e)
+	if first := a.first[e.N]; first != nil && first.apply.Text != e.Text {
+		return a.differentCommandsViolation(first, a.newApplication(e))
 	}
 	return nil
 }
 
-func (a *applies) differentCommandsViolation(first, second *tape.Event) *job.Finding {
-	s := &a.cluster.servers[second.Server]
-	evidence := []job.Line{applyFact(first)}
-	if reply := a.acks.despiteMismatch[second.Server]; reply != nil {
-		prevLogIndex := a.cluster.requestOf(reply).Index
-		evidence = append(evidence, serverFact(reply, reply.Site, "replies with success, although the term of its entry %d isn't prevLogTerm", prevLogIndex))
+// differentCommandsViolation blames one of two applications of an index. Being first doesn't make a command right: a
+// server may apply an uncommitted entry long before a leader commits a different one. So the leaders' commits decide.
+func (a *applies) differentCommandsViolation(first, second *application) *job.Finding {
+	index := second.apply.N
+	committed, isCommitted := a.commits.committed[index]
+	firstIsWrong := first.commitsAtRestart && !second.commitsAtRestart
+	if isCommitted {
+		firstIsWrong = committed.command == second.apply.Text && !first.mayBeLeadersCommit()
 	}
-	if hasCommit(s.upToDateState()) {
-		evidence = append(evidence, serverFact(second, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
-	}
-	evidence = append(evidence, applyFact(second))
 
-	text := fmt.Sprintf("%s applied the command %q at index %d, but %s had applied %q there. All servers must apply the same command at each index.",
-		nameOf(second), second.Text, second.N, nameOf(first), first.Text)
-	return violationAt(second.N, StateMachineSafety, "§5.4.3", text, evidence...)
+	wrong, other := second, first
+	if firstIsWrong {
+		wrong, other = first, second
+	}
+	evidence := wrong.facts(a.cluster)
+	if firstIsWrong && isCommitted {
+		change := committed.change
+		evidence = append(evidence, serverFact(change, "", "commits entry %d, with the command %q, as leader of term %d", index, committed.command, change.State.Term))
+	}
+	if other.commitsAtRestart && !isCommitted { // it may be just as wrong
+		evidence = append(evidence, other.commitFact())
+	}
+	evidence = slices.Concat([]job.Line{applyFact(first.apply)}, evidence, []job.Line{applyFact(second.apply)})
+	sortFacts(evidence)
+
+	const rule = "All servers must apply the same command at each index."
+	text := fmt.Sprintf("%s applied the command %q at index %d, but %s had applied %q there. "+rule,
+		nameOf(second.apply), second.apply.Text, index, nameOf(first.apply), first.apply.Text)
+	if firstIsWrong && isCommitted {
+		text = fmt.Sprintf("%s applied the command %q at index %d, but the leader of term %d committed %q there, which %s then applied. "+
+			"A server must apply only entries that a leader has committed.",
+			nameOf(first.apply), first.apply.Text, index, committed.change.State.Term, second.apply.Text, nameOf(second.apply))
+	}
+	f := violation(StateMachineSafety, "§5.4.3", text, evidence...)
+	f.Culprit = new(wrong.apply.Server)
+
+	// Mark the entry only if it is known to be wrong. A later leader may have replaced it with the right one.
+	entry, inLog := a.cluster.servers[wrong.apply.Server].log.At(index)
+	replaced := inLog && entry.Command == committed.command && entry.Term == committed.term
+	if isCommitted && !replaced {
+		f.Index = index
+	}
+	return f
 }
 
 // checkNoGap checks that e doesn't skip an index. The evidence cites a select that didn't send a skipped index, and

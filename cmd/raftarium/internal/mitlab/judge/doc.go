@@ -32,7 +32,7 @@
 //
 //	delays           a stall or late message that led to it
 //	staleTerms       a handler that didn't adopt a newer term
-//	progress         a stuck cluster's last messages and states
+//	progress         the first stage at which a cluster is stuck, and its last states
 //	reportedFailure  the evidence and position of a failure that the probe found
 //
 // To add a rule, declare a constant in verdict.go, list it in Tolerable, and call the rule from judge's handler for the

@@ -48,6 +48,11 @@ func insertFact(evidence []job.Line, fact job.Line) []job.Line {
 	return slices.Insert(evidence, i, fact)
 }
 
+// sortFacts puts facts in time order, keeping the order of those with the same time.
+func sortFacts(facts []job.Line) {
+	slices.SortStableFunc(facts, func(a, b job.Line) int { return cmp.Compare(a.At, b.At) })
+}
+
 // Facts shared by several checks.
 
 func leaderFact(request *tape.Event) job.Line {

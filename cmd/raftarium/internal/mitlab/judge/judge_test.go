@@ -240,7 +240,7 @@ func TestAnOldVoteIsNamedOnlyIfItMadeTheLeader(t *testing.T) {
 		"campaign,vote,stall,wait,resume":    true,
 		"vote,stall,wait,resume,leader,wait": true,
 		"vote,wait,campaign,leader":          false,
-		"campaign,vote,wait,leader":          true,
+		"campaign,vote,wait,leader":          false,
 		"campaign,leader,wait,vote":          false,
 		"campaign,vote,leader,wait":          true,
 	} {
@@ -282,10 +282,10 @@ func TestAnOldVoteIsNamedOnlyIfItMadeTheLeader(t *testing.T) {
 	}
 }
 
-func TestALateVoteIsNamedInAnyOrderOfArrival(t *testing.T) {
+func TestALateVoteIsNamedOnlyIfItArrivedLast(t *testing.T) {
 	// S1 of five campaigns in term 0 and then in term 1.
 	for order, isLate := range map[string]bool{
-		"new request,old vote,new vote": true, "new request,new vote,old vote": true, "new request,old vote": true,
+		"new request,old vote,new vote": false, "new request,new vote,old vote": true, "new request,old vote": true,
 		"old vote,new request,new vote": false, "new request,new vote": false,
 	} {
 		r := new(run)
@@ -348,27 +348,5 @@ func TestALeaderWithoutVotesShowsTheLineThatRaisedItsTerm(t *testing.T) {
 		} else if !slices.ContainsFunc(failure.Finding.Lines, func(l job.Line) bool { return l.Untimed() == c.want }) {
 			t.Errorf("%s: got the evidence %q, want the line %q", name, job.Texts(failure.Finding.Lines), c.want)
 		}
-	}
-}
-
-func TestOnlyAServerThatStillRefusesEveryVoteShowsItsVotedFor(t *testing.T) {
-	for _, relents := range []bool{false, true} {
-		t.Run(fmt.Sprint("S3 finally grants a vote=", relents), func(t *testing.T) {
-			r := newRun()
-			for term := 1; term <= manyRefusals; term++ {
-				r.change(2, tape.Follower, term, "").vote(tape.RequestVote, 2, 1, term)
-				r.events[len(r.events)-2].Message.OK = false
-			}
-			if relents {
-				r.vote(tape.RequestVote, 2, 0, manyRefusals)
-			}
-			r.events = append(r.events, tape.Event{Kind: tape.Found, Server: tape.None, Finding: new(tape.Finding)})
-
-			lines := job.Texts(Check(r.events, true, &job.Finding{Rule: job.Progress}).Failure.Finding.Lines)
-			const fact = "0.000s S3 has refused 4 vote requests in a row. The latest request came from S2 in term 4. S3's votedFor is 0 (S1) in term 4"
-			if got := slices.Contains(lines, fact); got == relents {
-				t.Errorf("the evidence contains %q: got %v, want %v:\n%s", fact, got, !relents, strings.Join(lines, "\n"))
-			}
-		})
 	}
 }

@@ -81,13 +81,21 @@ func (s serverSet) with(server int) serverSet    { return s | (1 << server) }
 func (s serverSet) without(server int) serverSet { return s &^ (1 << server) }
 func (s serverSet) count() int                   { return bits.OnesCount32(uint32(s)) }
 
+// members lists the servers in ascending order.
+func (s serverSet) members() (servers []int) {
+	for server := range tape.MaxServers {
+		if s.has(server) {
+			servers = append(servers, server)
+		}
+	}
+	return servers
+}
+
 // String formats s like "S1, S3".
 func (s serverSet) String() string {
 	var names []string
-	for server := range tape.MaxServers {
-		if s.has(server) {
-			names = append(names, job.Name(server))
-		}
+	for _, server := range s.members() {
+		names = append(names, job.Name(server))
 	}
 	return strings.Join(names, ", ")
 }

@@ -4,212 +4,230 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// progress describes a stuck cluster. The probe detects the lack of progress and lists the locks and goroutines. This
-// type adds what the tape shows: the last messages, the last states, and any requests that keep failing.
+// progress explains why a connected majority made no progress. The probe detects that, and lists the locks and
+// goroutines. This type adds the servers' last states, and names the first of these stages that fails:
+//
+//  1. A server campaigns.                              stuckElection
+//  2. A majority votes for it.                         stuckElection
+//  3. The leader sends heartbeats and the new entry.   stuckLeader
+//  4. The followers accept the entry.                  stuckLeader
+//  5. The leader commits it.                           stuckLeader
+//  6. Each server applies it.                          stuckLeader
+//
+// Only the second half of the wait is examined, because the first may still show the effects of earlier faults.
 type progress struct {
 	cluster *cluster
 	applies *applies
+	wait    *job.FailedWait // nil unless the run ends in a wait that can be examined
 
-	// nextIndexSites[leader][peer] is the line that last assigned that nextIndex, or "".
-	nextIndexSites [tape.MaxServers][tape.MaxServers]string
-
-	// These are indexed by follower.
-	refusedVotes [tape.MaxServers]voteStreak // since it last granted a vote or had a leader
-	refusals     [tape.MaxServers]streak     // AppendEntries rejections with the same prevLogIndex
-	snapshots    [tape.MaxServers]streak     // InstallSnapshots received with the same term and index
+	campaigns   *campaigns
+	leaderships *leaderships
+	started     []job.AcceptedCommand // the commands that Start accepted during the wait
+	// unknownMessage is the last Send within the majority that the probe couldn't interpret, or nil.
+	unknownMessage *tape.Event
+	lastApply      [tape.MaxServers]*tape.Event // since the server last started, or nil
 }
 
-// streak counts consecutive similar messages between a leader and one follower.
-type streak struct {
-	count         int
-	last          *tape.Event // the last message's Send, or nil if count is 0
-	nextIndexSite string      // the nextIndexSites entry as of the last message
-}
+// shortestWait is the least time without faults that can show a stage to fail rather than to be slow.
+const shortestWait = 8 * time.Second
 
-// voteStreak counts the votes that a server has refused in a row.
-type voteStreak struct {
-	count int
-	last  *tape.Event // the last refusal, or nil if count is 0
-	state *tape.State // the server's state at that refusal, or nil
-}
-
-// manyRefusals is the number of refusals in a row that suggests a bug: a leader that doesn't lower nextIndex, or a
-// voter that does not clear votedFor in a new term.
-const manyRefusals = 4
-
-// manySnapshots is how many identical snapshots in a row suggest that the leader isn't advancing nextIndex.
-const manySnapshots = 4
-
-func (p *progress) onBoot(e *tape.Event) { p.nextIndexSites[e.Server] = [tape.MaxServers]string{} }
-
-func (p *progress) onRemark(e *tape.Event) {
-	if site, ok := strings.CutPrefix(e.Text, job.NextRemark); ok {
-		p.nextIndexSites[e.Server][e.N] = site
+// newProgress takes the failure that the probe reported, which may be nil.
+func newProgress(c *cluster, a *applies, reported *job.Finding) *progress {
+	p := &progress{cluster: c, applies: a}
+	if reported != nil && reported.Wait != nil {
+		p.wait = reported.Wait
+		p.campaigns = newCampaigns(c)
+		p.leaderships = &leaderships{cluster: c}
+		p.started = slices.Clone(p.wait.Started)
 	}
+	return p
 }
 
-// onRequestArrives is called with a request's Send event when it arrives. It counts InstallSnapshots with the same
-// index and term, until the follower accepts entries or gets a new leader. Heartbeats don't break the streak.
-func (p *progress) onRequestArrives(send *tape.Event) {
-	m := send.Message
-	s := &p.snapshots[m.To]
+// onEvent handles any event.
+func (p *progress) onEvent(e *tape.Event) {
+	if p.wait == nil || e.Server == tape.None {
+		return
+	}
+	majority := serverSet(p.wait.Majority)
+	if !majority.has(e.Server) {
+		return
+	}
+	p.campaigns.onEvent(e)
+	p.leaderships.onEvent(e)
+
 	switch {
-	case m.RPC == tape.InstallSnapshot:
-		if s.last == nil || s.last.Message.Term != m.Term || s.last.Message.Index != m.Index {
-			s.count = 0
+	case e.Kind == tape.Boot:
+		p.lastApply[e.Server] = nil
+	case e.Kind == tape.Apply:
+		p.lastApply[e.Server] = e
+	case e.Kind == tape.Propose && e.At >= p.wait.Since:
+		p.started = append(p.started, job.AcceptedCommand{At: e.At, Server: e.Server, Index: e.Op.Index})
+	case e.Kind == tape.Send && e.Message.RPC == tape.Other && majority.has(e.Message.To):
+		p.unknownMessage = e
+	}
+}
+
+// explain completes f, a lack of progress that the probe found at the given time.
+func (p *progress) explain(f *job.Finding, end time.Duration) {
+	var evidence []job.Line
+	suspect := tape.None
+	if stage := p.firstFailedStage(end); stage != nil {
+		sortFacts(stage.facts)
+		evidence = append(stage.facts, stage.notes...)
+		suspect = stage.culprit
+		f.NamesServer = true
+		if f.Stuck == nil {
+			f.Text = joinSentences(f.Text, stage.text, stage.rule)
+			f.Culprit = &stage.culprit
+		} else { // the service may be at fault, and then explainWait removes the lines about Raft
+			evidence = append(evidence, job.Line{Text: stage.text})
 		}
-		*s = streak{count: s.count + 1, last: send, nextIndexSite: p.nextIndexSites[send.Server][m.To]}
-	case s.last != nil && m.RPC == tape.AppendEntries && m.Term > s.last.Message.Term:
-		*s = streak{}
 	}
-}
+	evidence = append(evidence, p.lastStates()...)
 
-// onAppendReply counts a follower's consecutive AppendEntries rejections with the same prevLogIndex.
-func (p *progress) onAppendReply(reply *tape.Event) {
-	follower, leader := reply.Server, reply.Message.To
-	request := p.cluster.requestOf(reply)
-	s := &p.refusals[follower]
-	if reply.Message.OK {
-		*s = streak{}
-		if request.Count() > 0 {
-			p.snapshots[follower] = streak{}
-		}
-		return
-	}
-	if p.ignoresNextIndex(reply) {
-		return
-	}
-	if s.last != nil && p.cluster.requestOf(s.last).Index != request.Index {
-		s.count = 0
-	}
-	*s = streak{count: s.count + 1, last: reply, nextIndexSite: p.nextIndexSites[leader][follower]}
-}
-
-// ignoresNextIndex reports whether reply is for a heartbeat whose prevLogIndex wasn't derived from nextIndex. Some
-// leaders use the end of their own log, so a lagging follower is right to reject every heartbeat. If nextIndex is
-// unknown, repeated snapshots alongside the heartbeats give this away, because those do depend on nextIndex.
-func (p *progress) ignoresNextIndex(reply *tape.Event) bool {
-	request := p.cluster.requestOf(reply)
-	if request.Count() > 0 || !hasIndex(request) {
-		return false
-	}
-	leader := p.cluster.servers[reply.Message.To].upToDateState()
-	if inTerm(leader, request.Term) && reply.Server < len(leader.Next) {
-		return leader.Next[reply.Server] != request.Index+1
-	}
-	return p.snapshots[reply.Server].count >= manySnapshots
-}
-
-func (p *progress) onRefusedVote(reply *tape.Event) {
-	s := &p.refusedVotes[reply.Server]
-	*s = voteStreak{count: s.count + 1, last: reply, state: p.cluster.stateAtSend(reply)}
-}
-
-// forgetRefusedVotes resets the streak when a server grants a vote, leads, or replies to a leader.
-func (p *progress) forgetRefusedVotes(server int) { p.refusedVotes[server] = voteStreak{} }
-
-// withClusterState adds the cluster's state to the probe's evidence. A held lock or a blocked call is the likely cause,
-// and stays first. Without one, the states come first, because they say more than a list of goroutines.
-func (p *progress) withClusterState(evidence []job.Line) []job.Line {
+	// A held lock or a blocked call is the likely cause, and stays first. Without one, the states come first, because
+	// they say more than a list of goroutines.
 	showsBlockage := func(l job.Line) bool { return l.Kind == job.HeldLock || l.Kind == job.OpenCall }
-	if slices.ContainsFunc(evidence, showsBlockage) {
-		return append(evidence, p.clusterState()...)
+	if slices.ContainsFunc(f.Lines, showsBlockage) {
+		f.Lines = append(f.Lines, evidence...)
+	} else {
+		f.Lines = append(evidence, f.Lines...)
 	}
-	return append(p.clusterState(), evidence...)
+
+	if p.wait != nil {
+		if suspect == tape.None {
+			suspect = p.firstWaiting()
+		}
+		f.Lines = append(f.Lines, p.wait.Goroutines[suspect]...)
+	}
 }
 
-// clusterState describes the last message exchange, any server that keeps refusing votes, and each running server's
-// state and repeatedly failing requests.
-func (p *progress) clusterState() []job.Line {
-	lines := p.lastExchange()
-	for id := range p.cluster.servers {
-		if !p.cluster.servers[id].down && p.refusedVotes[id].count >= manyRefusals {
-			lines = insertFact(lines, p.refusedVotesFact(p.refusedVotes[id]))
-		}
+// firstWaiting returns the first server that has failed to apply a command, or else the first of the majority.
+func (p *progress) firstWaiting() int {
+	return slices.Concat(serverSet(p.wait.Lagging).members(), serverSet(p.wait.Majority).members())[0]
+}
+
+// firstFailedStage returns nil if Raft seems to work, or if the tape shows too little.
+func (p *progress) firstFailedStage(end time.Duration) *failedStage {
+	if p.wait == nil || end-p.wait.Since < shortestWait {
+		return nil
+	}
+	length := ((end - p.wait.Since) / 2).Round(time.Second)
+	period := period{FailedWait: p.wait, cluster: p.cluster, from: end - length, end: end}
+	if e := p.unknownMessage; e != nil && e.At >= period.from {
+		period.unknownMessage = e
 	}
 
+	terms := p.leaderships.lastingPast(period.from)
+	if len(terms) == 0 {
+		return stuckElection{period: period, campaigns: p.campaigns}.diagnose()
+	}
+	s := stuckLeader{period: period, campaigns: p.campaigns, started: p.started, applies: p.applies, lastApply: &p.lastApply}
+	return s.diagnose(terms)
+}
+
+// lastStates describes each running server.
+func (p *progress) lastStates() (lines []job.Line) {
 	for id := range min(p.cluster.size, tape.MaxServers) {
 		s := &p.cluster.servers[id]
 		if s.down {
 			continue
 		}
-		if p.snapshots[id].count >= manySnapshots {
-			lines = append(lines, snapshotLines(p.snapshots[id])...)
-		}
-		if p.refusals[id].count >= manyRefusals {
-			lines = append(lines, p.refusalLines(p.refusals[id])...)
+		name := job.Name(id)
+		switch {
+		case p.wait == nil || serverSet(p.wait.Majority).has(id):
+		case serverSet(p.wait.CutOff).has(id):
+			name += " (cut off)"
+		default:
+			name += " (paused)"
 		}
 		fields := append(s.readableFields(), fmt.Sprint("applied ", p.applies.channels[id].appliedUpTo))
-		text := fmt.Sprintf("last state of %s: %s%s", job.Name(id), strings.Join(fields, ", "), s.lockNote())
+		text := fmt.Sprintf("last state of %s: %s%s", name, strings.Join(fields, ", "), s.lockNote())
 		lines = append(lines, job.Line{Text: text, NamesServer: true})
 	}
 	return lines
 }
 
-// lastExchange describes the last request whose reply the network didn't drop. Later requests may come from a server
-// that is cut off, and say nothing about the majority.
-func (p *progress) lastExchange() []job.Line {
-	if len(p.cluster.sent) == 0 {
-		return []job.Line{{Text: "no server has sent an RPC"}}
-	}
-	for _, reply := range slices.Backward(p.cluster.sent) {
-		m := reply.Message
-		if isRequest(m) || isDropped(m) {
-			continue
+// failedStage describes the stage at which a cluster is stuck.
+type failedStage struct {
+	text    string     // what the servers did, in whole sentences
+	rule    string     // what Raft requires instead, or ""
+	culprit int        // the server whose code to read first, or tape.None
+	facts   []job.Line // in any order
+	notes   []job.Line // evidence without a time
+}
+
+// period is the examined part of a wait.
+type period struct {
+	*job.FailedWait
+	cluster   *cluster
+	from, end time.Duration
+	// unknownMessage is the last Send in the period that the probe couldn't interpret, or nil. If there is one, no
+	// sentence may claim that a request or a reply is missing.
+	unknownMessage *tape.Event
+}
+
+// String formats p like "the last 5s".
+func (p period) String() string { return fmt.Sprint("the last ", p.end-p.from) }
+
+func (p period) majority() serverSet { return serverSet(p.Majority) }
+
+// handlerSite returns the site of an RPC's handler, or "".
+func (p period) handlerSite(rpc tape.RPC) string { return p.Handlers[rpc].String() }
+
+// seconds formats a duration like "0.35s".
+func seconds(d time.Duration) string { return fmt.Sprintf("%.2fs", d.Seconds()) }
+
+// joinSentences joins the non-empty texts with spaces.
+func joinSentences(texts ...string) string {
+	return strings.Join(filter(texts, func(text string) bool { return text != "" }), " ")
+}
+
+// note returns a line of evidence without a time. site may be "".
+func note(site, format string, args ...any) job.Line {
+	return job.Line{Text: fmt.Sprintf(format, args...), Site: job.DecodeSite(site), NamesServer: true}
+}
+
+// serialRequestFacts detects a server that sends its requests one at a time, and so has to wait for a server outside
+// the majority. round holds its first request to each peer in one term, in time order.
+func (p period) serialRequestFacts(round []*tape.Event) []job.Line {
+	for i := 1; i < len(round); i++ {
+		if round[i].At == round[i-1].At || round[i].Site != round[0].Site {
+			return nil
 		}
-		request := p.cluster.sent[m.Request]
-		lines := []job.Line{serverFact(request, request.Site, "sends a request and gets a reply. After that reply, no server gets any more replies")}
-		if m.RPC == tape.RequestVote && !m.OK {
-			lines = append(lines, serverFact(reply, reply.Site, "refuses to vote for %s in term %d", nameOf(request), request.Message.Term))
-		}
-		return lines
 	}
-	return []job.Line{{Text: "no request has received a reply"}}
-}
-
-// refusedVotesFact describes a server that keeps refusing votes. It shows votedFor's raw value, because without a
-// granted vote nothing confirms that it's a server index.
-func (p *progress) refusedVotesFact(s voteStreak) job.Line {
-	refusal, state := s.last, s.state
-	vote := ""
-	switch {
-	case state == nil || state.Vote == tape.Unknown:
-	case hasVoted(state):
-		vote = fmt.Sprintf(". %s's votedFor is %d (%s) in term %d", nameOf(refusal), state.Vote, job.Name(state.Vote), state.Term)
-	default:
-		vote = fmt.Sprintf(". %s's votedFor is empty in term %d", nameOf(refusal), state.Term)
-	}
-	return serverFact(refusal, refusal.Site, "has refused %d vote requests in a row. The latest request came from %s in term %d%s",
-		s.count, job.Name(refusal.Message.To), p.cluster.requestOf(refusal).Term, vote)
-}
-
-// refusalLines describes a follower that keeps rejecting AppendEntries, and cites the line that set its nextIndex.
-func (p *progress) refusalLines(s streak) []job.Line {
-	refusal := s.last
-	fact := serverFact(refusal, refusal.Site, "has refused %d AppendEntries in a row with prevLogIndex %d",
-		s.count, p.cluster.requestOf(refusal).Index)
-	return append([]job.Line{fact}, nextIndexWrite(refusal.Message.To, refusal.Server, s.nextIndexSite)...)
-}
-
-// snapshotLines describes a follower that keeps receiving the same snapshot, and cites the line that set its nextIndex.
-func snapshotLines(s streak) []job.Line {
-	send := s.last
-	follower := send.Message.To
-	fact := serverFact(send, send.Site, "sends %s the snapshot up to index %d again; %d such requests have arrived in a row",
-		job.Name(follower), send.Message.Index, s.count)
-	return append([]job.Line{fact}, nextIndexWrite(send.Server, follower, s.nextIndexSite)...)
-}
-
-// nextIndexWrite cites the leader's last write to the follower's nextIndex, or returns nil if site is "".
-func nextIndexWrite(leader, follower int, site string) []job.Line {
-	if site == "" {
+	i := slices.IndexFunc(round, func(e *tape.Event) bool { return !p.majority().has(e.Message.To) })
+	if i < 0 || len(round) < 2 {
 		return nil
 	}
-	text := fmt.Sprintf("%s last set its nextIndex for %s here", job.Name(leader), job.Name(follower))
-	return []job.Line{{Text: text, Site: job.DecodeSite(site), NamesServer: true}}
+
+	lost := round[i]
+	condition := "is paused"
+	switch {
+	case serverSet(p.CutOff).has(lost.Message.To):
+		condition = "is cut off"
+	case p.cluster.servers[lost.Message.To].down:
+		condition = "is down"
+	}
+	fact := serverFact(lost, lost.Site, "sends %s to %s, which %s. %s sends these requests one at a time",
+		describeRequest(lost.Message), job.Name(lost.Message.To), condition, nameOf(lost))
+	if i+1 < len(round) {
+		fact.Text += fmt.Sprintf(", and the next follows only %s later", seconds(round[i+1].At-lost.At))
+	}
+	fact.Text += ". A goroutine that waits for this Call can do nothing else until it fails"
+	return []job.Line{fact}
+}
+
+// addToRound appends a request to round, unless round already has a request to that peer.
+func addToRound(round []*tape.Event, request *tape.Event) []*tape.Event {
+	if slices.ContainsFunc(round, func(e *tape.Event) bool { return e.Message.To == request.Message.To }) {
+		return round
+	}
+	return append(round, request)
 }

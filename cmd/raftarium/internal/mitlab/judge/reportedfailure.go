@@ -69,7 +69,7 @@ func (r *reportedFailure) addEvidence(e *tape.Event) (serviceCause string) {
 	switch f.Rule {
 	case job.Progress:
 		if !r.cluster.single {
-			f.Lines = r.progress.withClusterState(f.Lines)
+			r.progress.explain(f, e.At)
 		}
 	case ElectionSafety:
 		f.Lines = r.twoLeadersFacts

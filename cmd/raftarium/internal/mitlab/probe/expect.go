@@ -35,9 +35,10 @@ type progressWait struct {
 	group      []*node
 	began      time.Duration
 	deadline   time.Duration
-	oldCommand int           // the last command before the wait
-	accepted   int           // number of commands that Start accepted during the wait
-	lastLeader time.Duration // when the group last had a leader, or 0
+	oldCommand int                   // the last command before the wait
+	accepted   int                   // how many times a leader accepted a command during the wait
+	lastLeader time.Duration         // when the group last had a leader, or 0
+	started    []job.AcceptedCommand // the commands that Start accepted during the wait
 }
 
 // lags reports whether n has yet to apply a new command.
@@ -102,9 +103,12 @@ func (x *expectations) awaitProgress(w *progressWait, goal progressGoal) bool {
 		if hadLeader && (goal == leaderOnly || !slices.ContainsFunc(w.group, w.lags)) {
 			return true
 		}
-		if goal == leaderAndCommit && now() >= nextSubmit && x.cluster.submit(w.group) {
-			w.accepted++
-			nextSubmit = now() + 2*time.Second
+		if goal == leaderAndCommit && now() >= nextSubmit {
+			if started := x.cluster.submit(w.group); len(started) > 0 {
+				w.accepted++
+				w.started = append(w.started, started...)
+				nextSubmit = now() + 2*time.Second
+			}
 		}
 		time.Sleep(pollEvery)
 	}
@@ -115,10 +119,12 @@ func (x *expectations) awaitProgress(w *progressWait, goal progressGoal) bool {
 func (w *progressWait) fail() {
 	f := job.Finding{Rule: job.Progress, Section: "§5.2", NamesServer: true}
 	problem := "they still had no leader"
-	suspect := w.group[0]
+	var lagging []*node
 	// A leader seen only during the first second may be left over from an earlier term.
-	if w.lastLeader > w.began+time.Second {
-		lagging := selectNodes(w.group, w.lags)
+	hadLeader := w.lastLeader > w.began+time.Second
+	if hadLeader {
+		lagging = selectNodes(w.group, w.lags)
+		suspect := w.group[0]
 		if len(lagging) > 0 {
 			suspect = lagging[0]
 		}
@@ -134,9 +140,20 @@ func (w *progressWait) fail() {
 	if w.accepted > 1 && commands.highestSent <= w.oldCommand {
 		f.Text += fmt.Sprintf(" Start accepted %d commands during that time, but no request carried any of them.", w.accepted)
 	}
-	f.Lines = append(heldLocks(time.Second, tape.None), blockedCalls(suspect.incarnation)...)
+	f.Lines = append(heldLocks(time.Second, tape.None), blockedCalls()...)
+	f.Wait = newWait(w.began, serverSet(w.group))
+	f.Wait.NoLeader = !hadLeader
+	f.Wait.Lagging = serverSet(lagging)
+	f.Wait.Started = w.started
+	f.Wait.Goroutines = idleGoroutines(w.group)
 	mu.Unlock()
 	failAfterStep(f)
+}
+
+// newWait describes a wait in which majority, a bitmask, has been connected since the given time. It assumes a single
+// Raft group. The caller holds mu.
+func newWait(since time.Duration, majority int) *job.FailedWait {
+	return &job.FailedWait{Since: since, Majority: majority, CutOff: activeServers() &^ majority, Handlers: servers.raftHandlers}
 }
 
 // expectStableLeader watches a fault-free cluster for the given time, and warns if it holds more than one election. The
@@ -198,6 +215,14 @@ func selectNodes(nodes []*node, meets func(*node) bool) (selected []*node) {
 		}
 	}
 	return selected
+}
+
+// serverSet returns the bitmask of nodes.
+func serverSet(nodes []*node) (set int) {
+	for _, n := range nodes {
+		set |= 1 << n.id
+	}
+	return set
 }
 
 // serverNames formats nodes like "S1, S3".

@@ -142,6 +142,9 @@ func failWithStuckOperation(op *operation) {
 		f.Rule = job.Deadlock
 		f.Section = ""
 	}
+	if majority := majorityPartition(); f.Rule == job.Progress && !thisJob.Single && majority != 0 {
+		f.Wait = newWait(max(now()-stuckAfter, servers.lastFault), majority)
+	}
 	f.Lines = append(held, listGoroutines(blockedGoroutines, server)...)
 	failNow(server, f)
 }

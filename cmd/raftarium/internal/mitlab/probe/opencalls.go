@@ -64,40 +64,44 @@ func (calls openCalls) long(server int) (lines []job.Line) {
 }
 
 // blockedCalls lists the long calls on each server that is neither down nor paused, and where that server's goroutines
-// are blocked. If suspect isn't nil, its goroutines are listed even without a long call. The caller holds mu.
-func blockedCalls(suspect *incarnation) (lines []job.Line) {
-	var active []*incarnation
+// are blocked. The caller holds mu.
+func blockedCalls() (lines []job.Line) {
 	for _, inc := range servers.running {
 		if inc == nil || inc.paused.Load() != nil {
 			continue
 		}
-		if inc == suspect { // put it first, because reports truncate the evidence
-			active = slices.Insert(active, 0, inc)
-		} else {
-			active = append(active, inc)
-		}
-	}
-
-	for _, inc := range active {
-		calls := inc.openCalls.long(inc.id)
-		if len(calls) == 0 && inc != suspect {
-			continue
-		}
-		lines = append(lines, calls...)
-		ofServer := func(header string) bool { return strings.Contains(header, inc.label) }
-		for _, place := range listGoroutinesWith(blockedGoroutines, ofServer) {
-			place.Text += " on " + job.Name(inc.id)
-			place.NamesServer = true
-			lines = append(lines, place)
+		if calls := inc.openCalls.long(inc.id); len(calls) > 0 {
+			lines = slices.Concat(lines, calls, goroutinesOf(inc))
 		}
 	}
 	return lines
 }
 
+// idleGoroutines lists the goroutines of those nodes that blockedCalls omits, by server ID. The caller holds mu.
+func idleGoroutines(nodes []*node) map[int][]job.Line {
+	places := map[int][]job.Line{}
+	for _, n := range nodes {
+		if len(n.openCalls.long(n.id)) == 0 {
+			places[n.id] = goroutinesOf(n.incarnation)
+		}
+	}
+	return places
+}
+
+// goroutinesOf lists where a server's goroutines are blocked. The caller holds mu.
+func goroutinesOf(inc *incarnation) []job.Line {
+	places := listGoroutinesWith(blockedGoroutines, func(header string) bool { return strings.Contains(header, inc.label) })
+	for i := range places {
+		places[i].Text += " on " + job.Name(inc.id)
+		places[i].NamesServer = true
+	}
+	return places
+}
+
 // noteBlockedCalls saves a description of the currently blocked calls. It runs every second during a course test,
 // because a failing test shuts down its servers before it returns, and by then it's too late. The caller holds mu.
 func noteBlockedCalls() {
-	lines := blockedCalls(nil)
+	lines := blockedCalls()
 	if len(lines) > 0 {
 		lines = append(heldLocks(longCall, tape.None), lines...)
 	}

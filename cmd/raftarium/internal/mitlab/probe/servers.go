@@ -1,10 +1,12 @@
 package probe
 
 import (
+	"math/bits"
 	"slices"
 	"sync"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -14,12 +16,13 @@ import (
 type serverTable struct {
 	networks     []*Network
 	groups       []raftGroup
-	incarnations []*incarnation  // every server ever started, oldest first
-	running      []*incarnation  // by global ID; nil while a server is down
-	byRaft       sync.Map        // maps the result of Make to its *incarnation
-	blocked      []blockedServer // servers that may have deadlocked
-	handlerSites map[string]site // where each handler is declared, by RPC name
-	panicked     *incarnation    // the last server to panic in a call from the tester or service, or nil
+	incarnations []*incarnation        // every server ever started, oldest first
+	running      []*incarnation        // by global ID; nil while a server is down
+	byRaft       sync.Map              // maps the result of Make to its *incarnation
+	blocked      []blockedServer       // servers that may have deadlocked
+	handlerSites map[string]site       // where each handler is declared, by RPC name
+	raftHandlers map[tape.RPC]job.Site // the handler that last received each of the paper's RPCs
+	panicked     *incarnation          // the last server to panic in a call from the tester or service, or nil
 
 	killable         bool // the tester stops servers by calling Kill
 	booting          int  // Boot calls that haven't added their server yet
@@ -31,7 +34,7 @@ type serverTable struct {
 }
 
 // servers is guarded by mu, except for byRaft.
-var servers = serverTable{handlerSites: map[string]site{}, unreachable: map[int]int{}}
+var servers = serverTable{handlerSites: map[string]site{}, raftHandlers: map[tape.RPC]job.Site{}, unreachable: map[int]int{}}
 
 // Processes means that the tester kills a server's whole process, with all its goroutines. build/tester/daemon.go.txt
 // sets it during initialization.
@@ -172,14 +175,45 @@ func recordLinks() {
 
 // connectedTo counts the running servers with two-way links to server, including itself. It assumes a single Raft
 // group. The caller holds mu.
-func connectedTo(server int) (count int) {
+func connectedTo(server int) int { return bits.OnesCount(uint(neighborsOf(server))) }
+
+// neighborsOf returns the bitmask of the servers that connectedTo counts. The caller holds mu.
+func neighborsOf(server int) (set int) {
 	for other, inc := range servers.running {
 		cut := inSet(servers.unreachable[server], other) || inSet(servers.unreachable[other], server)
 		if inc != nil && !cut {
-			count++
+			set |= 1 << other
 		}
 	}
-	return count
+	return set
+}
+
+// activeServers returns the bitmask of the servers that are neither down nor paused. The caller holds mu.
+func activeServers() (set int) {
+	for id, inc := range servers.running {
+		if inc != nil && inc.paused.Load() == nil {
+			set |= 1 << id
+		}
+	}
+	return set
+}
+
+// majorityPartition returns the bitmask of a majority of active servers that are linked to each other and to no other
+// active server, or 0 if there is none. It assumes a single Raft group. The caller holds mu.
+func majorityPartition() int {
+	active := activeServers()
+	members := map[int]int{} // maps each set of neighbours to the servers that have exactly that set
+	for id := range servers.running {
+		if !inSet(active, id) {
+			continue
+		}
+		set := neighborsOf(id) & active
+		members[set] |= 1 << id
+		if members[set] == set && 2*bits.OnesCount(uint(set)) > len(servers.running) {
+			return set
+		}
+	}
+	return 0
 }
 
 // inSet reports whether a server bitmask contains id.

@@ -97,8 +97,8 @@ func failWithTwoLeaders(first, second, term int) {
 	})
 }
 
-// submit sends a new command to each leader among the given servers, and reports whether any accepted.
-func (tc *testCluster) submit(among []*node) (accepted bool) {
+// submit sends a new command to each leader among the given servers, and returns the accepted ones.
+func (tc *testCluster) submit(among []*node) (accepted []job.AcceptedCommand) {
 	for _, n := range tc.pollLeaders(among) {
 		mu.Lock()
 		commands.last++
@@ -110,7 +110,7 @@ func (tc *testCluster) submit(among []*node) (accepted bool) {
 			if !isLeader {
 				return
 			}
-			accepted = true
+			accepted = append(accepted, job.AcceptedCommand{At: now(), Server: n.id, Index: index})
 			mu.Lock()
 			defer mu.Unlock()
 			commands.unapplied[command] = startResult{n.id, index}

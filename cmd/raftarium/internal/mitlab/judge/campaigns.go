@@ -1,0 +1,183 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// campaigns records the elections that the servers of a majority start, for [stuckElection]. It must get only those
+// servers' events.
+type campaigns struct {
+	cluster *cluster
+
+	all       []*campaign // oldest first
+	byTerm    map[serverTerm]*campaign
+	voted     map[serverTerm]int // the candidate that each server granted its vote to
+	hadLeader map[int]bool       // by term
+
+	termSite  [tape.MaxServers]string // the line that set the term in the server's next Change, or ""
+	lastRaise [tape.MaxServers]*termIncrease
+	states    [tape.MaxServers]*tape.State
+}
+
+// campaign is one server's attempt to win one term.
+type campaign struct {
+	round       []*tape.Event // its first RequestVote to each peer; never empty
+	lastRequest *tape.Event
+	lastEntry   logTail     // of the candidate's log at the start
+	voters      serverSet   // the candidate, and the servers whose votes arrived while it was still in the term
+	decisive    *tape.Event // the Deliver of the vote that completed a majority, or nil
+	replied     serverSet
+	refusals    []*voteRefusal
+}
+
+func (c *campaign) start() *tape.Event { return c.round[0] }
+func (c *campaign) candidate() int     { return c.start().Server }
+func (c *campaign) term() int          { return c.start().Message.Term }
+
+// asked reports whether the candidate has sent a request to server.
+func (c *campaign) asked(server int) bool {
+	return slices.ContainsFunc(c.round, func(e *tape.Event) bool { return e.Message.To == server })
+}
+
+// voteRefusal is a reply that refuses a vote.
+type voteRefusal struct {
+	reply     *tape.Event
+	campaign  *campaign
+	state     *tape.State // the voter's state, or nil
+	lastEntry logTail     // of the voter's log
+}
+
+// logTail identifies the last entry of a log. An empty log ends with index 0 and term 0.
+type logTail struct {
+	indexTerm
+	known bool
+}
+
+// endOf returns an unknown end if the log is unreadable, or if all its entries are in the snapshot.
+func endOf(s *server) logTail {
+	if !hasLog(s.upToDateState()) {
+		return logTail{}
+	}
+	entry, exists := s.log.At(s.log.Last())
+	return logTail{indexTerm{s.log.Last(), entry.Term}, s.log.Last() == 0 || (exists && isEntryTerm(entry.Term))}
+}
+
+// claimedEnd returns the last entry that a RequestVote names. Some Rafts use -1 for an empty log.
+func claimedEnd(m *tape.Message) logTail {
+	known := m.Index != tape.Unknown && m.IndexTerm != tape.Unknown
+	return logTail{indexTerm{max(m.Index, 0), max(m.IndexTerm, 0)}, known}
+}
+
+// String formats a known end, to follow the words "S1's log".
+func (l logTail) String() string {
+	if l.index == 0 {
+		return "is empty"
+	}
+	return fmt.Sprintf("ends with entry %d of term %d", l.index, l.term)
+}
+
+// isBehind reports whether l is known to be less up-to-date than other (§5.4.1).
+func (l logTail) isBehind(other logTail) bool {
+	behind := l.term < other.term || (l.term == other.term && l.index < other.index)
+	return l.known && other.known && behind
+}
+
+func newCampaigns(c *cluster) *campaigns {
+	return &campaigns{cluster: c, byTerm: map[serverTerm]*campaign{}, voted: map[serverTerm]int{}, hadLeader: map[int]bool{}}
+}
+
+func (cs *campaigns) onEvent(e *tape.Event) {
+	switch e.Kind {
+	case tape.Remark:
+		if site, ok := strings.CutPrefix(e.Text, job.TermRemark); ok {
+			cs.termSite[e.Server] = site
+		}
+	case tape.Change:
+		if before := cs.states[e.Server]; hasTerm(before) && e.State.Term > before.Term {
+			cs.lastRaise[e.Server] = &termIncrease{change: e, before: before, site: cs.termSite[e.Server]}
+		}
+		cs.states[e.Server] = e.State
+		cs.termSite[e.Server] = ""
+	case tape.Send:
+		cs.onSend(e)
+	case tape.Deliver:
+		cs.onDeliver(e)
+	}
+}
+
+func (cs *campaigns) onSend(e *tape.Event) {
+	m := e.Message
+	request := cs.cluster.requestOf(e)
+	_, isLeaderRPC := leaderRPCs[request.RPC]
+	switch {
+	case isLeaderRPC:
+		cs.hadLeader[request.Term] = true
+	case m.RPC != tape.RequestVote || e.Site == tape.Copy:
+	case isRequest(m):
+		cs.onRequest(e)
+	default:
+		cs.onReply(e)
+	}
+}
+
+func (cs *campaigns) onRequest(e *tape.Event) {
+	key := serverTerm{e.Server, e.Message.Term}
+	c := cs.byTerm[key]
+	if c == nil {
+		c = &campaign{lastEntry: endOf(&cs.cluster.servers[e.Server]), voters: serverSet(0).with(e.Server)}
+		cs.byTerm[key] = c
+		cs.all = append(cs.all, c)
+	}
+	c.round = addToRound(c.round, e)
+	c.lastRequest = e
+}
+
+func (cs *campaigns) onReply(e *tape.Event) {
+	candidate, term := e.Message.To, cs.cluster.requestOf(e).Term
+	if e.Message.OK {
+		cs.voted[serverTerm{e.Server, term}] = candidate
+	}
+	c := cs.byTerm[serverTerm{candidate, term}]
+	if c == nil {
+		return
+	}
+	c.replied = c.replied.with(e.Server)
+	if !e.Message.OK {
+		refusal := &voteRefusal{reply: e, campaign: c, state: cs.cluster.stateAtSend(e), lastEntry: endOf(&cs.cluster.servers[e.Server])}
+		c.refusals = append(c.refusals, refusal)
+	}
+}
+
+func (cs *campaigns) onDeliver(e *tape.Event) {
+	vote := cs.cluster.sent[e.N]
+	if vote.Message.RPC != tape.RequestVote || !vote.Message.OK {
+		return
+	}
+	term := cs.cluster.requestOf(vote).Term
+	c := cs.byTerm[serverTerm{e.Server, term}]
+	state := cs.states[e.Server]
+	if hasMovedOn := hasTerm(state) && state.Term != term; c == nil || hasMovedOn {
+		return
+	}
+	c.voters = c.voters.with(vote.Server)
+	if c.decisive == nil && cs.cluster.isMajority(c.voters) {
+		c.decisive = e
+	}
+}
+
+// voteOf returns the candidate that a server's messages show it to have voted for in a term, or tape.None.
+func (cs *campaigns) voteOf(server, term int) int {
+	key := serverTerm{server, term}
+	if candidate, ok := cs.voted[key]; ok {
+		return candidate
+	}
+	if cs.byTerm[key] != nil {
+		return server
+	}
+	return tape.None
+}
