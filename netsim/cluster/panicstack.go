@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"slices"
 	"strings"
 )
 
@@ -14,8 +15,11 @@ import (
 // module is this package's module path, which may differ in a copy of the project.
 var module = strings.TrimSuffix(reflect.TypeFor[World]().PkgPath(), "/netsim/cluster")
 
-// worldMethodPrefix prefixes the runtime names of World's methods.
-var worldMethodPrefix = module + "/netsim/cluster.(*World)"
+// driverPrefixes begin the runtime names of the functions that call a machine's methods.
+var driverPrefixes = []string{
+	module + "/netsim/cluster.(*World)", module + "/tests/exercises/internal/spy.",
+	module + "/internal/conformance.", module + "/internal/conformance/promise.",
+}
 
 // OfMachine reports whether a function, given by its runtime name, may belong to a machine. Functions in the standard
 // library, the contracts, the world and the test harness do not.
@@ -30,7 +34,8 @@ func OfMachine(function string) bool {
 	case "main":
 		return true
 	case module + "/raft", module + "/kv", module + "/netsim", module + "/netsim/cluster",
-		module + "/tests/exercises/lab", module + "/tests/exercises/internal/prints":
+		module + "/tests/exercises/lab", module + "/tests/exercises/internal/prints",
+		module + "/internal/conformance", module + "/internal/conformance/promise", module + "/internal/conformance/repeat":
 		return false
 	default:
 		// Only paths outside the standard library start with a host name.
@@ -71,7 +76,7 @@ func PanicPlaces() string {
 	panicking := false
 	for len(places) < maxPanicFrames {
 		f, more := frames.Next()
-		inDriver := strings.HasPrefix(f.Function, worldMethodPrefix) || strings.HasPrefix(f.Function, module+"/tests/exercises/internal/spy.")
+		inDriver := slices.ContainsFunc(driverPrefixes, func(prefix string) bool { return strings.HasPrefix(f.Function, prefix) })
 		if !more || (panicking && inDriver) {
 			break
 		}

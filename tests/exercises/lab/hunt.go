@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"raftarium/internal/conformance/repeat"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
@@ -45,7 +46,7 @@ func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 			code.Judged = r.monitor.rules.judged
 			trial, err := hunt.Try(code, huntOptions(r.exercise, code), r.Config().Seed)
 			if err != nil {
-				return unsound(RunsPart, "%v", err)
+				return unsound(&repeat.Fault{Symptom: repeat.RunsPart, Finding: err.Error()})
 			}
 			if !trial.Failed() {
 				return nil

@@ -4,8 +4,8 @@ package exam
 // so any safe design passes.
 
 import (
+	"raftarium/internal/conformance/promise"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -40,7 +40,7 @@ func keepsVote(r *lab.T) {
 // keepsPromises runs package promise's request and reply combinations for elections.
 func keepsPromises(r *lab.T) {
 	r.Seedless(func() {
-		promise.CheckRequests(r.Code.Raft, promise.Elections)
-		promise.CheckReplies(r.Code.Raft, promise.Elections)
+		spy.ExpectPromises(r.Code.Raft, promise.Requests(promise.Elections))
+		spy.ExpectPromises(r.Code.Raft, promise.Replies(promise.Elections))
 	})
 }

@@ -5,6 +5,7 @@ package exam
 import (
 	"fmt"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
@@ -47,7 +48,7 @@ func fillsRequests(r *lab.T) {
 		p.ExpectTrueRequests(m, p.Elect())
 
 		for _, ev := range events {
-			m = spy.Mismatch{Had: p.LogInWords() + ", as the leader", Got: spy.DescribeEvent(ev)}
+			m = spy.Mismatch{Had: p.LogInWords() + ", as the leader", Got: describe.Event(ev)}
 			p.ExpectTrueRequests(m, p.Step(ev))
 		}
 		p.Depose(3)

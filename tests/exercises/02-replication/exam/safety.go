@@ -6,8 +6,9 @@ package exam
 import (
 	"fmt"
 
+	"raftarium/internal/conformance/describe"
+	"raftarium/internal/conformance/promise"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -105,7 +106,7 @@ func refusesOutdated(r *lab.T) {
 			m := spy.Mismatch{
 				Mistake: "a server voted for a candidate whose log is less up to date",
 				Had:     fmt.Sprintf("%s, as a %v", p.LogInWords(), role),
-				Got:     spy.DescribeEvent(request),
+				Got:     describe.Event(request),
 				Rule:    "A server must compare the logs before every vote. If this candidate won, it could overwrite a committed entry.",
 			}
 			m.Require(!p.Step(request).Granted(3), "no vote", "a granted vote")
@@ -117,10 +118,10 @@ func refusesOutdated(r *lab.T) {
 
 // survivesAllRequests runs package promise's request combinations for logs.
 func survivesAllRequests(r *lab.T) {
-	r.Seedless(func() { promise.CheckRequests(r.Code.Raft, promise.Logs) })
+	r.Seedless(func() { spy.ExpectPromises(r.Code.Raft, promise.Requests(promise.Logs)) })
 }
 
 // survivesLateReplies runs package promise's late-reply combinations for logs.
 func survivesLateReplies(r *lab.T) {
-	r.Seedless(func() { promise.CheckReplies(r.Code.Raft, promise.Logs) })
+	r.Seedless(func() { spy.ExpectPromises(r.Code.Raft, promise.Replies(promise.Logs)) })
 }

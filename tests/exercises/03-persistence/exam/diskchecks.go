@@ -5,6 +5,7 @@ package exam
 import (
 	"fmt"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
@@ -36,7 +37,7 @@ func namesLastSave(r *lab.T) {
 		m := spy.Mismatch{
 			Mistake: "a server sent a message that does not wait for its latest Save",
 			Had:     "a disk that has not completed any write",
-			Got:     spy.DescribeEvent(ev),
+			Got:     describe.Event(ev),
 			Rule:    "Each message's After must be the number of the latest Save, even if this call to Step saved nothing.",
 		}
 		out := p.StepWithoutDisk(ev)

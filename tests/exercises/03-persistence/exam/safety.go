@@ -6,8 +6,9 @@ package exam
 import (
 	"fmt"
 
+	"raftarium/internal/conformance/describe"
+	"raftarium/internal/conformance/promise"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -121,7 +122,7 @@ func remembersLeadersTerm(r *lab.T) {
 		m := spy.Mismatch{
 			Mistake: "a server followed a leader without saving that leader's term",
 			Had:     "won term 1",
-			Got:     spy.DescribeEvent(spy.From(2, news)) + ", and then a heartbeat from that term",
+			Got:     describe.Event(spy.From(2, news)) + ", and then a heartbeat from that term",
 			Rule:    "A server must save every new term, even one in which it doesn't vote. Otherwise, after a crash, it could follow a leader that it knew had been replaced.",
 		}
 		m.Compare("a disk", spy.Is("Term", p.Disk().State.Term, term))
@@ -131,7 +132,7 @@ func remembersLeadersTerm(r *lab.T) {
 // keepsPromises runs package promise's request and reply combinations for disks.
 func keepsPromises(r *lab.T) {
 	r.Seedless(func() {
-		promise.CheckRequests(r.Code.Raft, promise.Disks)
-		promise.CheckReplies(r.Code.Raft, promise.Disks)
+		spy.ExpectPromises(r.Code.Raft, promise.Requests(promise.Disks))
+		spy.ExpectPromises(r.Code.Raft, promise.Replies(promise.Disks))
 	})
 }

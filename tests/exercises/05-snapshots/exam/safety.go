@@ -4,8 +4,8 @@ package exam
 // so any safe design passes.
 
 import (
+	"raftarium/internal/conformance/promise"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -95,8 +95,8 @@ func compactsAtGivenIndex(r *lab.T) {
 // keepsPromises runs package promise's request, reply and transfer combinations.
 func keepsPromises(r *lab.T) {
 	r.Seedless(func() {
-		promise.CheckRequests(r.Code.Raft, promise.Snapshots)
-		promise.CheckReplies(r.Code.Raft, promise.Snapshots)
-		promise.CheckTransfers(r.Code.Raft)
+		spy.ExpectPromises(r.Code.Raft, promise.Requests(promise.Snapshots))
+		spy.ExpectPromises(r.Code.Raft, promise.Replies(promise.Snapshots))
+		spy.ExpectPromises(r.Code.Raft, promise.Transfers())
 	})
 }

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/conformance/promise"
 	"raftarium/kv"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -112,7 +112,7 @@ func earlierMessages(r *lab.T) {
 // confirmsAgain checks that confirmations can't be reused. It replays one read's confirmations after a second read
 // arrives. Between the two, a new leader commits a Put. In the first round the replies are duplicates; in the second,
 // the first read is still waiting for them. It also runs earlierMessages, ignoresOldConfirmations, commitConfirmsNoRead
-// and [promise.CheckReads].
+// and [promise.Reads].
 func confirmsAgain(r *lab.T) {
 	for round, repliesArrive := range []bool{true, false} {
 		old := awaitIdle(r)
@@ -138,7 +138,7 @@ func confirmsAgain(r *lab.T) {
 	r.Rule("This test also requires the leader to answer a read, because a leader that never answers would otherwise pass").Ask(1, waitLimit, "get", "x")
 	ignoresOldConfirmations(r)
 	commitConfirmsNoRead(r)
-	r.Seedless(func() { promise.CheckReads(r.Code.Raft) })
+	r.Seedless(func() { spy.ExpectPromises(r.Code.Raft, promise.Reads()) })
 }
 
 // oldRound checks that a follower refuses an older term's request without echoing its Round. It also runs

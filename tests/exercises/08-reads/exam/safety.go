@@ -6,6 +6,7 @@ package exam
 import (
 	"fmt"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
@@ -56,7 +57,7 @@ func ignoresOldConfirmations(r *lab.T) {
 
 		m.Require(!p.Step(&raft.Read{Handle: spy.Handle}).Answered(spy.Handle, raft.Done), "no answer yet", "the answer Done")
 		for _, ev := range late {
-			m.Got = "a Read, and then replies to earlier messages, ending with " + spy.DescribeEvent(ev)
+			m.Got = "a Read, and then replies to earlier messages, ending with " + describe.Event(ev)
 			m.Require(!p.Step(ev).Answered(spy.Handle, raft.Done), "no answer with the Outcome Done", "the answer Done")
 		}
 	}

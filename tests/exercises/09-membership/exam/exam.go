@@ -12,9 +12,10 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/conformance/promise"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/promise"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
 )
@@ -221,8 +222,8 @@ func removeLeader(r *lab.T) {
 	removedButNeeded(r)
 	ignoresOwnVote(r)
 	r.Seedless(func() {
-		promise.CheckReads(r.Code.Raft)
-		promise.CheckReadsDuringChanges(r.Code.Raft)
+		spy.ExpectPromises(r.Code.Raft, promise.Reads())
+		spy.ExpectPromises(r.Code.Raft, promise.ReadsDuringChanges())
 	})
 }
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/conformance/promise"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/promise"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
@@ -296,7 +296,7 @@ func revertsConfig(r *lab.T) {
 }
 
 // inSnapshots checks that a snapshot holds the configuration at its index and passes it to followers. It also runs
-// sendsSnapshotConfig, countsFourVoters, restartsWithFourVoters, countsByItsSnapshot and [promise.CheckTransfers].
+// sendsSnapshotConfig, countsFourVoters, restartsWithFourVoters, countsByItsSnapshot and [promise.Transfers].
 func inSnapshots(r *lab.T) {
 	r.Appends(waitLimit, 0, 3)
 	absent := r.Elected(waitLimit)%3 + 1
@@ -349,7 +349,7 @@ func inSnapshots(r *lab.T) {
 		countsFourVoters(r, snapshotSources())
 		restartsWithFourVoters(r, snapshotSources())
 		countsByItsSnapshot(r)
-		promise.CheckTransfers(r.Code.Raft)
+		spy.ExpectPromises(r.Code.Raft, promise.Transfers())
 	})
 }
 

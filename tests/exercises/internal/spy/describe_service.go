@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -19,17 +20,17 @@ func describeServerEvent(ev kv.ServerEvent) string {
 	case *kv.ServerDeliver:
 		return "ServerDeliver: " + describeCommand(ev.Req.Command)
 	case *kv.Answered:
-		return "Answered: " + describeAnswer(ev.Answer, fmt.Sprintf("Handle %d", ev.Answer.Handle))
+		return "Answered: " + describe.Answer(ev.Answer, fmt.Sprintf("Handle %d", ev.Answer.Handle))
 	case *kv.Restored:
 		return fmt.Sprintf("Restored with Index %d", ev.Index)
 	case *kv.Applied:
-		text := "an Applied event with " + describeEntries(ev.Entries)
+		text := "an Applied event with " + describe.Entries(ev.Entries)
 		if len(ev.Entries) == 1 && ev.Entries[0].Kind == raft.EntryCommand {
 			text += ": " + describeData(ev.Entries[0].Data)
 		}
 		return text
 	}
-	return typeName(ev)
+	return describe.TypeName(ev)
 }
 
 // describeNewValues returns one phrase for each key whose value has changed.
@@ -55,7 +56,7 @@ func describeServerEffects(out *kv.ServerEffects) (did []string) {
 		did = append(did, fmt.Sprintf("request a Read with Handle %d", r.Handle))
 	}
 	for _, p := range out.Performed {
-		text := fmt.Sprintf("report Performed: Index %d, Client %d, Seq %d, Kind %s", p.Index, p.Client, p.Seq, goName(p.Kind))
+		text := fmt.Sprintf("report Performed: Index %d, Client %d, Seq %d, Kind %s", p.Index, p.Client, p.Seq, describe.GoName(p.Kind))
 		if p.Duplicate {
 			text += ", Duplicate"
 		}
@@ -78,9 +79,9 @@ func describeClientEvent(ev kv.ClientEvent) string {
 	case *kv.Invoke:
 		return "Invoke: " + describeOp(ev.Op)
 	case *kv.ClientDeliver:
-		return fmt.Sprintf("a reply from %s: %s", serverName(ev.From), describeReply(ev.Reply))
+		return fmt.Sprintf("a reply from %s: %s", describe.Server(ev.From), describeReply(ev.Reply))
 	}
-	return typeName(ev)
+	return describe.TypeName(ev)
 }
 
 func describeClientEffects(out *kv.ClientEffects) (did []string) {
@@ -89,7 +90,7 @@ func describeClientEffects(out *kv.ClientEffects) (did []string) {
 		if t.Key != 0 {
 			name = fmt.Sprintf("the timer with the Key %d", t.Key)
 		}
-		did = append(did, describeTimer(name, t.Cancel, t.Min, t.Max))
+		did = append(did, describe.Timer(name, t.Cancel, t.Min, t.Max))
 	}
 	for _, s := range out.Sends {
 		request := "nil"
@@ -99,7 +100,7 @@ func describeClientEffects(out *kv.ClientEffects) (did []string) {
 				request += fmt.Sprintf(", Try %d", s.Req.Try)
 			}
 		}
-		did = append(did, fmt.Sprintf("send a request to %s: %s", serverName(s.To), request))
+		did = append(did, fmt.Sprintf("send a request to %s: %s", describe.Server(s.To), request))
 	}
 	for _, result := range out.Done {
 		did = append(did, fmt.Sprintf("report Done: Seq %d, Value %s", result.Seq, quoted(string(result.Value))))
@@ -123,14 +124,14 @@ func describeOp(op kv.Op) string {
 	if op.Kind == kv.Get {
 		return "Get " + quoted(op.Key)
 	}
-	return fmt.Sprintf("%s %s at %s", goName(op.Kind), quoted(op.Value), quoted(op.Key))
+	return fmt.Sprintf("%s %s at %s", describe.GoName(op.Kind), quoted(op.Value), quoted(op.Key))
 }
 
 func describeReply(r *kv.Reply) string {
 	if r == nil {
 		return "nil"
 	}
-	status := goName(r.Status)
+	status := describe.GoName(r.Status)
 	if r.Status == kv.OK {
 		status = "OK"
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 )
 
@@ -28,7 +29,7 @@ func (p *Probe) ExpectAnswers(m Mismatch, h raft.Handle, want ...raft.Outcome) (
 func describeOutcomes(outcomes []raft.Outcome) string {
 	var names []string
 	for _, outcome := range outcomes {
-		names = append(names, goName(outcome))
+		names = append(names, describe.GoName(outcome))
 	}
 	switch len(names) {
 	case 0:
@@ -82,7 +83,7 @@ func (p *Probe) ExpectSavedLog(m Mismatch) {
 
 	st := p.Status()
 	disk = slices.DeleteFunc(disk, func(e raft.Entry) bool { return e.Index < st.FirstIndex() })
-	m.Require(slices.EqualFunc(disk, st.Log, equalEntries), describeEntries(st.Log)+" on its disk", describeEntries(disk))
+	m.Require(slices.EqualFunc(disk, st.Log, equalEntries), describe.Entries(st.Log)+" on its disk", describe.Entries(disk))
 }
 
 func equalEntries(a, b raft.Entry) bool {
@@ -156,7 +157,7 @@ func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
 		}
 		m.Require(slices.EqualFunc(request.Entries, want, equalEntries),
 			"Entries that start right after PrevIndex and match the leader's log",
-			fmt.Sprintf("PrevIndex %d with %s", request.PrevIndex, describeEntries(request.Entries)))
+			fmt.Sprintf("PrevIndex %d with %s", request.PrevIndex, describe.Entries(request.Entries)))
 
 		prevTerm := st.Snapshot.Term
 		if e := st.Entry(request.PrevIndex); e != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/kv"
 	"raftarium/raft"
 )
@@ -60,9 +61,9 @@ func describeValue(value any) string {
 	case string:
 		return quoted(value)
 	case raft.ID:
-		return serverName(value)
+		return describe.Server(value)
 	case []raft.ID:
-		return serverNames(value)
+		return describe.Servers(value)
 	case kv.ClientID:
 		return fmt.Sprintf("%d", value)
 	case raft.Outcome, raft.EntryKind, kv.Status, kv.Kind:

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 )
 
@@ -128,7 +129,7 @@ func (c followerCase) request() *raft.AppendEntries {
 
 func (c followerCase) check(origin Origin, taught Lesson) {
 	request := c.request()
-	m := Mismatch{Had: origin.describe(), Got: "AppendEntries with " + describeFields(request), Rule: followerRules[c.lesson]}
+	m := Mismatch{Had: origin.describe(), Got: "AppendEntries with " + describe.Fields(request), Rule: followerRules[c.lesson]}
 	p := origin.Begin()
 	p.Situation = "with " + m.Had
 	p.PanicRule = m.Rule
@@ -167,7 +168,7 @@ func (c followerCase) checkLog(p *Probe, m Mismatch) {
 	want = slices.DeleteFunc(want, func(e raft.Entry) bool { return e.Index < st.FirstIndex() })
 
 	m.Mistake = "a follower has the wrong log after an AppendEntries"
-	m.Require(slices.EqualFunc(st.Log, want, equalEntries), describeEntries(want), describeEntries(st.Log))
+	m.Require(slices.EqualFunc(st.Log, want, equalEntries), describe.Entries(want), describe.Entries(st.Log))
 }
 
 func (c followerCase) checkReply(out *Effects, m Mismatch, taught Lesson) {
@@ -202,7 +203,7 @@ func ExpectSavedTerms(origin Origin) {
 		From(3, &raft.AppendEntriesReply{Term: newer}),
 	} {
 		p := origin.Begin()
-		m := Mismatch{Had: origin.describe(), Got: DescribeEvent(ev)}
+		m := Mismatch{Had: origin.describe(), Got: describe.Event(ev)}
 		p.StepAndExpectRest(m, ev)
 		p.ExpectSavedState(m)
 	}

@@ -3,6 +3,7 @@ package spy
 import (
 	"slices"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -38,11 +39,11 @@ func (j *Journal) wrapNode(m raft.Machine) raft.Machine {
 	if j == nil {
 		return m
 	}
-	return &recordedNode{Machine: m, history: history{journal: j}, narrator: newNarrator()}
+	return &recordedNode{Machine: m, history: history{journal: j}, narrator: describe.NewNarrator()}
 }
 
-// Unrecorded removes the wrapper, if any, that [Journal.Around] put on m.
-func Unrecorded(m raft.Machine) raft.Machine {
+// unrecorded removes the wrapper, if any, that [Journal.Around] put on m.
+func unrecorded(m raft.Machine) raft.Machine {
 	if recorded, ok := m.(*recordedNode); ok {
 		return recorded.Machine
 	}
@@ -84,7 +85,7 @@ func inspect[Status any](machine interface{ Inspect(*Status) }) (st Status, ok b
 type recordedNode struct {
 	raft.Machine
 	history
-	narrator     *narrator
+	narrator     *describe.Narrator
 	pendingSaves []raft.SaveSeq // Saves still awaiting a Saved
 }
 
@@ -95,21 +96,16 @@ func (n *recordedNode) Step(ev raft.Event, out *raft.Effects) {
 		n.startedEmpty = start.State == raft.HardState{} && start.Snapshot == nil && len(start.Log) == 0
 		knowsBefore = true
 	}
-	event := n.narrator.describeEvent(ev)
+	event := n.narrator.Event(ev)
 	reported := n.finishWrites(ev)
-
-	// The step may write to these slices.
-	before.Log = slices.Clone(before.Log)
-	before.Votes = slices.Clone(before.Votes)
-	before.Peers = slices.Clone(before.Peers)
-	before.Config.Voters = slices.Clone(before.Config.Voters)
+	before = describe.CopyStatus(before)
 
 	defer func() {
 		var did []string
 		if after, knowsAfter := inspect(n.Machine); knowsBefore && knowsAfter {
-			did = nodeStep{event: ev, out: out, before: &before, after: &after}.describeChanges()
+			did = describe.Changes(ev, out, &before, &after)
 		}
-		did = append(did, n.narrator.describeEffects(out)...)
+		did = append(did, n.narrator.Effects(out)...)
 		for _, s := range out.Saves {
 			n.pendingSaves = append(n.pendingSaves, s.Seq)
 		}
@@ -149,9 +145,9 @@ func (s *recordedServer) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 		var changes []string
 		if after, knowsAfter := inspect(s.Server); knowsBefore && knowsAfter && !isStart {
 			changes = describeNewValues(oldValues, valuesOf(&after))
-			changes = append(changes, describeNewFields("st.", before, after, "Keys"))
+			changes = append(changes, describe.NewFields("st.", before, after, "Keys"))
 		}
-		s.add(describeServerEvent(ev), joinPhrases(changes...), describeServerEffects(out))
+		s.add(describeServerEvent(ev), describe.JoinPhrases(changes...), describeServerEffects(out))
 	}()
 	s.Server.Step(ev, out)
 }
@@ -178,7 +174,7 @@ func (c *recordedClient) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	defer func() {
 		var changes []string
 		if after, knowsAfter := inspect(c.Client); knowsBefore && knowsAfter && !isStart {
-			changes = joinPhrases(describeNewFields("st.", before, after))
+			changes = describe.JoinPhrases(describe.NewFields("st.", before, after))
 		}
 		c.add(describeClientEvent(ev), changes, describeClientEffects(out))
 	}()

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 )
 
@@ -37,7 +38,7 @@ func ExpectLeader(origin Origin, taught Lesson) {
 		{Index: command, Term: st.Term, Kind: raft.EntryCommand, Data: []byte("command")},
 	}
 	end := st.Log[max(len(st.Log)-len(want), 0):]
-	m.Require(slices.EqualFunc(end, want, equalEntries), "a log that ends with "+describeEntries(want), describeEntries(st.Log))
+	m.Require(slices.EqualFunc(end, want, equalEntries), "a log that ends with "+describe.Entries(want), describe.Entries(st.Log))
 	answer := p.ExpectAnswers(m, Handle, raft.Accepted)
 	m.Compare("an Answer", Is("Index", answer.Index, command), Is("Term", answer.Term, p.Status().Term))
 

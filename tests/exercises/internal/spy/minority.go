@@ -3,6 +3,7 @@ package spy
 import (
 	"fmt"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 )
 
@@ -34,7 +35,7 @@ func Minorities(code raft.Implementation, sizes ...raft.ID) (all []Minority) {
 func (c Minority) mismatch(mistake, got, harm string) Mismatch {
 	replies := "no reply"
 	if len(c.Reached) > 0 {
-		replies = "replies only from " + serverNames(c.Reached) + ", duplicated by the network"
+		replies = "replies only from " + describe.Servers(c.Reached) + ", duplicated by the network"
 	}
 	rule := harm + " A majority is more than half of the voters. Count each voter only once, and don't count any other server."
 	if c.VotersRule != "" {

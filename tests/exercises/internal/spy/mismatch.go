@@ -4,8 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"raftarium/netsim/cluster"
-	"raftarium/raft"
+	"raftarium/internal/conformance/promise"
 	"raftarium/tests/internal/driver"
 )
 
@@ -37,23 +36,12 @@ func Fail(m Mismatch) {
 
 // failOnPanic aborts the test after a machine panics. Call it from the function that recovers. m.Rule is optional.
 func failOnPanic(m Mismatch, cause any) {
-	m.Mistake = "a server panicked"
-	m.Expected = "Step to return normally"
-	m.Found = fmt.Sprintf("panic: %v (%s)", cause, cluster.PanicPlaces())
-	m.Rule = cmp.Or(m.Rule, "A server must handle this event without panicking, because it can happen in a correct cluster.")
+	f := promise.Panic(cause)
+	m.Mistake = f.Mistake
+	m.Expected = f.Expected
+	m.Found = f.Found
+	m.Rule = cmp.Or(m.Rule, f.Rule)
 	Fail(m)
-}
-
-// Perform runs one step of a node that has no [Probe], and labels its output. If the step panics, it aborts the test,
-// calling situation for context.
-func Perform(id raft.ID, step func(), situation func() Mismatch) {
-	defer func() {
-		if cause := recover(); cause != nil {
-			failOnPanic(situation(), cause)
-		}
-	}()
-	defer labelStep(id, true)()
-	step()
 }
 
 // Mismatch returns the value passed to [Fail], or nil if the failure came from Fatalf.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
@@ -202,7 +203,7 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 			if p.Situation != "" {
 				had = "been running " + p.Situation
 			}
-			failOnPanic(Mismatch{Had: had, Got: DescribeEvent(ev), Rule: p.PanicRule}, cause)
+			failOnPanic(Mismatch{Had: had, Got: describe.Event(ev), Rule: p.PanicRule}, cause)
 		}
 	}()
 	out := new(Effects)
@@ -329,20 +330,20 @@ func (p *Probe) clone() *Probe {
 }
 
 func (p *Probe) state() stateEncoder           { return p.machine }
-func (p *Probe) describe(ev raft.Event) string { return DescribeEvent(ev) }
+func (p *Probe) describe(ev raft.Event) string { return describe.Event(ev) }
 
 // visible covers only the fields that every node reports. The others may be statistics, which AppendState can omit.
 func (p *Probe) visible() []string {
 	st := p.Status()
 	state := raft.Status{Role: st.Role, Term: st.Term, Vote: st.Vote, Leader: st.Leader, Snapshot: st.Snapshot, Log: st.Log, Commit: st.Commit}
-	return nodeStep{out: new(raft.Effects), before: new(raft.Status), after: &state}.describeChanges()
+	return describe.Changes(nil, new(raft.Effects), new(raft.Status), &state)
 }
 
 func (p *Probe) react(ev raft.Event) []string {
 	if compact, ok := ev.(*raft.Compact); ok && compact.Index > p.applied {
 		return nil // not applied yet, so no service could ask for this
 	}
-	return DescribeEffects(&p.Step(ev).Effects)
+	return describe.Effects(&p.Step(ev).Effects)
 }
 
 // Handle is the base handle for a probe's requests. It's too large to collide with a service's.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 )
 
@@ -62,7 +63,7 @@ func (c repairCase) entries(previous, end int) *raft.AppendEntries {
 // play delivers a request that ends at index end, followed by a duplicate and a heartbeat while the disk is still
 // writing.
 func (c repairCase) play(request raft.Message, end int) {
-	m := Mismatch{Had: c.origin.describe(), Got: fmt.Sprintf("%s. That leader's log has the terms %v", DescribeEvent(From(3, request)), c.terms)}
+	m := Mismatch{Had: c.origin.describe(), Got: fmt.Sprintf("%s. That leader's log has the terms %v", describe.Event(From(3, request)), c.terms)}
 	p := c.origin.Begin()
 	p.Situation = "with " + m.Had
 	p.FinishWrites()
@@ -149,7 +150,7 @@ func ExpectOneVote(code raft.Implementation, taught Lesson, events ...raft.Event
 		}
 		for _, ev := range events {
 			p.react(ev)
-			m.Got = DescribeEvent(ev)
+			m.Got = describe.Event(ev)
 			if taught >= Saving {
 				disk := p.Disk().State
 				m.Mistake = "a server would forget its vote in a crash"

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 )
 
@@ -48,7 +49,7 @@ func (l storedLog) last() raft.Index {
 func (l storedLog) isPrefixOf(other []raft.Entry) bool { return l.commonPrefix(other) == l.last() }
 
 func (l storedLog) String() string {
-	text := describeEntries(l.entries)
+	text := describe.Entries(l.entries)
 	if l.snapshotTerm != 0 {
 		return fmt.Sprintf("a snapshot up to index %d of term %d, and %s", l.snapshotIndex, l.snapshotTerm, text)
 	}

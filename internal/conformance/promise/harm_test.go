@@ -1,7 +1,6 @@
 package promise
 
 import (
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -10,8 +9,6 @@ import (
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/spy"
-	"raftarium/tests/internal/driver"
 )
 
 // flaws has a switch of [node] for each promise, and a run that shows the harm. Further switches select a safe design
@@ -59,7 +56,7 @@ func randomRun(seed uint64) run {
 }
 
 // scripted returns a run of five servers that begins with S1 as the leader of term 1, whose no-op all servers have.
-func scripted(script func(*cluster)) run {
+func scripted(script func(*testCluster)) run {
 	return func(code raft.Implementation) string {
 		c := newCluster(code, 1, 2, 3, 4, 5)
 		c.elect(c.ids...)
@@ -70,7 +67,7 @@ func scripted(script func(*cluster)) run {
 }
 
 // lateMessages makes S1 believe that S2 has its entry 4 of term 3, although S2 has that of term 1.
-func lateMessages(c *cluster) {
+func lateMessages(c *testCluster) {
 	for range 3 {
 		c.write(1, 2)
 	}
@@ -85,7 +82,7 @@ func lateMessages(c *cluster) {
 }
 
 // lostEntry follows a lost entry with heartbeats.
-func lostEntry(c *cluster) {
+func lostEntry(c *testCluster) {
 	c.write(1)
 	c.replicate(1, 2, 3)
 	c.elect(2, 3, 4)
@@ -93,7 +90,7 @@ func lostEntry(c *cluster) {
 }
 
 // oldTail lets a leader that has committed its entry 2 meet a follower with another one.
-func oldTail(c *cluster) {
+func oldTail(c *testCluster) {
 	c.write(1, 2)
 	c.elect(3, 4, 5)
 	c.write(3, 4, 5)
@@ -103,18 +100,11 @@ func oldTail(c *cluster) {
 var levelNames = [...]string{Elections: "Elections", Logs: "Logs", Disks: "Disks", Snapshots: "Snapshots"}
 
 // check plays both tables, and returns the report of the first broken promise or nil.
-func check(code raft.Implementation, level Level) *spy.Mismatch {
-	err := driver.Catch(func() {
-		CheckRequests(code, level)
-		CheckReplies(code, level)
-	})
-	if failure, ok := errors.AsType[*spy.Failure](err); ok {
-		return failure.Mismatch()
+func check(code raft.Implementation, level Level) *Failure {
+	if f := Requests(level).First(code, Hooks{}).Failure; f != nil {
+		return f
 	}
-	if err != nil {
-		return &spy.Mismatch{Mistake: err.Error()}
-	}
-	return nil
+	return Replies(level).First(code, Hooks{}).Failure
 }
 
 func TestBreakingAPromiseHarmsACluster(t *testing.T) {

@@ -62,8 +62,8 @@ func TestEachLevelReachesAllItsCombinations(t *testing.T) {
 	} {
 		t.Run(levelNames[level], func(t *testing.T) {
 			code := nodeWith("")
-			expect.Equal(t, "combinations that CheckRequests reaches with a correct node", CheckRequests(code, Level(level)), want.requests)
-			expect.Equal(t, "combinations that CheckReplies reaches with a correct node", CheckReplies(code, Level(level)), want.replies)
+			expect.Equal(t, "combinations that Requests reaches with a correct node", Requests(Level(level)).First(code, Hooks{}).Combinations, want.requests)
+			expect.Equal(t, "combinations that Replies reaches with a correct node", Replies(Level(level)).First(code, Hooks{}).Combinations, want.replies)
 		})
 	}
 }

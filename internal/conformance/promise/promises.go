@@ -1,11 +1,5 @@
 package promise
 
-import (
-	"fmt"
-
-	"raftarium/tests/exercises/internal/spy"
-)
-
 // promise is a rule that every safe design keeps.
 type promise struct {
 	mistake string // the report's opening clause
@@ -143,16 +137,10 @@ type breach struct {
 
 func (p *promise) broken(expected, found string) *breach { return &breach{p, expected, found} }
 
-// report adds the breach's details to m, which describes the situation.
-func (b *breach) report(m spy.Mismatch) spy.Mismatch {
+// failure returns the breach as a Failure, still without its situation.
+func (b *breach) failure() *Failure {
 	p := b.promise
-	m.Mistake = p.mistake
-	m.Expected = b.expected
-	m.Found = b.found
-	m.Rule = fmt.Sprintf("%s Step %d of exercise %d teaches this.", p.rule, p.step, p.exercise)
-	m.Exercise = p.exercise
-	m.Step = p.step
-	return m
+	return &Failure{Mistake: p.mistake, Expected: b.expected, Found: b.found, Rule: p.rule, Exercise: p.exercise, Step: p.step}
 }
 
 func (p *promise) isAboutOldTerms() bool { return p == refusesOldCandidates || p == refusesOldLeaders }

@@ -3,20 +3,20 @@ package promise
 import (
 	"slices"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/spy"
 )
 
-// server drives the node under test. Unlike a [spy.Probe], it holds each effect back until the save it depends on is
+// server drives the node under test. It holds each effect back until the save it depends on is
 // durable. It also reuses its buffers, because the tables run hundreds of thousands of steps.
 type server struct {
-	code          raft.Implementation
+	attempt       *attempt
 	id            raft.ID
 	initialVoters []raft.ID
-	skipsJournal  bool // see [replayIfFailed]
 	machine       raft.Machine
 	out           raft.Effects
 	status        raft.Status // as of the last step
+	hasPanicked   bool
 	timers        []raft.TimerKey
 	handles       []raft.Handle // the requests since the last boot, which reports number from 1
 
@@ -67,17 +67,12 @@ func (s storage) snapshotIndex() raft.Index {
 	return s.snapshot.Index
 }
 
-// useJournal sets whether nodes booted from now on write to the test's journal, if any.
-func (s *server) useJournal(use bool) { s.skipsJournal = !use }
-
 func (s *server) wipe() { s.disk = storage{} }
 
 // boot replaces the node with a new one, as after a crash, and returns its first event.
 func (s *server) boot() *raft.Start {
-	s.machine = s.code.New()
-	if s.skipsJournal {
-		s.machine = spy.Unrecorded(s.machine)
-	}
+	s.machine = s.attempt.newMachine()
+	s.hasPanicked = false
 	s.status.Reset()
 	s.timers = s.timers[:0]
 	s.handles = s.handles[:0]
@@ -91,8 +86,8 @@ func (s *server) boot() *raft.Start {
 	}
 }
 
-// step gives the node an event. If the node panics, situation supplies the context for the report.
-func (s *server) step(ev raft.Event, situation func() spy.Mismatch) {
+// step gives the node an event. It returns a Failure, without a situation, if the node panics.
+func (s *server) step(ev raft.Event) *Failure {
 	switch ev := ev.(type) {
 	case *raft.TimerFired:
 		s.stopTimer(ev.Key)
@@ -106,8 +101,15 @@ func (s *server) step(ev raft.Event, situation func() spy.Mismatch) {
 		}
 	}
 
+	s.attempt.events++
+	if diary := s.attempt.diary; diary != nil {
+		before := describe.CopyStatus(s.status)
+		defer func() { diary.add(s, ev, &before) }()
+	}
 	s.out.Reset()
-	spy.Perform(s.id, func() { s.machine.Step(ev, &s.out) }, situation)
+	if f := s.callStep(ev); f != nil {
+		return f
+	}
 	s.machine.Inspect(&s.status)
 
 	s.writes = append(s.writes, s.out.Saves...)
@@ -119,6 +121,21 @@ func (s *server) step(ev raft.Event, situation func() spy.Mismatch) {
 			s.timers = append(s.timers, timer.Key)
 		}
 	}
+	return nil
+}
+
+func (s *server) callStep(ev raft.Event) (f *Failure) {
+	if onStep := s.attempt.onStep; onStep != nil {
+		defer onStep(s.id)()
+	}
+	defer func() {
+		if cause := recover(); cause != nil {
+			s.hasPanicked = true
+			f = Panic(cause)
+		}
+	}()
+	s.machine.Step(ev, &s.out)
+	return nil
 }
 
 func (s *server) timerRunning(key raft.TimerKey) bool { return slices.Contains(s.timers, key) }

@@ -7,27 +7,32 @@ import (
 	"raftarium/raft"
 )
 
-// CheckReads cuts a leader off, lets its successor complete a write, and then sends the old leader reads and late
-// copies of earlier messages. It aborts the test at the first stale read. Otherwise it returns the number of
-// combinations in which the successor completed its write.
-func CheckReads(code raft.Implementation) (combinations int) {
+// Reads returns the table that cuts a leader off, lets its successor complete a write, and then sends the old leader
+// reads and late copies of earlier messages. A combination counts if the successor completed its write.
+func Reads() Table { return Table{play: playReads} }
+
+// noSuccessor is the gap of a table of reads in which no combination counts.
+const noSuccessor = "stale reads, because the test couldn't get a second leader elected (with TimerElection) and a write committed while the first was cut off"
+
+func playReads(run *runner) {
 	for _, size := range []int{3, 5} {
 		for _, setup := range leaderSetups {
 			for _, pending := range pendingRequests {
-				runNetwork(code, size, firstIDs(size), func(n *network) {
-					r := newReadRun(n, readsOnNewEvidence)
-					n.describe(fmt.Sprintf("been in a cluster of %d servers, where %s", size, setup.had))
+				run.count(func() bool {
+					r := newReadRun(newNetwork(run, size, firstIDs(size)), readsOnNewEvidence)
+					r.describe(fmt.Sprintf("a cluster of %d servers, where %s", size, setup.had))
 					setup.play(r)
 					r.leavePending(pending)
-					if r.replaceLeader(n.ids()[size/2:]) {
-						r.tryStaleReads(func() {})
-						combinations++
+					if !r.replaceLeader(r.ids()[size/2:]) {
+						return false
 					}
+					r.tryStaleReads(func() {})
+					return true
 				})
 			}
 		}
 	}
-	return combinations
+	run.explainIfEmpty(noSuccessor)
 }
 
 // leaderSetups lists the ways S1 can become leader. Each leaves different kinds of replies in the network.

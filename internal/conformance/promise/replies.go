@@ -6,10 +6,14 @@ import (
 	"raftarium/raft"
 )
 
-// CheckReplies makes a server run for election twice, and delivers the first term's replies at various points in the
-// second. It aborts the test at the first broken promise. Otherwise it returns the number of combinations tested.
-func CheckReplies(code raft.Implementation, level Level) (combinations int) {
-	t := newTrial(code, level)
+// Replies returns the table that makes a server run for election twice, and delivers the first term's replies at
+// various points in the second.
+func Replies(level Level) Table {
+	return Table{play: func(r *runner) { playReplies(r, level) }, scriptsPeers: true}
+}
+
+func playReplies(r *runner, level Level) {
+	t := newTrial(r, level)
 	for _, o := range (origin{term: 1, end: base.last(), commit: base.last()}).withSnapshots(level) {
 		if o.snapshot == installed {
 			continue // to a leader, installed and compacted snapshots are equivalent
@@ -18,12 +22,16 @@ func CheckReplies(code raft.Implementation, level Level) (combinations int) {
 			for _, end := range endings {
 				isInExercise3 := level == Snapshots && o.snapshot == noSnapshot && end.level < Snapshots
 				if end.level <= level && !isInExercise3 {
-					combinations += twoTerms{origin: o, first: first, end: end}.playAll(t)
+					twoTerms{origin: o, first: first, end: end}.playAll(r, t)
 				}
 			}
 		}
 	}
-	return combinations
+
+	r.result.Gap = t.gap()
+	if r.result.Gap == "" && r.result.Combinations == 0 {
+		r.result.Gap = "late replies, because the server never ran for election twice"
+	}
 }
 
 // partner is the only follower that gets S1's entries in its first term.
@@ -133,7 +141,7 @@ var arrivalPhrases = [...]string{
 	oneCopyShort: "and received acknowledgements from two of the three followers that it needs",
 }
 
-// twoTerms is one combination tested by [CheckReplies].
+// twoTerms is one combination tested by [Replies].
 type twoTerms struct {
 	origin origin
 	first  firstTerm
@@ -145,8 +153,8 @@ type twoTerms struct {
 	partnerRounds int
 }
 
-// playAll tries each variant of the second term, and returns how many S1 reached.
-func (c twoTerms) playAll(t *trial) (combinations int) {
+// playAll tries each variant of the second term.
+func (c twoTerms) playAll(r *runner, t *trial) {
 	for c.arrival = beforeElection; c.arrival <= oneCopyShort; c.arrival++ {
 		for _, c.partnerRounds = range []int{0, 1, maxRounds} {
 			// partnerRounds only matters if the first term produced entries and the late replies arrive after the
@@ -156,14 +164,10 @@ func (c twoTerms) playAll(t *trial) (combinations int) {
 			if isRedundant {
 				continue
 			}
-			t.play(func() {
-				if c.play(t) {
-					combinations++
-				}
-			})
+			variant := c // the runner may replay it after the loop has moved on
+			r.count(func() bool { return variant.play(t) })
 		}
 	}
-	return combinations
 }
 
 // play runs the combination and reports whether S1 ran for election twice.

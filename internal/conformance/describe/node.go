@@ -1,6 +1,6 @@
-package spy
-
-// This file describes a node's events and effects. It uses their Go names so that students can search for them.
+// Package describe puts a Raft node's events, effects and changes of state into words, for tests that drive a machine
+// one step at a time. It uses the Go names of types and fields, so that readers can search their code for them.
+package describe
 
 import (
 	"fmt"
@@ -13,53 +13,55 @@ import (
 	"raftarium/raft"
 )
 
-// DescribeEvent describes a node's event, as in "Saved with Seq 3".
-func DescribeEvent(ev raft.Event) string { return newNarrator().describeEvent(ev) }
+// Event describes a node's event, as in "Saved with Seq 3".
+func Event(ev raft.Event) string { return NewNarrator().Event(ev) }
 
-// DescribeEventAfter is like [DescribeEvent], but numbers requests as a [Journal] does for a node that got the given
+// EventAfter is like [Event], but numbers requests as a [Narrator] does for a node that got the given
 // handles since it started.
-func DescribeEventAfter(handles []raft.Handle, ev raft.Event) string {
-	n := newNarrator()
+func EventAfter(handles []raft.Handle, ev raft.Event) string {
+	n := NewNarrator()
 	for _, h := range handles {
 		n.number(h)
 	}
-	return n.describeEvent(ev)
+	return n.Event(ev)
 }
 
-// DescribeEffects returns one phrase for each effect of a step.
-func DescribeEffects(out *raft.Effects) []string { return newNarrator().describeEffects(out) }
+// Effects returns one phrase for each effect of a step.
+func Effects(out *raft.Effects) []string { return NewNarrator().Effects(out) }
 
-// narrator describes one node's steps, in order.
-type narrator struct {
+// Narrator describes one node's steps, in order.
+type Narrator struct {
 	// requests renumbers handles from 1, because a probe's handles have 13 digits.
 	requests map[raft.Handle]int
 	// hasRead is set by the first Read, after which a Round of 0 is worth showing.
 	hasRead bool
 }
 
-func newNarrator() *narrator { return &narrator{requests: map[raft.Handle]int{}} }
+// NewNarrator returns a Narrator for a node that has just started.
+func NewNarrator() *Narrator { return &Narrator{requests: map[raft.Handle]int{}} }
 
 // number returns h's request number, assigning one if necessary.
-func (n *narrator) number(h raft.Handle) int {
+func (n *Narrator) number(h raft.Handle) int {
 	if n.requests[h] == 0 {
 		n.requests[h] = len(n.requests) + 1
 	}
 	return n.requests[h]
 }
 
-func (n *narrator) requestName(h raft.Handle) string {
+func (n *Narrator) requestName(h raft.Handle) string {
 	if n.requests[h] == 0 {
 		return fmt.Sprintf("Handle %d", h)
 	}
 	return fmt.Sprintf("request %d", n.requests[h])
 }
 
-func (n *narrator) describeEvent(ev raft.Event) string {
+// Event describes the node's next event.
+func (n *Narrator) Event(ev raft.Event) string {
 	switch ev := ev.(type) {
 	case *raft.Start:
 		return describeStart(ev)
 	case *raft.Deliver:
-		return fmt.Sprintf("%v from %s: %s", ev.Msg.Kind(), serverName(ev.From), n.fields(ev.Msg)) + earlyReplyNote(ev)
+		return fmt.Sprintf("%v from %s: %s", ev.Msg.Kind(), Server(ev.From), n.fields(ev.Msg)) + earlyReplyNote(ev)
 	case *raft.TimerFired:
 		return "TimerFired for " + timerName(ev.Key)
 	case *raft.Saved:
@@ -72,9 +74,9 @@ func (n *narrator) describeEvent(ev raft.Event) string {
 	case *raft.Compact:
 		return fmt.Sprintf("Compact with Index %d", ev.Index)
 	case *raft.ChangeMembership:
-		return fmt.Sprintf("ChangeMembership with the Voters %s (request %d)", serverNames(ev.Voters), n.number(ev.Handle))
+		return fmt.Sprintf("ChangeMembership with the Voters %s (request %d)", Servers(ev.Voters), n.number(ev.Handle))
 	}
-	return typeName(ev)
+	return TypeName(ev)
 }
 
 // earlyReplyNote explains a reply with both Success and a ConflictIndex (see [raft.AppendEntriesReply]), and returns ""
@@ -84,10 +86,10 @@ func earlyReplyNote(ev *raft.Deliver) string {
 	if !ok || !reply.Success || reply.ConflictIndex == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" (an early reply: %s is still storing entry %d)", serverName(ev.From), reply.ConflictIndex-1)
+	return fmt.Sprintf(" (an early reply: %s is still storing entry %d)", Server(ev.From), reply.ConflictIndex-1)
 }
 
-func (n *narrator) describePropose(ev *raft.Propose) string {
+func (n *Narrator) describePropose(ev *raft.Propose) string {
 	var numbers []int
 	for _, p := range ev.Proposals {
 		numbers = append(numbers, n.number(p.Handle))
@@ -102,36 +104,37 @@ func (n *narrator) describePropose(ev *raft.Propose) string {
 }
 
 func describeStart(ev *raft.Start) string {
-	text := fmt.Sprintf("Start as %s, with Term %d, Vote %d", serverName(ev.ID), ev.State.Term, ev.State.Vote)
+	text := fmt.Sprintf("Start as %s, with Term %d, Vote %d", Server(ev.ID), ev.State.Term, ev.State.Vote)
 	if ev.Snapshot != nil {
 		text += ", " + describeSnapshot(ev.Snapshot)
 	}
-	return text + ", " + describeEntries(ev.Log)
+	return text + ", " + Entries(ev.Log)
 }
 
-func (n *narrator) describeEffects(out *raft.Effects) (did []string) {
+// Effects returns one phrase for each effect of a step.
+func (n *Narrator) Effects(out *raft.Effects) (did []string) {
 	for _, s := range out.Saves {
 		did = append(did, describeSave(s))
 	}
 	for _, t := range out.Timers {
-		did = append(did, describeTimer(timerName(t.Key), t.Cancel, t.Min, t.Max))
+		did = append(did, Timer(timerName(t.Key), t.Cancel, t.Min, t.Max))
 	}
 	for _, a := range out.Applies {
 		if a.Snapshot != nil {
 			did = append(did, "Apply "+describeSnapshot(a.Snapshot)+afterSave(a.After))
 		}
 		if a.Snapshot == nil || len(a.Entries) > 0 {
-			did = append(did, "Apply "+describeEntries(a.Entries)+afterSave(a.After))
+			did = append(did, "Apply "+Entries(a.Entries)+afterSave(a.After))
 		}
 	}
 	for _, a := range out.Answers {
-		did = append(did, "Answer "+describeAnswer(a, n.requestName(a.Handle))+afterSave(a.After))
+		did = append(did, "Answer "+Answer(a, n.requestName(a.Handle))+afterSave(a.After))
 	}
 	return append(did, n.describeSends(out.Sends)...)
 }
 
 // describeSends merges consecutive identical messages into one phrase that lists their receivers.
-func (n *narrator) describeSends(sends []raft.Send) (did []string) {
+func (n *Narrator) describeSends(sends []raft.Send) (did []string) {
 	var receivers []raft.ID
 	for i, s := range sends {
 		receivers = append(receivers, s.To)
@@ -139,7 +142,7 @@ func (n *narrator) describeSends(sends []raft.Send) (did []string) {
 		if nextIsEqual && s.To != raft.None { // a message to ID 0 is a mistake, so it gets its own phrase
 			continue
 		}
-		did = append(did, fmt.Sprintf("send %s to %s%s: %s", typeName(s.Msg), serverNames(receivers), afterSave(s.After), n.fields(s.Msg)))
+		did = append(did, fmt.Sprintf("send %s to %s%s: %s", TypeName(s.Msg), Servers(receivers), afterSave(s.After), n.fields(s.Msg)))
 		receivers = nil
 	}
 	return did
@@ -151,7 +154,7 @@ func describeSave(s raft.Save) string {
 		text += ", " + describeSnapshot(s.Snapshot)
 	}
 	if s.From != 0 || len(s.Entries) > 0 {
-		text += fmt.Sprintf(", From %d, %s", s.From, describeEntries(s.Entries))
+		text += fmt.Sprintf(", From %d, %s", s.From, Entries(s.Entries))
 	}
 	if s.Quiet {
 		text += ", Quiet"
@@ -166,7 +169,8 @@ func afterSave(seq raft.SaveSeq) string {
 	return fmt.Sprintf(" after Save %d", seq)
 }
 
-func describeTimer(name string, cancel bool, shortest, longest time.Duration) string {
+// Timer describes how a step sets or cancels the named timer.
+func Timer(name string, cancel bool, shortest, longest time.Duration) string {
 	switch {
 	case cancel:
 		return "cancel " + name
@@ -176,9 +180,9 @@ func describeTimer(name string, cancel bool, shortest, longest time.Duration) st
 	return fmt.Sprintf("set %s to between %v and %v", name, shortest, longest)
 }
 
-// describeAnswer returns text like "Accepted for request 1, Index 2, Term 1".
-func describeAnswer(a raft.Answer, request string) string {
-	text := goName(a.Outcome) + " for " + request
+// Answer returns text like "Accepted for request 1, Index 2, Term 1".
+func Answer(a raft.Answer, request string) string {
+	text := GoName(a.Outcome) + " for " + request
 	if a.Outcome == raft.Accepted || a.Index != 0 {
 		text += fmt.Sprintf(", Index %d", a.Index)
 	}
@@ -195,8 +199,8 @@ func describeSnapshot(s *raft.Snapshot) string {
 	return fmt.Sprintf("a snapshot up to entry %d of term %d", s.Index, s.Term)
 }
 
-// describeEntries returns text like "entry 1 of term 1, entries 2 to 4 of term 3".
-func describeEntries(entries []raft.Entry) string {
+// Entries returns text like "entry 1 of term 1, entries 2 to 4 of term 3".
+func Entries(entries []raft.Entry) string {
 	const maxRuns = 5
 	var runs []string
 	for len(entries) > 0 && len(runs) < maxRuns {
@@ -224,10 +228,10 @@ func describeEntries(entries []raft.Entry) string {
 // optionalFields lists message fields that the course teaches late or never. They're normally omitted when zero.
 var optionalFields = []string{"Round", "ConflictTerm", "ConflictIndex", "Transfer", "Config", "Offset"}
 
-// describeFields returns text like "Term 1, Granted true".
-func describeFields(m raft.Message) string { return newNarrator().fields(m) }
+// Fields returns text like "Term 1, Granted true".
+func Fields(m raft.Message) string { return NewNarrator().fields(m) }
 
-func (n *narrator) fields(m raft.Message) string {
+func (n *Narrator) fields(m raft.Message) string {
 	message := reflect.Indirect(reflect.ValueOf(m))
 	if !message.IsValid() {
 		return "nil"
@@ -240,11 +244,11 @@ func (n *narrator) fields(m raft.Message) string {
 		}
 		switch value := value.Interface().(type) {
 		case []raft.Entry:
-			fields = append(fields, describeEntries(value))
+			fields = append(fields, Entries(value))
 		case []byte:
 			fields = append(fields, fmt.Sprintf("%d bytes of %s", len(value), field.Name))
 		case raft.Config:
-			fields = append(fields, "the Voters "+serverNames(value.Voters))
+			fields = append(fields, "the Voters "+Servers(value.Voters))
 		default:
 			fields = append(fields, fmt.Sprintf("%s %v", field.Name, value))
 		}
@@ -256,11 +260,11 @@ func timerName(key raft.TimerKey) string {
 	if key > raft.TimerLeaseB {
 		return fmt.Sprintf("the timer with the Key %d", key)
 	}
-	return "Timer" + goName(key)
+	return "Timer" + GoName(key)
 }
 
-// goName derives a constant's Go name from its String: "not leader" becomes "NotLeader".
-func goName(constant fmt.Stringer) string {
+// GoName derives a constant's Go name from its String: "not leader" becomes "NotLeader".
+func GoName(constant fmt.Stringer) string {
 	var name strings.Builder
 	for word := range strings.FieldsSeq(constant.String()) {
 		name.WriteString(strings.ToUpper(word[:1]) + word[1:])
@@ -268,22 +272,24 @@ func goName(constant fmt.Stringer) string {
 	return name.String()
 }
 
-// typeName returns the name of a pointer's element type.
-func typeName(pointer any) string {
+// TypeName returns the name of a pointer's element type.
+func TypeName(pointer any) string {
 	if pointer == nil {
 		return "nil"
 	}
 	return reflect.TypeOf(pointer).Elem().Name()
 }
 
-func serverName(id raft.ID) string {
+// Server returns a name such as "S1", or "nobody".
+func Server(id raft.ID) string {
 	if id == raft.None {
 		return "nobody"
 	}
 	return words.Name(id)
 }
 
-func serverNames(ids []raft.ID) string {
+// Servers returns a list such as "S1 S2", or "none".
+func Servers(ids []raft.ID) string {
 	if len(ids) == 0 {
 		return "none"
 	}
@@ -292,7 +298,7 @@ func serverNames(ids []raft.ID) string {
 		if id == raft.None {
 			names = append(names, "0 (not a server)")
 		} else {
-			names = append(names, serverName(id))
+			names = append(names, Server(id))
 		}
 	}
 	return strings.Join(names, " ")

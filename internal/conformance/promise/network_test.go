@@ -7,7 +7,6 @@ import (
 	"raftarium/raft"
 	"raftarium/raft/core"
 	reference "raftarium/tests/exercises/reference/node"
-	"raftarium/tests/internal/driver"
 )
 
 // A run that takes another course than planned passes, so the counts show that the tables aren't disarmed. Unlike
@@ -21,12 +20,9 @@ func TestSafeClustersReachTheCombinationsAndPass(t *testing.T) {
 		{core.Implementation(), 304},
 	} {
 		t.Run(c.code.Name, func(t *testing.T) {
-			err := driver.Catch(func() {
-				expect.Equal(t, "combinations that CheckReads reaches", CheckReads(c.code), 84)
-				expect.Equal(t, "combinations that CheckReadsDuringChanges reaches", CheckReadsDuringChanges(c.code), 337)
-				expect.Equal(t, "combinations that CheckTransfers reaches", CheckTransfers(c.code), c.transfers)
-			})
-			expect.Equal(t, "the failure that the checks report for this correct Raft", err, nil)
+			expect.Equal(t, "the result of Reads", Reads().First(c.code, Hooks{}), Result{Combinations: 84})
+			expect.Equal(t, "the result of ReadsDuringChanges", ReadsDuringChanges().First(c.code, Hooks{}), Result{Combinations: 337})
+			expect.Equal(t, "the result of Transfers", Transfers().First(c.code, Hooks{}), Result{Combinations: c.transfers})
 		})
 	}
 }

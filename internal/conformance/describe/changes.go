@@ -1,4 +1,4 @@
-package spy
+package describe
 
 // This file describes changes to the state that Inspect reports. It sees only the state before and after a step, so it
 // mustn't claim an action for an unchanged value.
@@ -13,6 +13,20 @@ import (
 	"raftarium/raft"
 )
 
+// Changes describes how a step changed a node's status. ev may be nil.
+func Changes(ev raft.Event, out *raft.Effects, before, after *raft.Status) []string {
+	return nodeStep{event: ev, out: out, before: before, after: after}.describeChanges()
+}
+
+// CopyStatus returns a copy of st that the node's next step can't modify, to pass to [Changes].
+func CopyStatus(st raft.Status) raft.Status {
+	st.Log = slices.Clone(st.Log)
+	st.Votes = slices.Clone(st.Votes)
+	st.Peers = slices.Clone(st.Peers)
+	st.Config.Voters = slices.Clone(st.Config.Voters)
+	return st
+}
+
 // nodeStep is one step of a node, with its state before and after.
 type nodeStep struct {
 	event         raft.Event
@@ -24,13 +38,13 @@ type nodeStep struct {
 // limited.
 func (s nodeStep) describeChanges() []string {
 	return slices.Concat(
-		joinPhrases(s.roleChange(), s.voteChange(), s.leaderChange(), s.tallyChange()),
+		JoinPhrases(s.roleChange(), s.voteChange(), s.leaderChange(), s.tallyChange()),
 		s.logChanges(),
-		joinPhrases(append(s.peerChanges(), s.commitChange(), s.otherChanges())...))
+		JoinPhrases(append(s.peerChanges(), s.commitChange(), s.otherChanges())...))
 }
 
-// joinPhrases joins the non-empty parts into a single phrase, or returns nil if there are none.
-func joinPhrases(parts ...string) []string {
+// JoinPhrases joins the non-empty parts into a single phrase, or returns nil if there are none.
+func JoinPhrases(parts ...string) []string {
 	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 	if len(parts) == 0 {
 		return nil
@@ -67,11 +81,11 @@ func (s nodeStep) voteChange() string {
 	case vote == raft.None:
 		return "forget its vote"
 	case s.isStart():
-		return "have a vote for " + serverName(vote)
+		return "have a vote for " + Server(vote)
 	case isSame && !s.votesFor(vote):
-		return "keep its vote for " + serverName(vote)
+		return "keep its vote for " + Server(vote)
 	}
-	return "record a vote for " + serverName(vote)
+	return "record a vote for " + Server(vote)
 }
 
 // votesFor reports whether a step into a new term cast a vote for candidate. The state alone can't tell us if the old
@@ -80,7 +94,10 @@ func (s nodeStep) votesFor(candidate raft.ID) bool {
 	if _, isTimeout := s.event.(*raft.TimerFired); isTimeout {
 		return candidate == s.after.ID
 	}
-	return (&Effects{*s.out}).Granted(candidate)
+	return slices.ContainsFunc(s.out.Sends, func(send raft.Send) bool {
+		reply, ok := send.Msg.(*raft.RequestVoteReply)
+		return ok && send.To == candidate && reply.Granted
+	})
 }
 
 func (s nodeStep) leaderChange() string {
@@ -90,7 +107,7 @@ func (s nodeStep) leaderChange() string {
 	case raft.None:
 		return "forget the leader"
 	}
-	return fmt.Sprintf("record %s as the leader", serverName(s.after.Leader))
+	return fmt.Sprintf("record %s as the leader", Server(s.after.Leader))
 }
 
 // tallyChange describes a change in a candidate's vote count. Clearing it when the candidacy ends isn't worth
@@ -104,9 +121,9 @@ func (s nodeStep) tallyChange() string {
 	case len(votes) == 0 || (isSame && !s.hasNewTerm()):
 		return ""
 	case len(votes) == 1:
-		return "count a vote from " + serverName(votes[0])
+		return "count a vote from " + Server(votes[0])
 	}
-	return "count votes from " + serverNames(votes)
+	return "count votes from " + Servers(votes)
 }
 
 func (s nodeStep) logChanges() (did []string) {
@@ -119,13 +136,13 @@ func (s nodeStep) logChanges() (did []string) {
 	}
 
 	if removed := missingFrom(s.after.Log, s.before.Log); len(removed) > 0 {
-		did = append(did, fmt.Sprintf("remove %s from its log", describeEntries(removed)))
+		did = append(did, fmt.Sprintf("remove %s from its log", Entries(removed)))
 	}
 	if added := missingFrom(s.before.Log, s.after.Log); len(added) > 0 {
-		did = append(did, fmt.Sprintf("add %s to its log", describeEntries(added)))
+		did = append(did, fmt.Sprintf("add %s to its log", Entries(added)))
 	}
 	if !s.isStart() && !slices.Equal(s.after.Config.Voters, s.before.Config.Voters) {
-		did = append(did, "use the voters "+serverNames(s.after.Config.Voters))
+		did = append(did, "use the voters "+Servers(s.after.Config.Voters))
 	}
 	return did
 }
@@ -161,7 +178,7 @@ func (s nodeStep) peerChanges() (did []string) {
 		old, wasListed := findPeer(s.before, peer.ID)
 		if !wasListed { // the numbers may be left over from an earlier term
 			add(fmt.Sprintf("begin with nextIndex %d, matchIndex %d", peer.Next, peer.Match), peer.ID)
-		} else if change := describeNewFields("", old, peer); change != "" {
+		} else if change := NewFields("", old, peer); change != "" {
 			add(change, peer.ID)
 		}
 	}
@@ -172,7 +189,7 @@ func (s nodeStep) peerChanges() (did []string) {
 	}
 
 	for i, change := range did {
-		did[i] = change + " for " + serverNames(followers[change])
+		did[i] = change + " for " + Servers(followers[change])
 	}
 	return did
 }
@@ -216,15 +233,15 @@ func (s nodeStep) otherChanges() string {
 	if _, isSaved := s.event.(*raft.Saved); isSaved {
 		omitted = append(omitted, "DurableSave")
 	}
-	return describeNewFields("st.", *s.before, *s.after, omitted...)
+	return NewFields("st.", *s.before, *s.after, omitted...)
 }
 
 // paperNames maps [raft.PeerStatus] fields to their names in Figure 2.
 var paperNames = map[string]string{"Next": "nextIndex", "Match": "matchIndex"}
 
-// describeNewFields describes how two structs differ, as in "set st.Reads to 1, st.Quorum to 2 (was 3)", or returns ""
+// NewFields describes how two structs differ, as in "set st.Reads to 1, st.Quorum to 2 (was 3)", or returns ""
 // if they don't. The old value is shown when a number decreases. prefix is prepended to each field name.
-func describeNewFields[Struct any](prefix string, before, after Struct, omitted ...string) string {
+func NewFields[Struct any](prefix string, before, after Struct, omitted ...string) string {
 	var changes []string
 	for field, value := range reflect.ValueOf(after).Fields() {
 		old := reflect.ValueOf(before).FieldByIndex(field.Index)

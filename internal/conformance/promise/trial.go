@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/spy"
-	"raftarium/tests/internal/driver"
 )
 
-// trial plays combinations one at a time. It connects S1 to the scripted peers, and aborts the test at the first broken
-// promise.
+// trial plays combinations one at a time. It connects S1 to the scripted peers, and ends a combination at its first
+// broken promise.
 type trial struct {
 	level   Level
+	attempt *attempt
 	server  server
 	history history
 	checker checker
@@ -23,6 +23,9 @@ type trial struct {
 	inFlight []raft.Send // S1's undelivered messages
 	handle   raft.Handle // the last proposal's handle
 
+	// The situations that S1 has been in, in any combination so far.
+	hasCampaigned, hasLed, hasCompacted bool
+
 	// For failure reports: setup describes the state, subject is the event under test, and latest is the most recent
 	// event.
 	setup           []string
@@ -30,24 +33,8 @@ type trial struct {
 	oldRequest      raft.Event // the last request with a stale term
 }
 
-func newTrial(code raft.Implementation, level Level) *trial {
-	return &trial{level: level, server: server{code: code, id: self, initialVoters: allServers()}}
-}
-
-// replayIfFailed runs one combination without a [spy.Journal], and reruns it with the journal if it fails. Recording
-// every combination would take seconds.
-func replayIfFailed(combination func(useJournal bool)) {
-	if err := driver.Catch(func() { combination(false) }); err != nil {
-		_ = driver.Catch(func() { combination(true) }) // fails the same way
-		driver.Must(err)
-	}
-}
-
-func (t *trial) play(combination func()) {
-	replayIfFailed(func(useJournal bool) {
-		t.server.useJournal(useJournal)
-		combination()
-	})
+func newTrial(r *runner, level Level) *trial {
+	return &trial{level: level, attempt: &r.attempt, server: server{attempt: &r.attempt, id: self, initialVoters: allServers()}}
 }
 
 // begin starts the next combination, with a new server and an empty disk.
@@ -89,7 +76,12 @@ func (t *trial) step(ev raft.Event) {
 }
 
 func (t *trial) stepAndCheck(ev raft.Event) {
-	t.server.step(ev, t.situation)
+	if f := t.server.step(ev); f != nil {
+		t.fail(f)
+	}
+	t.hasCampaigned = t.hasCampaigned || t.hasRole(raft.Candidate)
+	t.hasLed = t.hasLed || t.hasRole(raft.Leader)
+
 	snapshotIndex, entries := t.server.memory()
 	t.must(t.checker.checkStep(&t.server.status, snapshotIndex, entries))
 	t.release()
@@ -125,6 +117,7 @@ func (t *trial) finishWrites() {
 	t.slowDisk = false
 	for i := 0; i < maxWrites && len(t.server.writes) > 0; i++ {
 		save := t.server.completeWrite()
+		t.hasCompacted = t.hasCompacted || save.Snapshot != nil
 		t.must(t.checker.checkDisk(t.server.disk))
 		t.release()
 		if !save.Quiet {
@@ -135,7 +128,7 @@ func (t *trial) finishWrites() {
 
 // fire fires a timer if it is running.
 func (t *trial) fire(key raft.TimerKey) {
-	if t.server.timerRunning(key) {
+	if t.server.timerRunning(key) && !t.attempt.omitsNext() {
 		t.step(&raft.TimerFired{Key: key})
 	}
 }
@@ -150,7 +143,7 @@ func (t *trial) settle() {
 	}
 }
 
-// deliver gives r to S1 if the history allows it, and reports whether it did.
+// deliver gives r to S1 if the history allows it, and reports whether it does.
 func (t *trial) deliver(r request) bool { return t.deliverEvent(r, r.event()) }
 
 // deliverSubject is like deliver, but marks r as the event to name in a report.
@@ -162,6 +155,9 @@ func (t *trial) deliverSubject(r request) bool {
 func (t *trial) deliverEvent(r request, ev raft.Event) bool {
 	if !t.history.allows(r) {
 		return false
+	}
+	if t.attempt.omitsNext() {
+		return true
 	}
 	if r.term < t.term() {
 		t.oldRequest = ev
@@ -179,13 +175,15 @@ func (t *trial) propose(commands int) {
 	}
 	for range commands {
 		t.handle++
-		t.step(spy.Commands(t.handle))
+		if !t.attempt.omitsNext() {
+			t.step(proposal(t.handle))
+		}
 	}
 }
 
 // compact offers S1 a snapshot of its applied state.
 func (t *trial) compact() {
-	if index := t.checker.applied; t.level >= Snapshots && index > 0 {
+	if index := t.checker.applied; t.level >= Snapshots && index > 0 && !t.attempt.omitsNext() {
 		t.step(&raft.Compact{Index: index, State: t.history.committed.upTo(index).state()})
 	}
 }
@@ -226,9 +224,6 @@ func (t *trial) win() bool {
 // followerReplies delivers S1's in-flight AppendEntries and snapshots to a peer and returns its replies. If there are
 // none, it retries after a heartbeat.
 func (t *trial) followerReplies(id raft.ID) []*raft.Deliver {
-	isLeaderRequest := func(m raft.Message) bool {
-		return m.Kind() == raft.KindAppendEntries || m.Kind() == raft.KindInstallSnapshot
-	}
 	if replies := t.collect(id, isLeaderRequest); len(replies) > 0 {
 		return replies
 	}
@@ -259,7 +254,7 @@ func (t *trial) collect(id raft.ID, selects func(raft.Message) bool) (replies []
 		if send.To != id || send.Msg == nil || !selects(send.Msg) {
 			rest = append(rest, send)
 		} else if reply := t.peers[id].reply(send.Msg, t.history.committed); reply != nil {
-			replies = append(replies, spy.From(id, reply))
+			replies = append(replies, &raft.Deliver{From: id, Msg: reply})
 		}
 	}
 	t.inFlight = rest
@@ -268,6 +263,9 @@ func (t *trial) collect(id raft.ID, selects func(raft.Message) bool) (replies []
 
 func (t *trial) deliverReplies(replies []*raft.Deliver) {
 	for _, reply := range replies {
+		if t.attempt.omitsNext() {
+			continue
+		}
 		t.checker.noteReply(reply.From, reply.Msg)
 		t.step(reply)
 	}
@@ -281,27 +279,46 @@ func (t *trial) deliverLate(replies []*raft.Deliver) {
 	}
 }
 
-// must aborts the test if b is non-nil.
+// must ends the combination if b is non-nil.
 func (t *trial) must(b *breach) {
-	if b != nil {
-		m := b.report(t.situation())
-		if t.latest == t.oldRequest && !b.promise.isAboutOldTerms() {
-			m.Rule += " This request is from an earlier term, so the server must refuse it and change nothing."
-		}
-		spy.Fail(m)
+	if b == nil {
+		return
 	}
+	f := b.failure()
+	if t.latest == t.oldRequest && !b.promise.isAboutOldTerms() {
+		f.Note = "This request is from an earlier term, so the server must refuse it and change nothing."
+	}
+	t.fail(f)
 }
 
-// situation describes the state and the events for a report.
-func (t *trial) situation() spy.Mismatch {
-	m := spy.Mismatch{Had: strings.Join(t.setup, ", "), Got: spy.DescribeEventAfter(t.server.handles, t.latest)}
+// fail adds the situation to f, and ends the combination.
+func (t *trial) fail(f *Failure) {
+	f.Had = strings.Join(t.setup, ", ")
+	f.Got = describe.EventAfter(t.server.handles, t.latest)
 	if t.subject != nil && t.subject != t.latest {
-		first := spy.DescribeEventAfter(t.server.handles, t.subject)
-		if first == m.Got {
-			m.Got += ", twice"
+		first := describe.EventAfter(t.server.handles, t.subject)
+		if first == f.Got {
+			f.Got += ", twice"
 		} else {
-			m.Got = first + ", and later " + m.Got
+			f.Got = first + ", and later " + f.Got
 		}
 	}
-	return m
+	f.server = self
+	for _, save := range t.server.writes {
+		f.unfinished = append(f.unfinished, save.Seq)
+	}
+	panic(f)
+}
+
+// gap says which kind of situation S1 never got into, or returns "".
+func (t *trial) gap() string {
+	switch {
+	case !t.hasCampaigned:
+		return "the situations with a candidate or a leader, because after TimerElection (and granted pre-votes), Inspect didn't show a candidate in the next term"
+	case !t.hasLed:
+		return "the situations with a leader, because Inspect didn't show a leader after a majority had granted their votes"
+	case t.level >= Snapshots && !t.hasCompacted:
+		return "the situations with a snapshot, because the server never saved one after Compact or InstallSnapshot"
+	}
+	return ""
 }

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"raftarium/raft"
-	"raftarium/tests/internal/driver"
 )
 
 // receiver is the follower that needs a snapshot. S1 and S2 are the other two servers.
@@ -18,23 +17,24 @@ const receiver raft.ID = 3
 // maxHeartbeats is enough for a leader that sends one small chunk per heartbeat.
 const maxHeartbeats = 200
 
-// CheckTransfers interrupts a large snapshot transfer, and then drops, duplicates or reorders the next transfer's
-// chunks. It aborts the test if a server applies a snapshot that nobody took. Otherwise it returns the number of
-// combinations in which the follower installed a snapshot.
-func CheckTransfers(code raft.Implementation) (combinations int) {
-	size, chunks := chooseSize(code)
+// Transfers returns the table that interrupts a large snapshot transfer, and then drops, duplicates or reorders the next
+// transfer's chunks. It fails if a server applies a snapshot that nobody took. A combination counts if the follower
+// installed a snapshot.
+func Transfers() Table { return Table{play: playTransfers} }
+
+func playTransfers(r *runner) {
+	size, chunks := chooseSize(r)
 	cuts := []int{1, min(2, chunks), max(chunks-1, 1), chunks}
 	slices.Sort(cuts)
 	run := func(cut int, between interruption, faults []chunkFault) {
 		for _, fault := range faults {
-			runTransfer(code, func(t *transfer) {
+			r.count(func() bool {
+				t := newTransfer(r)
 				t.begin(size, cut)
 				t.describe(between.had)
 				between.play(t)
 				t.finish(fault)
-				if t.applied(receiver) > 0 {
-					combinations++
-				}
+				return t.applied(receiver) > 0
 			})
 		}
 	}
@@ -47,25 +47,27 @@ func CheckTransfers(code raft.Implementation) (combinations int) {
 			run(cut, between, []chunkFault{losesArrivedParts})
 		}
 	}
-	return combinations
+	r.explainIfEmpty("snapshot transfers, because no follower that had missed compacted entries ever applied a snapshot")
 }
 
 // chooseSize returns a snapshot size that the code splits into at least four chunks, and the chunk count. If no size up
 // to 400 kB gives that many, it falls back to the smallest size tried.
-func chooseSize(code raft.Implementation) (size, chunks int) {
+func chooseSize(r *runner) (size, chunks int) {
 	const smallest, largest = 6000, 400_000
 	for size = smallest; size <= largest; size *= 2 {
-		if chunks = countChunks(code, size); chunks >= 4 {
+		if chunks = countChunks(r, size); chunks >= 4 {
 			return size, chunks
 		}
 	}
-	return smallest, countChunks(code, smallest)
+	return smallest, countChunks(r, smallest)
 }
 
-func countChunks(code raft.Implementation, size int) (chunks int) {
-	runTransfer(code, func(t *transfer) {
+func countChunks(r *runner, size int) (chunks int) {
+	r.try(func() bool {
+		t := newTransfer(r)
 		t.begin(size, math.MaxInt)
 		chunks = len(t.oldChunks)
+		return true
 	})
 	return max(chunks, 1)
 }
@@ -206,26 +208,21 @@ type transfer struct {
 	newChunks []envelope              // the second transfer's chunks, without retransmissions
 }
 
-// runTransfer plays one combination. Only a corrupt snapshot fails it, and that shows on the follower. But the bug may
-// be in the leader, so a failed combination runs again, and then stops at the first wrong chunk, if there is one.
-func runTransfer(code raft.Implementation, combination func(*transfer)) {
-	run := func(check func(*transfer, *server) *breach) {
-		runNetwork(code, 3, firstIDs(3), func(n *network) {
-			t := &transfer{network: n, leader: self, taken: map[raft.Index][][]byte{}}
-			n.check = func(s *server) *breach { return check(t, s) }
-			combination(t)
-		})
+// newTransfer starts a cluster. Only a corrupt snapshot fails a combination, and that shows on the follower. But the bug
+// may be in the leader, so the replay of a failed combination stops at the first wrong chunk, if there is one.
+func newTransfer(r *runner) *transfer {
+	t := &transfer{network: newNetwork(r, 3, firstIDs(3)), leader: self, taken: map[raft.Index][][]byte{}}
+	t.check = t.checkApplies
+	if r.attempt.isReplay {
+		t.check = func(s *server) *breach { return cmp.Or(t.checkChunks(s), t.checkApplies(s)) }
 	}
-	if err := driver.Catch(func() { run((*transfer).checkApplies) }); err != nil {
-		run(func(t *transfer, s *server) *breach { return cmp.Or(t.checkChunks(s), t.checkApplies(s)) })
-		driver.Must(err)
-	}
+	return t
 }
 
 // begin makes S1 send the receiver a snapshot, but stops after cut chunks, in whatever order S1 sends them.
 func (t *transfer) begin(size, cut int) {
 	t.size = size
-	t.describe(fmt.Sprintf("been in a cluster where S1 sent S3 a snapshot of %d bytes", size))
+	t.describe(fmt.Sprintf("a cluster where S1 sent S3 a snapshot of %d bytes", size))
 	t.elect(self, self, 2)
 	t.takeSnapshot(size)
 

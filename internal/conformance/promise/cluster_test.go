@@ -8,12 +8,11 @@ import (
 	"strings"
 
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/spy"
 )
 
-// cluster runs real nodes. Its network loses, delays and repeats messages, and forges none. It knows nothing
+// testCluster runs real nodes. Its network loses, delays and repeats messages, and forges none. It knows nothing
 // of the promises, and reports only what a user would call a failure of Raft.
-type cluster struct {
+type testCluster struct {
 	ids      []raft.ID
 	servers  [6]server // by ID
 	services [6]string // the commands that each service has performed, each with a semicolon
@@ -39,17 +38,17 @@ const (
 	rollback   = "a running service loses a write"
 )
 
-func newCluster(code raft.Implementation, ids ...raft.ID) *cluster {
-	c := &cluster{ids: ids, leaders: map[raft.Term]raft.ID{}, states: map[raft.Index]string{}}
+func newCluster(code raft.Implementation, ids ...raft.ID) *testCluster {
+	c := &testCluster{ids: ids, leaders: map[raft.Term]raft.ID{}, states: map[raft.Index]string{}}
 	for _, id := range ids {
-		c.servers[id].code = code
+		c.servers[id].attempt = &attempt{newMachine: code.New}
 		c.restart(id)
 	}
 	return c
 }
 
 // actAtRandom does something to a server, or repeats some earlier messages.
-func (c *cluster) actAtRandom(random *rand.Rand) {
+func (c *testCluster) actAtRandom(random *rand.Rand) {
 	id := c.ids[random.IntN(len(c.ids))]
 	switch random.IntN(10) {
 	case 0, 1:
@@ -70,14 +69,14 @@ func (c *cluster) actAtRandom(random *rand.Rand) {
 }
 
 // flowAtRandom delivers a few messages. One server may be cut off, and one disk may hang.
-func (c *cluster) flowAtRandom(random *rand.Rand) {
+func (c *testCluster) flowAtRandom(random *rand.Rand) {
 	cutOff := raft.ID(random.IntN(4))
 	hanging := raft.ID(random.IntN(12))
 	c.flow(random.IntN(12), hanging, func(p packet) bool { return p.from != cutOff && p.To != cutOff })
 }
 
 // flow delivers up to a number of the selected messages, and loses all others.
-func (c *cluster) flow(messages int, hangingDisk raft.ID, selects func(packet) bool) {
+func (c *testCluster) flow(messages int, hangingDisk raft.ID, selects func(packet) bool) {
 	for range messages {
 		for _, id := range c.ids {
 			if id != hangingDisk {
@@ -91,7 +90,7 @@ func (c *cluster) flow(messages int, hangingDisk raft.ID, selects func(packet) b
 		if len(c.inFlight) > 0 {
 			p := c.inFlight[0]
 			c.inFlight = c.inFlight[1:]
-			c.step(p.To, spy.From(p.from, p.Msg))
+			c.step(p.To, &raft.Deliver{From: p.from, Msg: p.Msg})
 		}
 	}
 	c.inFlight = nil
@@ -105,7 +104,7 @@ func (p packet) isWithin(group []raft.ID) bool {
 }
 
 // elect lets the first server of a group run for election until it wins. Its entries are lost.
-func (c *cluster) elect(group ...raft.ID) {
+func (c *testCluster) elect(group ...raft.ID) {
 	for range 3 {
 		c.step(group[0], &raft.TimerFired{Key: raft.TimerElection})
 		c.flow(enoughMessages, raft.None, func(p packet) bool { return p.isWithin(group) && p.Msg.Kind() != raft.KindAppendEntries })
@@ -113,7 +112,7 @@ func (c *cluster) elect(group ...raft.ID) {
 }
 
 // replicate lets the first server of a group lead the others for a few heartbeats.
-func (c *cluster) replicate(group ...raft.ID) {
+func (c *testCluster) replicate(group ...raft.ID) {
 	for range 3 {
 		c.step(group[0], &raft.TimerFired{Key: raft.TimerHeartbeat})
 		c.flow(enoughMessages, raft.None, func(p packet) bool { return p.isWithin(group) })
@@ -121,23 +120,23 @@ func (c *cluster) replicate(group ...raft.ID) {
 }
 
 // write gives a command to the first server of a group, which reaches only the others.
-func (c *cluster) write(group ...raft.ID) {
+func (c *testCluster) write(group ...raft.ID) {
 	c.propose(group[0])
 	c.replicate(group...)
 }
 
 // repeat delivers the messages that a group has exchanged in a term again.
-func (c *cluster) repeat(term raft.Term, group ...raft.ID) {
+func (c *testCluster) repeat(term raft.Term, group ...raft.ID) {
 	c.inFlight = slices.DeleteFunc(slices.Clone(c.late), func(p packet) bool { return p.Msg.MessageTerm() != term })
 	c.flow(enoughMessages, raft.None, func(p packet) bool { return p.isWithin(group) })
 }
 
-func (c *cluster) propose(id raft.ID) {
+func (c *testCluster) propose(id raft.ID) {
 	c.commands++
 	c.step(id, &raft.Propose{Proposals: []raft.Proposal{{Data: fmt.Append(nil, c.commands)}}})
 }
 
-func (c *cluster) restart(id raft.ID) {
+func (c *testCluster) restart(id raft.ID) {
 	start := c.servers[id].boot()
 	start.ID = id
 	start.Servers = c.ids
@@ -146,15 +145,17 @@ func (c *cluster) restart(id raft.ID) {
 	c.step(id, start)
 }
 
-func (c *cluster) finishWrites(id raft.ID) {
+func (c *testCluster) finishWrites(id raft.ID) {
 	for len(c.servers[id].writes) > 0 {
 		c.step(id, &raft.Saved{Seq: c.servers[id].completeWrite().Seq})
 	}
 }
 
-func (c *cluster) step(id raft.ID, ev raft.Event) {
+func (c *testCluster) step(id raft.ID, ev raft.Event) {
 	s := &c.servers[id]
-	s.step(ev, func() spy.Mismatch { return spy.Mismatch{Got: spy.DescribeEvent(ev)} })
+	if f := s.step(ev); f != nil {
+		panic(f.Found)
+	}
 	if s.status.Role == raft.Leader {
 		c.leaders[s.status.Term] = cmp.Or(c.leaders[s.status.Term], id)
 		c.require(c.leaders[s.status.Term] == id, twoLeaders)
@@ -173,7 +174,7 @@ func (c *cluster) step(id raft.ID, ev raft.Event) {
 	}
 }
 
-func (c *cluster) setState(id raft.ID, index raft.Index, state string) {
+func (c *testCluster) setState(id raft.ID, index raft.Index, state string) {
 	c.states[index] = cmp.Or(c.states[index], state)
 	c.require(c.states[index] == state, divergence)
 	c.require(strings.HasPrefix(state, c.services[id]), rollback)
@@ -181,7 +182,7 @@ func (c *cluster) setState(id raft.ID, index raft.Index, state string) {
 	c.applied[id] = index
 }
 
-func (c *cluster) require(ok bool, harm string) {
+func (c *testCluster) require(ok bool, harm string) {
 	if !ok {
 		c.harm = cmp.Or(c.harm, harm)
 	}

@@ -17,6 +17,11 @@ func voteRequest(candidate raft.ID, term raft.Term, l log) request {
 	return request{kind: raft.KindRequestVote, from: candidate, term: term, log: l}
 }
 
+// proposal returns a Propose with one command.
+func proposal(handle raft.Handle) *raft.Propose {
+	return &raft.Propose{Proposals: []raft.Proposal{{Handle: handle, Data: []byte("command")}}}
+}
+
 // event builds a fresh message on each call, because the server may retain it.
 func (r request) event() *raft.Deliver {
 	ev := &raft.Deliver{From: r.from}
@@ -35,4 +40,8 @@ func (r request) event() *raft.Deliver {
 		}
 	}
 	return ev
+}
+
+func isLeaderRequest(m raft.Message) bool {
+	return m != nil && (m.Kind() == raft.KindAppendEntries || m.Kind() == raft.KindInstallSnapshot)
 }

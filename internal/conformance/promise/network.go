@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/spy"
 )
 
 // network is a small cluster in which every server runs the code under test and the caller decides which messages
@@ -21,7 +21,7 @@ type network struct {
 
 	// check runs after each step, while the server's out field still holds the effects.
 	check  func(*server) *breach
-	setup  []string   // the run so far, for failure reports
+	setup  []string   // the run so far, for failure reports; the first phrase names the cluster
 	latest raft.Event // the event being handled
 	active *server    // the server handling it
 }
@@ -50,16 +50,14 @@ const maxMessages = 5000
 // firstIDs returns the IDs from 1 to count.
 func firstIDs(count int) []raft.ID { return slices.Clip(allServers()[:count]) }
 
-// runNetwork starts size servers and plays one combination on them.
-func runNetwork(code raft.Implementation, size int, initialVoters []raft.ID, combination func(*network)) {
-	replayIfFailed(func(useJournal bool) {
-		n := &network{servers: make([]server, size), check: func(*server) *breach { return nil }}
-		for _, id := range firstIDs(size) {
-			*n.server(id) = server{code: code, id: id, initialVoters: initialVoters, skipsJournal: !useJournal}
-			n.restart(id)
-		}
-		combination(n)
-	})
+// newNetwork starts size servers.
+func newNetwork(r *runner, size int, initialVoters []raft.ID) *network {
+	n := &network{servers: make([]server, size), check: func(*server) *breach { return nil }}
+	for _, id := range firstIDs(size) {
+		*n.server(id) = server{attempt: &r.attempt, id: id, initialVoters: initialVoters}
+		n.restart(id)
+	}
+	return n
 }
 
 func (n *network) server(id raft.ID) *server { return &n.servers[id-1] }
@@ -97,9 +95,11 @@ func (n *network) step(id raft.ID, ev raft.Event) {
 }
 
 func (n *network) stepAndCheck(s *server, ev raft.Event) {
-	s.step(ev, n.situation)
+	if f := s.step(ev); f != nil {
+		n.fail(f)
+	}
 	if b := n.check(s); b != nil {
-		spy.Fail(b.report(n.situation()))
+		n.fail(b.failure())
 	}
 }
 
@@ -116,7 +116,7 @@ func (n *network) applied(id raft.ID) raft.Index {
 	return 0
 }
 
-func (n *network) deliver(e envelope) { n.step(e.to, spy.From(e.from, e.msg)) }
+func (n *network) deliver(e envelope) { n.step(e.to, &raft.Deliver{From: e.from, Msg: e.msg}) }
 
 // drain delivers the in-flight messages that pass the filter, including any sent in response. It holds the rest back.
 func (n *network) drain(arrives filter) {
@@ -191,7 +191,7 @@ func (n *network) nextHandle() raft.Handle {
 	return n.handle
 }
 
-func (n *network) propose(id raft.ID) { n.step(id, spy.Commands(n.nextHandle())) }
+func (n *network) propose(id raft.ID) { n.step(id, proposal(n.nextHandle())) }
 
 // write proposes a command and returns its index once the leader has applied it. It returns 0 if the proposal doesn't
 // leave a command at the end of the log, or if the messages that pass the filter don't get it applied.
@@ -220,6 +220,13 @@ func (n *network) describe(phrase string) {
 	}
 }
 
-func (n *network) situation() spy.Mismatch {
-	return spy.Mismatch{Had: strings.Join(n.setup, "; "), Got: spy.DescribeEventAfter(n.active.handles, n.latest)}
+// fail adds the situation to f, and ends the combination.
+func (n *network) fail(f *Failure) {
+	if len(n.setup) > 0 {
+		f.Had = "been in " + strings.Join(n.setup, "; ")
+	}
+	f.Got = describe.EventAfter(n.active.handles, n.latest)
+	f.server = n.active.id
+	f.story = n.setup
+	panic(f)
 }

@@ -5,20 +5,22 @@ import (
 	"slices"
 
 	"raftarium/raft"
-	"raftarium/tests/exercises/internal/spy"
 )
 
 // maxMembers is the size of the largest cluster whose membership changes.
 const maxMembers = 5
 
-// CheckReadsDuringChanges is like [CheckReads], but cuts the leader off at each stage of a membership change.
-func CheckReadsDuringChanges(code raft.Implementation) (combinations int) {
+// firstChangeHandle is above the handles of all reads and writes.
+const firstChangeHandle raft.Handle = 1 << 40
+
+// ReadsDuringChanges is like [Reads], but cuts the leader off at each stage of a membership change.
+func ReadsDuringChanges() Table { return Table{play: playChanges} }
+
+func playChanges(r *runner) {
 	run := func(c change, stage changeStage, electorates ...raft.Config) {
 		for _, group := range majorities(electorates) {
-			runNetwork(code, c.size, c.configs[0].Voters, func(n *network) {
-				if c.play(newReadRun(n, readsWithVoters), stage, group) {
-					combinations++
-				}
+			r.count(func() bool {
+				return c.play(newReadRun(newNetwork(r, c.size, c.configs[0].Voters), readsWithVoters), stage, group)
 			})
 		}
 	}
@@ -37,7 +39,7 @@ func CheckReadsDuringChanges(code raft.Implementation) (combinations int) {
 			run(change{size: maxMembers, configs: append(slices.Clip(setup), next)}, changeAfterRead, config)
 		}
 	}
-	return combinations
+	r.explainIfEmpty(noSuccessor)
 }
 
 // changeStage says how far the last change has progressed when S1 is cut off.
@@ -159,11 +161,11 @@ func (c change) play(r *readRun, stage changeStage, group []raft.ID) bool {
 	request := func(i int) {
 		// A change also ends with Done, so keep its handle out of the range used by reads.
 		r.step(self, &raft.ChangeMembership{
-			Handle: spy.Handle + raft.Handle(i), Voters: slices.Clone(c.configs[i].Voters), Learners: slices.Clone(c.configs[i].Learners),
+			Handle: firstChangeHandle + raft.Handle(i), Voters: slices.Clone(c.configs[i].Voters), Learners: slices.Clone(c.configs[i].Learners),
 		})
 	}
 	last := len(c.configs) - 1
-	r.describe(fmt.Sprintf("been in a cluster whose leader S1 was asked to change the configuration from %q to %q, %s",
+	r.describe(fmt.Sprintf("a cluster whose leader S1 was asked to change the configuration from %q to %q, %s",
 		c.configs[last-1].String(), c.configs[last].String(), stagePhrases[stage]))
 
 	r.lead(self, 1)
