@@ -14,7 +14,8 @@ type Failure struct {
 	Seed       uint64
 	Why        error
 	Violations []check.Violation // the violations that the checkers found, if any
-	// Scenario is the run up to the failure, with every action at its exact position.
+	// Scenario is the run up to the failure, with every action at its exact position. It's nil for
+	// [ConformanceTests].
 	Scenario *script.Scenario
 	// Caveats lists what the run couldn't check and what the code ignored, either of which may explain the failure.
 	Caveats []string

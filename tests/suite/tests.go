@@ -6,13 +6,14 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/conformance"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/internal/driver"
 )
 
-// Test describes one of the course's tests.
+// Test describes one of the course's tests, or one of [ConformanceTests].
 type Test struct {
 	Name string // the name of the Go test, such as "TestBasic"
 	What string // the title that the course prints
@@ -30,6 +31,8 @@ type Test struct {
 	Least time.Duration
 
 	play func(*run)
+	// conformance is set instead of play for one of [ConformanceTests].
+	conformance *conformance.Test
 	// Opened, if set, is called before the test begins. It must not modify the session.
 	Opened func(*cluster.Session)
 }
@@ -171,6 +174,10 @@ func (t *Test) Run(code cluster.Code, seed uint64) (Result, error) {
 
 // run is like Run, but also returns the parts that passed, even if a later part failed.
 func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
+	if t.conformance != nil {
+		return runConformance(t, code, seed)
+	}
+
 	cfg := driver.Config(t.Servers, seed)
 	cfg.Without = t.Without
 	cfg.Latency, cfg.Snapshot = netsim.Exactly(time.Millisecond), t.Snapshot
