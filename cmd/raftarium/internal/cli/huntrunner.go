@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
@@ -27,9 +28,10 @@ type huntRunner struct {
 	command      string
 	rules        []raft.Rule
 	streams      Streams
-	start        time.Time
+	start        time.Time // when the first seed began
 	lastProgress time.Time // when progress was last printed
 
+	tests         testResults
 	summary       huntSummary
 	lowestFailure *hunt.Trial
 	// undecided is the lowest seed whose linearizability is unknown.
@@ -64,11 +66,20 @@ func (hr *huntRunner) seed(i uint64) uint64 {
 	return hr.flags.from + hr.shard.index - 1 + i*hr.shard.total
 }
 
+// runTests runs the conformance tests, and prints what they find. Call it before hunt.
+func (hr *huntRunner) runTests(ctx context.Context, code cluster.Code) {
+	hr.tests = runConformanceTests(ctx, code)
+	if !hr.flags.json {
+		io.WriteString(hr.streams.Out, hr.tests.format(hr.streams.Style))
+	}
+}
+
 // hunt tries the seeds in parallel and handles their results in order.
 func (hr *huntRunner) hunt(ctx context.Context, p Program) error {
+	hr.start = time.Now()
 	hr.summary = huntSummary{
 		Summary: true, Hunt: hr.command, From: hr.flags.from, Seeds: hr.flags.seeds, Shard: hr.shard.String(), Failed: []uint64{},
-		Untried: untriedFeatures(p.Code),
+		Untried: untriedFeatures(p.Code), Tests: hr.tests,
 	}
 	queue := &seedQueue{end: hr.seedCount()}
 	outcomes := hr.startWorkers(ctx, p, queue)

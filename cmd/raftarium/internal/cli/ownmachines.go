@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"runtime"
 
+	"raftarium/internal/conformance"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -12,14 +13,29 @@ import (
 // A program that replaces some of raftarium's machines gets extra warnings about them. An exercise's program doesn't,
 // because its own tests name each mistake at the step that teaches the rule.
 
-// hasOwnRaft reports whether code's Raft gets those warnings.
-func hasOwnRaft(code cluster.Code) bool { return isOwn(code, code.Raft.New, "raft/core") }
+// ownMachines returns the machines that get those warnings.
+func ownMachines(code cluster.Code) conformance.Machines {
+	if code.Exercise || code.Playback != nil {
+		return conformance.Machines{}
+	}
+	return conformance.Machines{
+		Raft:   replaces(code.Raft.New, "raft/core"),
+		Server: replaces(code.Server.New, "kv/server"),
+		Client: replaces(code.Client.New, "kv/client"),
+	}
+}
 
-// isOwn reports whether constructor, which belongs to code, is anything but the function New in the given package of
-// raftarium. This package can't import those, and a machine's name proves nothing, because a wrapper may keep it.
-func isOwn(code cluster.Code, constructor any, builtinPackage string) bool {
+// withCommitWatch returns code that watches for old-term commits if its Raft is the user's.
+func withCommitWatch(code cluster.Code) cluster.Code {
+	code.WatchCommits = code.WatchCommits || ownMachines(code).Raft
+	return code
+}
+
+// replaces reports whether constructor is anything but the function New in the given package of raftarium. This package
+// can't import those, and a machine's name proves nothing, because a wrapper may keep it.
+func replaces(constructor any, builtinPackage string) bool {
 	value := reflect.ValueOf(constructor)
-	if code.Exercise || code.Playback != nil || value.IsNil() {
+	if value.IsNil() {
 		return false
 	}
 	module := path.Dir(reflect.TypeFor[raft.Entry]().PkgPath())
