@@ -1,0 +1,257 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/conformance"
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/hunt"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/tests/secondnode"
+)
+
+// hookedNode is our Raft with a hook before each step.
+type hookedNode struct {
+	raft.Machine
+	before func(raft.Event)
+}
+
+func (n hookedNode) Step(ev raft.Event, out *raft.Effects) {
+	n.before(ev)
+	n.Machine.Step(ev, out)
+}
+
+func (n hookedNode) Clone() raft.Machine { return hookedNode{n.Machine.Clone(), n.before} }
+
+// hookedRaft returns code whose Raft is somebody's own, although it keeps our name and rules.
+func hookedRaft(before func(raft.Event)) cluster.Code {
+	code := builtin.Code()
+	ours := code.Raft.New
+	code.Raft.New = func() raft.Machine { return hookedNode{ours(), before} }
+	return code
+}
+
+func raftWithout(rule string) cluster.Code {
+	return hookedRaft(func(ev raft.Event) {
+		if start, ok := ev.(*raft.Start); ok {
+			start.Without = append(slices.Clip(start.Without), rule)
+		}
+	})
+}
+
+func asExercise(code cluster.Code) cluster.Code {
+	code.Exercise = true
+	return code
+}
+
+// costlyFeatures have conformance tests of their own.
+var costlyFeatures = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership}
+
+func liftConformanceLimit(t *testing.T) {
+	conformanceLimit = time.Hour
+	t.Cleanup(func() { conformanceLimit = conformance.HuntLimit })
+}
+
+// lastSummary decodes the last line of `hunt --json`.
+func lastSummary(r invocation) (sum huntSummary) {
+	r.t.Helper()
+	lines := strings.Split(strings.TrimSpace(r.stdout), "\n")
+	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &sum); err != nil {
+		r.t.Fatalf("decoding the summary: %v\n%v", err, r)
+	}
+	return sum
+}
+
+func TestOnlyReplacedMachinesAreSomebodysOwn(t *testing.T) {
+	with := func(change func(*cluster.Code)) cluster.Code {
+		code := builtin.Code()
+		change(&code)
+		return code
+	}
+	ours := builtin.Code()
+	for name, c := range map[string]struct {
+		code cluster.Code
+		want conformance.Machines
+	}{
+		"ours":        {ours, conformance.Machines{}},
+		"no machines": {cluster.Code{}, conformance.Machines{}},
+		"a Raft":      {with(func(c *cluster.Code) { c.Raft = secondnode.Implementation() }), conformance.Machines{Raft: true}},
+		"a wrapper":   {raftWithout(""), conformance.Machines{Raft: true}},
+		"a server":    {with(func(c *cluster.Code) { c.Server.New = func() kv.Server { return ours.Server.New() } }), conformance.Machines{Server: true}},
+		"a client":    {with(func(c *cluster.Code) { c.Client.New = func() kv.Client { return ours.Client.New() } }), conformance.Machines{Client: true}},
+		"an exercise": {asExercise(raftWithout("")), conformance.Machines{}},
+	} {
+		expect.Equal(t, "the own machines of "+name, ownMachines(c.code), c.want)
+	}
+}
+
+func TestRunOfAnOwnRaftNamesTheCommitOfFigure8(t *testing.T) {
+	useTemporaryFolder(t)
+	scenario, _ := lesson.For("current-term-commit")
+	own := raftWithout("")
+
+	r := invokeCode(t, own, scenario, "run", "-")
+	r.wantInStdout("\n  warning       at ", "\nlikely cause at ", "Figure 8")
+
+	decode := func(code cluster.Code) (rep report) {
+		r := invokeCode(t, code, scenario, "run", "-", "--json")
+		if err := json.Unmarshal([]byte(r.stdout), &rep); err != nil {
+			t.Fatalf("decoding the report: %v\n%v", err, r)
+		}
+		return rep
+	}
+	watched := decode(own)
+	if watched.OldTermCommits == nil || watched.LikelyCause == nil {
+		t.Fatalf("got old_term_commits %v and likely_cause %v, want both", watched.OldTermCommits, watched.LikelyCause)
+	}
+	r.wantInStdout(fmt.Sprintf("in event %d: %s\n", watched.LikelyCause.Event, watched.LikelyCause.Text))
+
+	for name, code := range map[string]cluster.Code{"our Raft": builtin.Code(), "an exercise": asExercise(own)} {
+		plain := invokeCode(t, code, scenario, "run", "-")
+		plain.wantStatus(r.status)
+		plain.wantNotInStdout("warning", "likely cause")
+		expect.Equal(t, "the digest of "+name, decode(code).Digest, watched.Digest)
+	}
+}
+
+func TestHuntWarnsOfFigure8WithoutFailing(t *testing.T) {
+	code := raftWithout("current-term-commit")
+	args := []string{"hunt", "--from", "2", "--seeds", "1"}
+
+	direct := invokeCode(t, code, "", args...)
+	shard := invokeCode(t, code, "", append(args, "--json")...)
+	merged := invoke(t, shard.stdout, "hunt", "--merge", "-")
+
+	for _, r := range []invocation{direct, merged} {
+		r.wantStatus(StatusOK)
+		r.wantInStdout("warning: in seed 2, S", "by counting replicas", "run it again: raftarium hunt --from 2 --seeds 1", "1 warning")
+	}
+	invoke(t, "", append(args, "--without", "current-term-commit")...).wantNotInStdout("warning")
+}
+
+func TestMergeKeepsTheLowestSeedWithAnOldTermCommit(t *testing.T) {
+	low, high := &oldTermSeeds{Seeds: 2, Seed: 3, Text: "low"}, &oldTermSeeds{Seeds: 5, Seed: 4, Text: "high"}
+	want := oldTermSeeds{Seeds: 7, Seed: 3, Text: "low"}
+	expect.Equal(t, "low plus high", *low.plus(high), want)
+	expect.Equal(t, "high plus low", *high.plus(low), want)
+	expect.Equal(t, "low plus nothing", low.plus(nil), low)
+}
+
+func TestHuntRunsTheConformanceTestsFirst(t *testing.T) {
+	liftConformanceLimit(t)
+	code := raftWithout("commit-up-to-last-new-entry")
+	code.Lacks = costlyFeatures
+	out := filepath.Join(t.TempDir(), "failure.raft")
+	hunt := func(code cluster.Code, more ...string) invocation {
+		return invokeCode(t, code, "", append([]string{"hunt", "--for", "4s", "--minimise=false", "--out", out}, more...)...)
+	}
+
+	direct := hunt(code, "--seeds", "2")
+	direct.wantStatus(StatusUnsafe)
+	direct.wantInStdout("(TestRequests)\n", "expected:", "violation of", "a warning at the start of this output")
+	if !strings.HasPrefix(direct.stdout, "warning: ") {
+		t.Errorf("the output doesn't begin with the warning\n%v", direct)
+	}
+
+	shards := hunt(code, "--seeds", "2", "--shard", "1/2", "--json").stdout + hunt(code, "--seeds", "2", "--shard", "2/2", "--json").stdout
+	merged := invoke(t, shards, "hunt", "--merge", "-")
+	expect.Equal(t, "the warnings after a merge", strings.Count(merged.stdout, "(TestRequests)\n"), 1)
+	tests := lastSummary(invoke(t, shards, "hunt", "--merge", "-", "--json")).Tests
+	expect.Equal(t, "the failed tests in a merge's JSON", tests.failures(), 1)
+	if slices.ContainsFunc(tests, func(r testResult) bool { return r.Name == "TestBinaryValues" }) {
+		t.Errorf("got the tests %+v, want none of our own service", tests)
+	}
+
+	hunt(code, "--seeds", "1").wantNotInStdout("warning")
+	hunt(asExercise(code), "--seeds", "2").wantNotInStdout("warning")
+	expect.Len(t, "the tests of our own machines", lastSummary(hunt(builtin.Code(), "--seeds", "2", "--json")).Tests, 0)
+}
+
+func TestAPanicInAConformanceTestDoesNotFailTheHunt(t *testing.T) {
+	code := hookedRaft(func(ev raft.Event) {
+		if start, ok := ev.(*raft.Start); ok && len(start.Servers) > 5 { // a hunt has at most five to begin with
+			panic("too many servers")
+		}
+	})
+	code.Lacks = costlyFeatures
+	liftConformanceLimit(t)
+
+	r := invokeCode(t, code, "", "hunt", "--seeds", "2", "--for", "4s")
+
+	r.wantStatus(StatusOK)
+	r.wantInStdout("not checked: TestRequests", "too many servers")
+	r.wantNotInStdout("warning:")
+}
+
+func TestMergeKeepsATestsMostTellingOutcome(t *testing.T) {
+	result := func(o conformance.Outcome) testResults { return testResults{{Name: "TestRequests", Outcome: o}} }
+	var all testResults
+	for _, c := range []struct{ add, want conformance.Outcome }{
+		{conformance.NotChecked, conformance.NotChecked},
+		{conformance.Passed, conformance.Passed},
+		{conformance.NotChecked, conformance.Passed},
+		{conformance.Failed, conformance.Failed},
+		{conformance.Passed, conformance.Failed},
+	} {
+		all.merge(result(c.add))
+		expect.DeepEqual(t, fmt.Sprintf("the results after adding %q", c.add), all, result(c.want))
+	}
+}
+
+func TestAnOmissionIsBlamedOnlyIfItCouldBeTheCause(t *testing.T) {
+	useTemporaryFolder(t)
+	noPeers := laziness{nodeStatus: func(st *raft.Status) { st.Peers = nil }, bug: "session-table"}.code()
+	noKeys := laziness{serverStatus: func(st *kv.ServerStatus) { st.Keys = nil }}.code()
+	for _, args := range [][]string{{"run", "-"}, {"hunt", "--seeds", "1", "--for", "4s", "--minimise=false"}} {
+		noPeers.Lacks = []raft.Feature{raft.NeedsSessions}
+		r := invokeCode(t, noPeers, eventfulRun, args...)
+		r.wantInStdout("not checked", "violation of exactly once")
+		r.wantNotInStdout(omissionNote.Text)
+
+		invokeCode(t, noKeys, eventfulRun, args...).wantInStdout(omissionNote.Text)
+	}
+}
+
+// Correct code that leaves something out can only fail because of that.
+func TestEveryFailureThatAnOmissionCausesIsBlamedOnIt(t *testing.T) {
+	for name, lazy := range map[string]laziness{
+		"Role":               {nodeStatus: func(st *raft.Status) { st.Role = 0 }},
+		"Term":               {nodeStatus: func(st *raft.Status) { st.Term = 0 }},
+		"Commit":             {nodeStatus: func(st *raft.Status) { st.Commit = 0 }},
+		"Peers":              {nodeStatus: func(st *raft.Status) { st.Peers = nil }},
+		"Config":             {nodeStatus: func(st *raft.Status) { st.Config = raft.Config{} }},
+		"Performed":          {serverEffects: func(out *kv.ServerEffects) { out.Performed = nil }},
+		"Applied":            {serverStatus: func(st *kv.ServerStatus) { st.Applied = 0 }},
+		"Keys":               {serverStatus: func(st *kv.ServerStatus) { st.Keys = nil }},
+		"LogLimit":           {serverStart: func(ev *kv.ServerStart) { ev.LogLimit = 0 }},
+		"Reads":              {serverStart: func(ev *kv.ServerStart) { ev.Reads = kv.ReadsByLog }},
+		"Compact":            {nodeIgnores: is[*raft.Compact]},
+		"Read":               {nodeIgnores: is[*raft.Read]},
+		"TransferLeadership": {nodeIgnores: is[*raft.TransferLeadership]},
+		"ChangeMembership":   {nodeIgnores: is[*raft.ChangeMembership]},
+	} {
+		code := lazy.code()
+		code.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsBandwidth}
+		o := hunt.Default(code)
+		for n := range slow.Count(1, 6) {
+			result, err := hunt.Run(code, hunt.Scenario(o, uint64(n+1)))
+			if err != nil {
+				t.Fatalf("running seed %d without %s: %v", n+1, name, err)
+			}
+			if v, failed := result.First(); failed && !omissionMayCause(v.Property, &result.Verdict, nil) {
+				t.Errorf("seed %d without %s: %s (%s) isn't blamed on the caveats %q", n+1, name, v.Text, v.Property, result.Verdict.Caveats())
+			}
+		}
+	}
+}
