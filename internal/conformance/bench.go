@@ -91,7 +91,7 @@ func (b *bench) restartFromLog() {
 }
 
 func (b *bench) restartFromSnapshot() {
-	b.note("the server offers a snapshot in out.Compacts: %s", quote(string(b.snapshot.State)))
+	b.noteSnapshot()
 	b.note("the server restarts, and gets Restored with that snapshot")
 	b.startServer()
 	b.restore(*b.snapshot)
@@ -99,11 +99,20 @@ func (b *bench) restartFromSnapshot() {
 
 func (b *bench) installOnFollower() {
 	snapshot := *b.snapshot
-	b.note("the server offers a snapshot in out.Compacts: %s", quote(string(snapshot.State)))
+	b.noteSnapshot()
 	b.note("a second server, which has applied only the first write, gets Restored with that snapshot and takes over")
 	b.startServer()
 	b.stepServer(&kv.Applied{Entries: slices.Clone(b.log[:min(2, snapshot.Index, raft.Index(len(b.log)))])})
 	b.restore(snapshot)
+}
+
+func (b *bench) noteSnapshot() {
+	state := string(b.snapshot.State)
+	text := quote(state)
+	if len(state) <= maxQuoted && strconv.CanBackquote(state) { // JSON is unreadable with escaped quotes
+		text = "`" + state + "`"
+	}
+	b.note("the server offers a snapshot in out.Compacts: %s", text)
 }
 
 // The server

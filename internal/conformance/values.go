@@ -28,6 +28,9 @@ func testEmptyAndLongValues(s *subject) Result {
 }
 
 func testBinaryValues(s *subject) Result {
+	if s.code.Exercise {
+		return notChecked("the exercises only require keys and values that are valid UTF-8")
+	}
 	if testTexts(s, oddText{"b", ordinaryRule}).Outcome == Failed {
 		return notChecked("the service doesn't keep ordinary values either; see TestEmptyAndLongValues")
 	}
@@ -53,13 +56,13 @@ func writesOf(text string) [][]kv.Op {
 func testTexts(s *subject, texts ...oddText) Result {
 	cases := 0
 	offersSnapshots := !slices.Contains(s.code.Lacks, raft.NeedsSnapshots)
-	for i, odd := range texts {
+	for _, odd := range texts {
 		for _, between := range interludes {
 			for _, writes := range writesOf(odd.text) {
 				if between.needsSnapshot && !offersSnapshots {
 					continue
 				}
-				b := &bench{code: s.code, rule: odd.rule, isFirst: cases == 0 && i == 0}
+				b := &bench{code: s.code, rule: odd.rule, isFirst: cases == 0}
 				switch r := b.play(writes, between); {
 				case r.Outcome != Passed:
 					return r

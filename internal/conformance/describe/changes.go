@@ -91,13 +91,19 @@ func (s nodeStep) voteChange() string {
 // votesFor reports whether a step into a new term cast a vote for candidate. The state alone can't tell us if the old
 // term's vote was the same.
 func (s nodeStep) votesFor(candidate raft.ID) bool {
-	if _, isTimeout := s.event.(*raft.TimerFired); isTimeout {
+	if _, isTimeout := s.event.(*raft.TimerFired); isTimeout || s.hasWonPreVote() {
 		return candidate == s.after.ID
 	}
 	return slices.ContainsFunc(s.out.Sends, func(send raft.Send) bool {
 		reply, ok := send.Msg.(*raft.RequestVoteReply)
 		return ok && send.To == candidate && reply.Granted
 	})
+}
+
+// hasWonPreVote reports whether the event is the reply that starts the real election.
+func (s nodeStep) hasWonPreVote() bool {
+	delivery, ok := s.event.(*raft.Deliver)
+	return ok && delivery.Msg.Kind() == raft.KindPreVoteReply && s.after.Role == raft.Candidate
 }
 
 func (s nodeStep) leaderChange() string {

@@ -28,6 +28,10 @@ func TestStatusChangesAreDescribedAccurately(t *testing.T) {
 		{name: "old vote in a new term", event: request, before: status{Term: 1, Vote: 2}, after: status{Term: 2, Vote: 2}, want: "move to term 2 as a follower, keep its vote for S2"},
 		{name: "same vote granted again", event: request, out: grant, before: status{Term: 1, Vote: 2}, after: status{Term: 2, Vote: 2}, want: "move to term 2 as a follower, record a vote for S2"},
 		{name: "second election", event: new(raft.TimerFired), before: candidate(1, 1), after: candidate(2, 1), want: "move to term 2 as a candidate, record a vote for S1, count a vote from S1"},
+		{
+			name: "second election after a pre-vote", event: &raft.Deliver{From: 2, Msg: new(raft.PreVoteReply)}, before: candidate(1, 1), after: candidate(2, 1),
+			want: "move to term 2 as a candidate, record a vote for S1, count a vote from S1",
+		},
 		{name: "restart", event: new(raft.Start), after: status{ID: 1, Term: 4, Vote: 2, Quorum: 2}, want: "begin as a follower in term 4, have a vote for S2"},
 		{name: "leader changes its term", before: leader(), after: status{Role: raft.Leader, Term: 2}, want: "move to term 2 as a leader"},
 		{name: "vote and leader cleared", before: status{Vote: 2, Leader: 2}, want: "forget its vote, forget the leader"},

@@ -20,9 +20,8 @@ type diary struct {
 type turn struct {
 	server raft.ID
 	event  string
-	// brief lists the changes of state and the replies to the event's sender. full has all other effects too, except
-	// timers, which no promise is about.
-	brief, full []string
+	// The phrases for the reaction. effects leaves out timers, which no promise is about.
+	changes, effects []string
 }
 
 // add records the step that s has just taken. before is its earlier status.
@@ -36,35 +35,32 @@ func (d *diary) add(s *server, ev raft.Event, before *raft.Status) {
 	}
 	narrator := d.narrators[s.id]
 	event := prefix + narrator.Event(ev)
-	changes := describe.Changes(ev, &s.out, before, &s.status)
-
-	effects := raft.Effects{Saves: s.out.Saves, Applies: s.out.Applies, Answers: s.out.Answers, Sends: s.out.Sends}
-	var replies raft.Effects
-	if delivery, ok := ev.(*raft.Deliver); ok {
-		replies.Sends = slices.DeleteFunc(slices.Clone(s.out.Sends), func(send raft.Send) bool {
-			return send.To != delivery.From || isLeaderRequest(send.Msg)
-		})
-	}
-	t := turn{
-		server: s.id, event: event,
-		brief: slices.Concat(changes, narrator.Effects(&replies)),
-		full:  slices.Concat(changes, narrator.Effects(&effects)),
-	}
+	changes := describe.Changes(ev, &s.out, essentials(before), essentials(&s.status))
+	effects := narrator.Effects(&raft.Effects{Saves: s.out.Saves, Applies: s.out.Applies, Answers: s.out.Answers, Sends: s.out.Sends})
 
 	// Most writes finish at once, and most nodes don't react.
 	_, isSaved := ev.(*raft.Saved)
-	hasOnlyNoted := len(changes) == len(t.full) && s.status.Role == before.Role && s.status.Commit == before.Commit
-	if !isSaved || !hasOnlyNoted || s.hasPanicked {
-		d.turns = append(d.turns, t)
+	if isSaved && len(changes) == 0 && len(effects) == 0 && !s.hasPanicked {
+		return
 	}
+	d.turns = append(d.turns, turn{server: s.id, event: event, changes: changes, effects: effects})
+}
+
+// essentials returns the state of Figure 2, and the snapshot. Other fields would crowd a report.
+func essentials(st *raft.Status) *raft.Status {
+	kept := &raft.Status{ID: st.ID, Role: st.Role, Term: st.Term, Vote: st.Vote, Snapshot: st.Snapshot, Log: st.Log, Commit: st.Commit}
+	for _, peer := range st.Peers {
+		kept.Peers = append(kept.Peers, raft.PeerStatus{ID: peer.ID, Match: peer.Match, Next: peer.Next})
+	}
+	return kept
 }
 
 // ofTrial returns the situation of a failure with scripted peers: all of S1's events.
 func (d *diary) ofTrial(f *Failure) []Line {
 	lines := []Line{{Text: fmt.Sprintf("Your Raft is S1, and the test plays the other %d servers. S1 got these events:", clusterSize-1)}}
 	lines = append(lines, linesOf(d.turns)...)
-	if len(f.unfinished) > 0 {
-		lines = append(lines, Line{Text: fmt.Sprintf("At this point, the disk hadn't finished Save %d.", f.unfinished[0])})
+	for _, save := range describe.Effects(&raft.Effects{Saves: f.unfinished}) {
+		lines = append(lines, Line{Text: "The disk hadn't finished " + save + "."})
 	}
 	return lines
 }
@@ -86,12 +82,15 @@ func (d *diary) ofNetwork(f *Failure) (lines []Line) {
 	return append(lines, linesOf(own[max(len(own)-lastEvents, 0):])...)
 }
 
-// linesOf returns a line for each turn. Only the last has the full reaction.
+// linesOf returns a line for each turn. Only the last lists its effects.
 func linesOf(turns []turn) (lines []Line) {
 	for i, t := range turns {
-		line := Line{Numbered: true, Text: t.event, Did: t.brief}
+		line := Line{Numbered: true, Text: t.event}
+		if len(t.changes) > 0 {
+			line.Did = []string{strings.Join(t.changes, "; ")}
+		}
 		if i == len(turns)-1 {
-			line.Did = t.full
+			line.Did = append(line.Did, t.effects...)
 		}
 		lines = append(lines, line)
 	}

@@ -23,10 +23,10 @@ type Failure struct {
 	// Exercise and Step locate the course step that teaches the rule. Both are 0 after a panic.
 	Exercise, Step int
 
-	server     raft.ID        // the server that failed
-	events     int            // given to all servers, up to the failure
-	unfinished []raft.SaveSeq // the server's saves that aren't on disk yet
-	story      []string       // the phrases that describe a network's run
+	server     raft.ID     // the server that failed
+	events     int         // given to all servers, up to the failure
+	unfinished []raft.Save // the server's pending writes, if they matter
+	story      []string    // the phrases that describe a network's run
 }
 
 // Line is a line of a failure's situation: an event if it's numbered, and otherwise a remark.

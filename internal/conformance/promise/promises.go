@@ -144,3 +144,8 @@ func (b *breach) failure() *Failure {
 }
 
 func (p *promise) isAboutOldTerms() bool { return p == refusesOldCandidates || p == refusesOldLeaders }
+
+// dependsOnDisk reports whether acting before a write has finished can break the promise.
+func (p *promise) dependsOnDisk() bool {
+	return p == savesVotes || p == savesEntries || p == commitsWithMajority
+}

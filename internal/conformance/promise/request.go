@@ -41,7 +41,3 @@ func (r request) event() *raft.Deliver {
 	}
 	return ev
 }
-
-func isLeaderRequest(m raft.Message) bool {
-	return m != nil && (m.Kind() == raft.KindAppendEntries || m.Kind() == raft.KindInstallSnapshot)
-}

@@ -224,6 +224,9 @@ func (t *trial) win() bool {
 // followerReplies delivers S1's in-flight AppendEntries and snapshots to a peer and returns its replies. If there are
 // none, it retries after a heartbeat.
 func (t *trial) followerReplies(id raft.ID) []*raft.Deliver {
+	isLeaderRequest := func(m raft.Message) bool {
+		return m.Kind() == raft.KindAppendEntries || m.Kind() == raft.KindInstallSnapshot
+	}
 	if replies := t.collect(id, isLeaderRequest); len(replies) > 0 {
 		return replies
 	}
@@ -288,6 +291,9 @@ func (t *trial) must(b *breach) {
 	if t.latest == t.oldRequest && !b.promise.isAboutOldTerms() {
 		f.Note = "This request is from an earlier term, so the server must refuse it and change nothing."
 	}
+	if b.promise.dependsOnDisk() {
+		f.unfinished = slices.Clone(t.server.writes)
+	}
 	t.fail(f)
 }
 
@@ -304,9 +310,6 @@ func (t *trial) fail(f *Failure) {
 		}
 	}
 	f.server = self
-	for _, save := range t.server.writes {
-		f.unfinished = append(f.unfinished, save.Seq)
-	}
 	panic(f)
 }
 

@@ -34,8 +34,9 @@ func faultf(kind Symptom, format string, args ...any) *Fault {
 // withSteps sets Event and Reactions if ev is a Raft node's event, and returns f.
 func (f *Fault) withSteps(ev, first, second any) *Fault {
 	if ev, ok := ev.(raft.Event); ok {
-		f.Event = describe.Event(ev)
-		f.Reactions = [2][]string{describe.Effects(first.(*raft.Effects)), describe.Effects(second.(*raft.Effects))}
+		narrator := describe.NewNarrator()
+		f.Event = narrator.Event(ev)
+		f.Reactions = [2][]string{narrator.Effects(first.(*raft.Effects)), narrator.Effects(second.(*raft.Effects))}
 	}
 	return f
 }

@@ -20,3 +20,15 @@ func TestEtcdPassesTheCourseSuites(t *testing.T) {
 		})
 	}
 }
+
+// "Not checked" isn't enough: a library that we didn't write shows that the tests demand no particular design.
+func TestEtcdPassesTheConformanceTests(t *testing.T) {
+	for _, test := range suite.ConformanceTests() {
+		t.Run(test.Name, func(t *testing.T) {
+			result, err := test.Run(Code(), 1)
+			if err != nil || result.Caveats != "" {
+				t.Errorf("running on etcd's Raft with seed 1: got the error %v and the caveats %q, want neither", err, result.Caveats)
+			}
+		})
+	}
+}
