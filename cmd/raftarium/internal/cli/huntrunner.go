@@ -31,7 +31,7 @@ type huntRunner struct {
 	start        time.Time // when the first seed began
 	lastProgress time.Time // when progress was last printed
 
-	tests         testResults
+	tests         []testResult
 	summary       huntSummary
 	lowestFailure *hunt.Trial
 	// undecided is the lowest seed whose linearizability is unknown.
@@ -70,7 +70,7 @@ func (hr *huntRunner) seed(i uint64) uint64 {
 func (hr *huntRunner) runTests(ctx context.Context, code cluster.Code) {
 	hr.tests = runConformanceTests(ctx, code)
 	if !hr.flags.json {
-		io.WriteString(hr.streams.Out, hr.tests.format(hr.streams.Style))
+		io.WriteString(hr.streams.Out, formatTests(hr.tests, hr.streams.Style))
 	}
 }
 

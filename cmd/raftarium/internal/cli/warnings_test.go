@@ -168,7 +168,7 @@ func TestHuntRunsTheConformanceTestsFirst(t *testing.T) {
 	merged := invoke(t, shards, "hunt", "--merge", "-")
 	expect.Equal(t, "the warnings after a merge", strings.Count(merged.stdout, "(TestRequests)\n"), 1)
 	tests := lastSummary(invoke(t, shards, "hunt", "--merge", "-", "--json")).Tests
-	expect.Equal(t, "the failed tests in a merge's JSON", tests.failures(), 1)
+	expect.Equal(t, "the failed tests in a merge's JSON", countFailedTests(tests), 1)
 	if slices.ContainsFunc(tests, func(r testResult) bool { return r.Name == "TestBinaryValues" }) {
 		t.Errorf("got the tests %+v, want none of our own service", tests)
 	}
@@ -195,8 +195,8 @@ func TestAPanicInAConformanceTestDoesNotFailTheHunt(t *testing.T) {
 }
 
 func TestMergeKeepsATestsMostTellingOutcome(t *testing.T) {
-	result := func(o conformance.Outcome) testResults { return testResults{{Name: "TestRequests", Outcome: o}} }
-	var all testResults
+	result := func(o conformance.Outcome) []testResult { return []testResult{{Name: "TestRequests", Outcome: o}} }
+	var all []testResult
 	for _, c := range []struct{ add, want conformance.Outcome }{
 		{conformance.NotChecked, conformance.NotChecked},
 		{conformance.Passed, conformance.Passed},
@@ -204,7 +204,7 @@ func TestMergeKeepsATestsMostTellingOutcome(t *testing.T) {
 		{conformance.Failed, conformance.Failed},
 		{conformance.Passed, conformance.Failed},
 	} {
-		all.merge(result(c.add))
+		all = mergeTests(all, result(c.add))
 		expect.DeepEqual(t, fmt.Sprintf("the results after adding %q", c.add), all, result(c.want))
 	}
 }
