@@ -23,7 +23,7 @@ type entryCopy struct {
 	server  raft.ID
 	term    raft.Term
 	stored  netsim.EventID
-	acked   netsim.EventID // the step in which the server first acknowledged the copy, or 0
+	acked   netsim.EventID // a step in which the server acknowledged the copy, or 0
 	dropped check.Moment   // zero while the copy exists
 }
 
@@ -44,7 +44,14 @@ func (h *copyHistory) update(s *cluster.Session) {
 		}
 	}
 	if record, ok := s.Trace(s.Events()); ok {
-		h.noteAcknowledgement(s, record)
+		h.noteMessage(s, record.Peer, record.Cause, record.Payload)
+	}
+}
+
+// finish records the acknowledgements that are still in flight at the failure.
+func (h *copyHistory) finish(s *cluster.Session) {
+	for _, f := range s.InFlight(nil) {
+		h.noteMessage(s, f.From, f.Cause, f.Payload)
 	}
 }
 
@@ -63,18 +70,18 @@ func (h *copyHistory) updateServer(s *cluster.Session, id raft.ID) {
 	}
 }
 
-// noteAcknowledgement handles a message that has arrived or was lost. That may be long after the step that sent it.
-func (h *copyHistory) noteAcknowledgement(s *cluster.Session, record *netsim.Record) {
-	reply, ok := record.Payload.(*raft.AppendEntriesReply)
+// noteMessage records payload if it acknowledges a copy. cause is the step that sent it, which may be long past.
+func (h *copyHistory) noteMessage(s *cluster.Session, from netsim.NodeID, cause netsim.EventID, payload any) {
+	reply, ok := payload.(*raft.AppendEntriesReply)
 	if !ok || !reply.Success || reply.Index < h.index {
 		return
 	}
-	step, ok := s.Trace(record.Cause)
-	if !ok || step.Node != record.Peer { // an action has sent a copy of an old message
+	step, ok := s.Trace(cause)
+	if !ok || step.Node != from { // an action has sent a copy of an old message
 		return
 	}
 
-	list := h.copies[record.Peer-1]
+	list := h.copies[from-1]
 	for i := len(list) - 1; i >= 0; i-- {
 		c := &list[i]
 		existed := c.stored <= step.ID && (c.dropped.Event == 0 || step.ID <= c.dropped.Event)
