@@ -1,0 +1,69 @@
+package promise
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+)
+
+// designs are the switches of [node] that leave it safe.
+var designs = []string{
+	"pre-vote",
+	"ignores candidates while it has a leader",
+	"records the leader as its vote",
+	"has no no-op",
+	"pipelines",
+	"sends one entry at a time",
+	"begins with its first entry",
+	"sends while it writes",
+	"collects its replies",
+	"acknowledges its commit index first",
+	"acknowledges all that it knows to match",
+	"removes a conflict when it refuses",
+	"installs the snapshots of old leaders",
+	"shows no first index",
+}
+
+func expectSafe(t *testing.T, design string) {
+	t.Helper()
+	code := nodeWith(design)
+	for level := Elections; level <= Snapshots; level++ {
+		if got := check(code, level); got != nil {
+			t.Errorf("level %s: for a safe node, the checks report %+v, want no broken promise", levelNames[level], got)
+		}
+	}
+	for seed := range uint64(slow.Count(20, 200)) {
+		if harm := randomRun(seed)(code); harm != "" {
+			t.Errorf("seed %d: a random run of safe nodes shows the harm %q, want none", seed, harm)
+		}
+	}
+}
+
+func TestAllSafeDesignsTogetherKeepThePromises(t *testing.T) {
+	expectSafe(t, strings.Join(designs, ", "))
+}
+
+func TestEachSafeDesignKeepsThePromises(t *testing.T) {
+	slow.Test(t, "plays all tables for each design")
+	for _, design := range designs {
+		t.Run(design, func(t *testing.T) { expectSafe(t, design) })
+	}
+}
+
+// A combination is left out if the server doesn't reach its state, so a mistake in a table could disarm it silently.
+func TestEachLevelReachesAllItsCombinations(t *testing.T) {
+	for level, want := range [...]struct{ requests, replies int }{
+		Elections: {1258, 58},
+		Logs:      {8366, 106},
+		Disks:     {11374, 202},
+		Snapshots: {14030, 266},
+	} {
+		t.Run(levelNames[level], func(t *testing.T) {
+			code := nodeWith("")
+			expect.Equal(t, "combinations that Requests reaches with a correct node", Requests(Level(level)).First(code, Hooks{}).Combinations, want.requests)
+			expect.Equal(t, "combinations that Replies reaches with a correct node", Replies(Level(level)).First(code, Hooks{}).Combinations, want.replies)
+		})
+	}
+}
