@@ -4,10 +4,14 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"regexp"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/suite"
@@ -76,6 +80,70 @@ func TestSuitesDetectMissingRules(t *testing.T) {
 			}
 			expect.DeepEqual(t, fmt.Sprintf("seed %d: violations in the replayed scenario, against the original failure", failure.Seed), fmt.Sprint(got), fmt.Sprint(failure.Violations))
 		})
+	}
+}
+
+func TestTheTwelveFailWithoutEachBasicRuleOfTheService(t *testing.T) {
+	for _, rule := range []string{
+		"session-table", "dedup-at-apply", "answer-after-commit", "reads-through-log", "check-applied-entry",
+		"one-sequence-number", "retry-elsewhere",
+	} {
+		t.Run(rule, func(t *testing.T) {
+			t.Parallel()
+			for _, test := range slices.Backward(suite.Tests()) { // the last tests have the most faults
+				test.Without = []string{rule}
+				for seed := uint64(1); seed <= twelveSeeds; seed++ {
+					_, err := test.Run(ours(), seed)
+					if _, failed := errors.AsType[*suite.Failure](err); failed {
+						return
+					}
+				}
+			}
+			t.Errorf("all twelve tests pass on %d seeds without %s, want a failure", twelveSeeds, rule)
+		})
+	}
+}
+
+// hastyServer answers each Get at once, with an empty value.
+type hastyServer struct{ kv.Server }
+
+func (s hastyServer) Clone() kv.Server { return hastyServer{s.Server.Clone()} }
+
+func (s hastyServer) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
+	if deliver, ok := ev.(*kv.ServerDeliver); ok && deliver.Req.Op.Kind == kv.Get {
+		out.Reply(kv.Reply{Client: deliver.Req.Client, Seq: deliver.Req.Seq})
+		return
+	}
+	s.Server.Step(ev, out)
+}
+
+// recordedErrors is a suite.T that keeps the reports.
+type recordedErrors struct{ strings.Builder }
+
+func (*recordedErrors) Helper() {}
+
+func (r *recordedErrors) Errorf(format string, args ...any) { fmt.Fprintf(r, format, args...) }
+
+func TestTheReportOfAWrongGetShowsTheServerThatAnswered(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("TMP", t.TempDir()) // for Windows
+	hasty := ours()
+	hasty.Server.New = func() kv.Server { return hastyServer{ours().Server.New()} }
+	request := regexp.MustCompile(`S\d gets from C\d+: get`)
+
+	for _, test := range suite.Tests() {
+		var errs recordedErrors
+		test.Judge(&errs, hasty, 1)
+
+		report := strings.Join(strings.Fields(errs.String()), " ")
+		if !request.MatchString(report) {
+			t.Errorf("%s: want the Get's arrival at a server in the report:\n%s", test.Name, &errs)
+		}
+		for _, wrong := range []string{"have found no violation", "No leader since"} {
+			if strings.Contains(report, wrong) {
+				t.Errorf("%s: want no %q in the report:\n%s", test.Name, wrong, &errs)
+			}
+		}
 	}
 }
 
