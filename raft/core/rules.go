@@ -47,7 +47,7 @@ var (
 		Name: "majority-to-win", Kind: raft.Safety, Site: "raft/core/quorum.go:wins",
 		Brief:   "A candidate needs the votes of a majority.",
 		Defends: "election safety", Section: "§5.2",
-		Summary: "A candidate needs the votes of a majority; without the rule, half of the servers is enough.",
+		Summary: "A candidate needs the votes of a majority; without the rule, it needs only half, rounded down, such as 2 of 5.",
 	})
 	stepDownOnHigherTerm = table.Add(raft.Rule{
 		Name: "step-down-on-higher-term", Kind: raft.Safety, Site: "raft/core/node.go:enterTerm",
@@ -124,7 +124,7 @@ var (
 		Name: "majority-to-commit", Kind: raft.Safety, Site: "raft/core/commit.go:advanceCommit",
 		Brief:   "A leader commits an entry from its own term when a majority has acknowledged it.",
 		Defends: "acknowledged means durable", Section: "§5.3",
-		Summary: "A leader commits an entry from its own term when a majority has acknowledged it; without the rule, half of the servers is enough.",
+		Summary: "A leader commits an entry from its own term when a majority has acknowledged it; without the rule, it needs only half, rounded down, such as 2 of 5.",
 	})
 	currentTermCommit = table.Add(raft.Rule{
 		Name: "current-term-commit", Kind: raft.Safety, Site: "raft/core/commit.go:advanceCommit",
