@@ -114,6 +114,14 @@ func TestARefusedVoteSaysWhy(t *testing.T) {
 		tell(t, s, "S3 receives S2's vote in term 2",
 			"S2 has refused to vote for S5 in term 2: both logs end in term 1, but its own is longer (2 > 1)")
 	})
+	t.Run("the request is from an earlier term", func(t *testing.T) {
+		s := open(t, quiet, cluster.Options{Narrate: true})
+		do(t, s, "without pre-vote leader-stickiness", "latency s1 s2 100ms", "crash s3 s4 s5", "timeout s1")
+		pass(s, 1)
+		do(t, s, "latency s1 s2 5ms", "timeout s1")
+		pass(s, 120)
+		tell(t, s, "S1 receives S2's vote in term 2", "S2 has refused S1's late request of term 1: it was already in term 2")
+	})
 	t.Run("it would not vote", func(t *testing.T) {
 		s := open(t, quiet, cluster.Options{Narrate: true})
 		do(t, s, "without leader-stickiness", "timeout s1")

@@ -39,6 +39,7 @@ type Narrator struct {
 	// History that later notes depend on.
 	changeTexts map[netsim.EventID]string // the last sentence about each membership change, keyed by Change.Event
 	refusals    voteRefusals
+	late        lateRequests
 	timeouts    [script.MaxServers + 1]timeoutHistory // indexed by ID
 }
 
@@ -72,6 +73,7 @@ func (n *Narrator) Clone(w World, book Notebook) *Narrator {
 		book:        book,
 		changeTexts: maps.Clone(n.changeTexts),
 		refusals:    maps.Clone(n.refusals),
+		late:        n.late,
 		timeouts:    n.timeouts,
 	}
 }
@@ -242,7 +244,12 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 		}
 	case *raft.RequestVoteReply:
 		if s.Status.Role == raft.Candidate && m.Term == s.Status.Term {
-			n.add(n.refusals.voteNote(voteRequest{voter: from, candidate: s.ID}, m.Term, m.Granted))
+			request := voteRequest{voter: from, candidate: s.ID}
+			note, isLate := n.late.refusalNote(n.w, request, m)
+			if !isLate {
+				note = n.refusals.voteNote(request, m.Term, m.Granted)
+			}
+			n.add(note)
 		}
 	case *raft.InstallSnapshot:
 		n.timeouts[s.ID].recordContact(n.w, s, m.Term)
@@ -262,6 +269,7 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 	if s.Up {
 		n.refusals.record(n.w, s, from, m)
+		n.late.record(n.w, s, m)
 	}
 	if r, ok := m.(*raft.AppendEntriesReply); ok && !r.Success {
 		if next := nextIndexFor(s, from); next != 0 && next < n.oldNext {

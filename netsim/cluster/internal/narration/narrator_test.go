@@ -47,7 +47,7 @@ var statements = map[cluster.Statement]string{
 	cluster.SaysPreVote:            `^SERVER .* pre-vote for term NEXT$`,
 	cluster.SaysCandidacy:          `^SERVER .* asks for votes in term TERM$`,
 	cluster.SaysVote:               `^(SERVER receives PEER's vote in term TERM|PEER would vote for SERVER in term NEXT)$`,
-	cluster.SaysVoteRefused:        `^PEER (has refused to vote for SERVER in term TERM|would not vote for SERVER in term NEXT)\b`,
+	cluster.SaysVoteRefused:        `^PEER (has refused to vote for SERVER in term TERM|has refused SERVER's late request of term TERM|would not vote for SERVER in term NEXT)\b`,
 	cluster.SaysVoteIgnored:        `^SERVER .* ignores PEER's (pre-)?vote request$`,
 	cluster.SaysWin:                `^SERVER wins term TERM `,
 	cluster.SaysLeaderStepsDown:    `^SERVER (steps down as leader .* term TERM$|has not heard from a majority|steps down[: ][^a])`,

@@ -55,6 +55,9 @@ func voteText(n *Note) string {
 }
 
 func voteRefusedText(n *Note) string {
+	if n.Because == becauseLaterTerm {
+		return fmt.Sprintf("%s has refused %s's late request of term %d: it was already in term %d", n.peer(), n.server(), n.Term, n.voter.term)
+	}
 	why := refusalClause(n.Because, n.voter)
 	if n.nonBinding {
 		return fmt.Sprintf("%s would not vote for %s in term %d%s", n.peer(), n.server(), n.Term+1, why)
