@@ -42,7 +42,7 @@ var recipeClaims = []claim{
 		holds: func(p *player, _ match) bool { return p.session.LosesReply() }},
 	{name: "recipe: minority leader", pattern: `S# still leads, but is cut off from the majority. Can it commit an entry`, holds: leadsAMinority},
 	{name: "recipe: old leader", pattern: `S# still leads its side. (?:Give it an entry that the new leader lacks|Change KEY on the other side)`, holds: leadsAMinority},
-	{name: "recipe: conflict", pattern: `S# and the new leader, S#, differ at index #. Will (?:S#'s log be repaired|the next leader notice)`,
+	{name: "recipe: conflict", pattern: `S# and the new leader, S#, differ at index #. Will (?:S#'s log be repaired|S# notice the conflict)`,
 		holds: func(p *player, m match) bool {
 			old, leader := p.server(m.server(1)), p.server(m.server(2))
 			entry := old.Raft.Entry(m.index(3))

@@ -232,7 +232,7 @@ func (e experiment) hideConflict() fact {
 	if index == 0 {
 		return e.createConflict()
 	}
-	purpose := compose("%v and the new leader, %v, differ at index %v. Will the next leader notice?", e.old.ID, e.leader.ID, index)
+	purpose := compose("%v and the new leader, %v, differ at index %v. Will %v notice the conflict?", e.old.ID, e.leader.ID, index, e.old.ID)
 	f := buttonFact(purpose, compose("Crash %v and heal", e.leader.ID), script.Crash{Servers: only(e.leader.ID)}, script.Heal{})
 	return f.aboutServer(e.old.ID).inColumn(noun{index: index})
 }

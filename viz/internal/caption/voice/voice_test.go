@@ -369,7 +369,7 @@ func TestTheCaptionSaysWhatDisturbsALeaderOrItsReads(t *testing.T) {
 	const partition = "reads lease; get c2 y; 40ms; partition s4 c1 | s1 s2 s3 s5; "
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "latency 400ms..500ms", "S4 still leads term 1, but its heartbeats take at least 400 ms to arrive. Press More to"},
-		{figure2, "timeout s1 s2 s3 s5", "Four candidates split the votes of term 2, so none can win it. Random timeouts make ties rare."},
+		{figure2, "timeout s1 s2 s3 s5", "Four candidates split the votes of term 2, so none can win it. Random timeouts decide who tries next."},
 		{figure2, "partition s4 s5 | s1 s2 s3", "S4 now reaches only S5. The others miss its heartbeats."},
 		{figure2, "add s6 s7; 1s; partition s6 s7; 1s; promote s6 s7 joint", "S6 is not promoted yet: it is cut off from the leader, S4. Press Heal."},
 		{"", partition + "get c1 x via s4", `C1's Get of x returns "".`},
