@@ -54,10 +54,19 @@ func HasVote(s *cluster.ServerView) bool {
 	return s.Standing == cluster.Voter || s.Standing == cluster.Leaving
 }
 
-// Promoted reports whether s is a voter according to its own log, but still a learner in the cluster's configuration.
-// Servers act on the configuration in their own log (section 6).
-func Promoted(s *cluster.ServerView) bool {
-	return s.Standing == cluster.Learner && slices.Contains(s.Raft.Config.Voters, s.ID)
+// IsLearner reports whether s is a learner according to its own log, which is what a server acts on (section 6). That
+// includes a new member whose log doesn't mention it yet.
+func IsLearner(s *cluster.ServerView) bool {
+	own := &s.Raft.Config
+	switch {
+	case own.IsVoter(s.ID):
+		return false
+	case slices.Contains(own.Learners, s.ID):
+		return true
+	}
+	// The other servers may have promoted a new member before it got any configuration entry.
+	joinedLater := len(own.Voters) > 0 && s.Raft.ConfigIndex == 0
+	return s.Standing == cluster.Learner || (joinedLater && HasVote(s))
 }
 
 // HasDiverged reports whether s's values include an entry other than the one that was first applied at its index.
@@ -86,7 +95,7 @@ func MostApplied(v *cluster.View) *cluster.ServerView {
 // RoleOrLearner is like [Role], but returns "learner" for a follower that isn't a voter yet.
 func RoleOrLearner(s *cluster.ServerView) string {
 	follows := IsRunning(s) && s.Raft.Role == raft.Follower
-	if follows && s.Standing == cluster.Learner && !Promoted(s) {
+	if follows && IsLearner(s) {
 		return "learner"
 	}
 	return Role(s)

@@ -63,7 +63,11 @@ var logLabels = map[string]func(labelled) bool{
 	},
 	`conflicts with a commit`:                    func(l labelled) bool { return l.firstConflict() != 0 },
 	`will be overwritten|can never be committed`: func(l labelled) bool { return l.firstConflict() != 0 || l.firstSafeRival() != 0 },
-	`learner`: func(l labelled) bool { return l.server.Standing == cluster.Learner },
+	`learner`: func(l labelled) bool {
+		own := &l.server.Raft.Config
+		isMember := slices.Contains(own.Learners, l.server.ID) || l.server.Standing != cluster.Outside
+		return isMember && !own.IsVoter(l.server.ID)
+	},
 	`entry # is applied, although it repeats entry #`: func(l labelled) bool { return l.effects(l.index(1)) > 1 },
 	`entry # is skipped: a duplicate of entry #`:      func(l labelled) bool { return l.effects(l.index(1)) < l.tries(l.index(1)) },
 }

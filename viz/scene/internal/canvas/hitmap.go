@@ -53,6 +53,12 @@ func (m *hitMap) ForgetNodes() {
 	m.symbols = m.symbols[:0]
 }
 
+// SymbolCount returns the number of symbols recorded so far.
+func (m *hitMap) SymbolCount() int { return len(m.symbols) }
+
+// KeepSymbols forgets all but the first n symbols.
+func (m *hitMap) KeepSymbols(n int) { m.symbols = m.symbols[:n] }
+
 // ThingOf returns the thing that a node represents, or the zero Thing.
 func (m *hitMap) ThingOf(nodeID string) thing.Thing {
 	for i := range m.things {

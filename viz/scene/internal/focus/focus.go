@@ -14,6 +14,10 @@ type Focus struct {
 	Unmentioned Details
 	// Cells, if not empty, lists the log cells to outline instead of the entry that the caption is about.
 	Cells []Cells
+	// Servers lists the servers to circle, besides the one that the caption is about.
+	Servers []raft.ID
+	// Remark replaces the note beside one server's log.
+	Remark Remark
 	// Since is the event at which the lesson last paused, or 0. Entries overwritten before then are hidden, unless
 	// they're the most recent or the caption is about them. With Evidence, the most recent are hidden too.
 	Since netsim.EventID
@@ -24,6 +28,13 @@ type Focus struct {
 	Evidence bool
 	// Room is the space that the logs reserve from the start.
 	Room Room
+}
+
+// Remark is a few words beside a server's log. The zero value is none.
+type Remark struct {
+	Server raft.ID
+	Text   string
+	Short  string // replaces Text if that doesn't fit
 }
 
 // Room is the size to which a table of logs will grow. Reserving it keeps the cells from changing their size.

@@ -16,10 +16,8 @@ func addMemberRows(rows *table, s *cluster.ServerView) {
 	if len(c.Voters) == 0 { // the server has no configuration
 		return
 	}
-	// Standing reflects the cluster's configuration, which may lag behind the server's own log. Don't warn about a
-	// promoted learner, which is already a voter according to that log.
-	if s.Standing != cluster.Voter && !facts.Promoted(s) {
-		rows.addColored("membership", standingText(s.Standing), warning)
+	if text := membershipText(s); text != "" {
+		rows.addColored("membership", text, warning)
 	}
 	rows.add("members", t.Begin().Config(c, "S").End())
 	if s.Raft.ConfigIndex > 0 { // 0 means that no log entry has set the configuration
@@ -31,15 +29,16 @@ func addMemberRows(rows *table, s *cluster.ServerView) {
 	}
 }
 
-// standingText describes a server that isn't an ordinary voter.
-func standingText(s cluster.Standing) string {
-	switch s {
-	case cluster.Learner:
-		return "learner: not a voter yet"
-	case cluster.Leaving:
-		return "a voter in the old configuration only"
-	case cluster.Outside:
+// membershipText describes a server that isn't an ordinary voter, and returns "" for one that is.
+func membershipText(s *cluster.ServerView) string {
+	own := &s.Raft.Config
+	switch {
+	case s.Standing == cluster.Outside:
 		return "not a member"
+	case facts.IsLearner(s):
+		return "learner: not a voter yet"
+	case own.IsVoter(s.ID) && !slices.Contains(own.Voters, s.ID):
+		return "a voter in the old configuration only"
 	}
 	return ""
 }

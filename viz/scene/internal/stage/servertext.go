@@ -22,7 +22,7 @@ func DescribeServer(cv *canvas.Canvas, v *cluster.View, in In, s *cluster.Server
 	}
 	t := cv.Texts.Begin()
 
-	standing := membership(v, s)
+	standing := membership(s)
 	switch {
 	case standing != "":
 		t.Str(standing).Str(", ").Str(facts.Role(s))
@@ -112,24 +112,21 @@ func heldValue(cv *canvas.Canvas, v *cluster.View, in *In, s *cluster.ServerView
 // inJoint reports whether the cluster is in joint consensus.
 func inJoint(v *cluster.View) bool { return len(v.Config.Outgoing) > 0 }
 
-// membership describes s's membership (section 6), or returns "" for an ordinary voter. s.Standing is based on the
-// cluster's configuration, View.Config, whereas s.Raft.Config comes from the server's own log. In joint consensus,
-// Outgoing lists the old voters, and Leaving means that a server appears only there.
-func membership(v *cluster.View, s *cluster.ServerView) string {
+// membership describes s's membership (section 6), or returns "" for an ordinary voter. It follows the server's own log,
+// except that a removed server may never hear of its removal. In joint consensus, Outgoing lists the old voters.
+func membership(s *cluster.ServerView) string {
+	own := &s.Raft.Config
+	isOld, isNew := slices.Contains(own.Outgoing, s.ID), slices.Contains(own.Voters, s.ID)
 	switch {
 	case !s.Up:
 		return ""
-	case facts.Promoted(s): // its own log already makes it a voter, although the cluster still has it as a learner
-		if old := s.Raft.Config.Outgoing; len(old) > 0 && !slices.Contains(old, s.ID) {
-			return "joining voter"
-		}
-	case s.Standing == cluster.Learner:
-		return "learner"
 	case s.Standing == cluster.Outside:
 		return "not a member"
-	case s.Standing == cluster.Leaving:
+	case facts.IsLearner(s):
+		return "learner"
+	case isOld && !isNew:
 		return "leaving voter"
-	case inJoint(v) && !slices.Contains(v.Config.Outgoing, s.ID):
+	case isNew && !isOld && len(own.Outgoing) > 0:
 		return "joining voter"
 	}
 	return ""

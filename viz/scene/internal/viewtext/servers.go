@@ -4,7 +4,12 @@ import "raftarium/raft"
 
 // Members writes a sorted list of servers in short form, with a prefix before each number. Three or more
 // consecutive IDs become a range: "S1–S3 S5 S6".
-func (t *Builder) Members(ids []raft.ID, prefix string) *Builder {
+func (t *Builder) Members(ids []raft.ID, prefix string) *Builder { return t.ranges(ids, prefix, " ") }
+
+// MemberNumbers is like Members, but writes bare numbers: "1–3, 5, 6". They need commas, because "1 3" looks like "1–3".
+func (t *Builder) MemberNumbers(ids []raft.ID) *Builder { return t.ranges(ids, "", ", ") }
+
+func (t *Builder) ranges(ids []raft.ID, prefix, separator string) *Builder {
 	for i := 0; i < len(ids); {
 		// The IDs from ids[i] to ids[j] are consecutive.
 		j := i
@@ -12,12 +17,12 @@ func (t *Builder) Members(ids []raft.ID, prefix string) *Builder {
 			j++
 		}
 		if i > 0 {
-			t.Str(" ")
+			t.Str(separator)
 		}
 		t.Str(prefix).Num(uint64(ids[i]))
 		if j > i {
 			if j == i+1 {
-				t.Str(" ")
+				t.Str(separator)
 			} else {
 				t.Str("–")
 			}
