@@ -64,6 +64,12 @@ func (r *rig) catchesTheEye(m cluster.MessageView) bool {
 	return showsRoles
 }
 
+// pointsOutEvidence reports whether the caption explains outlined cells, and announces no event to wait for.
+func (r *rig) pointsOutEvidence() bool {
+	announcesEvent := strings.Contains(strings.ToLower(r.guide.Caption().Text), "watch")
+	return !announcesEvent && len(r.guide.Picture.Focus().Cells) > 0
+}
+
 // playStretch leaves the current stop as a student does, and measures the playback up to the next one.
 func (r *rig) playStretch() (s stretch) {
 	if r.player.AtQuestion() {
@@ -75,12 +81,15 @@ func (r *rig) playStretch() (s stretch) {
 		r.Elapse()
 	}
 
-	var lastEvent time.Duration
+	var lastEvent, lastEvidence time.Duration
 	for r.guide.PlaysToStop() {
 		state, now := r.visibleState(), r.view.Now
 		r.Elapse()
 		s.total += tickTime
-		s.longestWait = max(s.longestWait, s.total-lastEvent)
+		if r.pointsOutEvidence() {
+			lastEvidence = s.total
+		}
+		s.longestWait = max(s.longestWait, s.total-max(lastEvent, lastEvidence))
 
 		messageMoves := r.view.Now > now && slices.ContainsFunc(r.view.InFlight, r.catchesTheEye)
 		if lastEvent == 0 {
@@ -169,8 +178,8 @@ func TestALessonsEventsComeAfterTheirCaptionAndWithoutLongWaits(t *testing.T) {
 	// A lesson may spend a third more time between its stops than these seconds.
 	baselines := map[string]float64{
 		"intro": 41.7, "lesson-1": 38.9, "lesson-2": 18.1, "lesson-3": 16.8, "lesson-4": 23.1,
-		"lesson-5": 18.1, "lesson-6": 32.5, "lesson-7": 19.1, "lesson-8": 27.5, "lesson-9": 22.9,
-		"lesson-10": 26.7, "lesson-11": 32.8, "lesson-12": 29.7, "lesson-13": 22.1, "lesson-14": 24.8,
+		"lesson-5": 26.5, "lesson-6": 36.0, "lesson-7": 19.1, "lesson-8": 27.5, "lesson-9": 22.9,
+		"lesson-10": 26.7, "lesson-11": 32.8, "lesson-12": 29.7, "lesson-13": 22.1, "lesson-14": 31.0,
 	}
 	for name, baseline := range baselines {
 		t.Run(name, func(t *testing.T) {

@@ -14,6 +14,8 @@ import (
 // The caption appears about a second before anything happens. It stays until the pause after its event has ended, and
 // must be true all that time. So it states only what earlier beats have shown, and introduces its own event with
 // "Watch". The last beat's caption stays until the stop. Each beat needs a claim in beat_test.go, which checks all this.
+//
+// A beat with the pace still has no event. It points out evidence that the next beat will remove.
 type beat struct {
 	text string
 	// until is a virtual time just after the event. No scripted action may be due at exactly this time.
@@ -24,13 +26,18 @@ type beat struct {
 	paceFrom time.Duration
 	// cells lists the log cells to outline, so that the user knows where to look. They may still be empty.
 	cells []scene.Cells
+	// servers lists the servers to circle, and remark stands beside one server's log.
+	servers []raft.ID
+	remark  scene.Remark
 }
 
 // pace is the real time that a beat gets, in ticks.
 type pace struct {
 	hop   float64 // for a message's trip
 	trips float64 // the limit for all trips together
-	pause int     // for which the run stands still after the event
+	// lastHop, if not 0, replaces hop and trips for the message whose arrival is the beat's event.
+	lastHop float64
+	pause   int // for which the run stands still after the event
 }
 
 // second is a second of real time, in ticks.
@@ -44,9 +51,13 @@ var (
 	// steady is for the events that lead up to the decisive one, or follow from it.
 	steady = pace{hop: 0.5 * second, trips: 2 * second, pause: 0.25 * second}
 	// decisive is for the event that the next note is about.
-	decisive = pace{hop: 0.55 * second, trips: 2.2 * second, pause: second}
+	decisive = pace{hop: 0.55 * second, trips: 2.2 * second, lastHop: 1.5 * second, pause: second}
 	// overwrite replaces decisive for an overwrite, which the logs animate for 1.1 s, if no further beat follows.
-	overwrite = pace{hop: decisive.hop, trips: decisive.trips, pause: 1.5 * second}
+	overwrite = pace{hop: decisive.hop, trips: decisive.trips, lastHop: decisive.lastHop, pause: 1.5 * second}
+	// checked replaces decisive if the lesson draws the event as a decision, which has its own pause.
+	checked = pace{hop: decisive.hop, trips: decisive.trips, lastHop: decisive.lastHop, pause: steady.pause}
+	// still leaves time to read the caption, and then to find its subjects in the picture.
+	still = pace{hop: quick.hop, trips: quick.trips, pause: 3 * second}
 	// wholeLog is for a single message that fills an empty log.
 	wholeLog = pace{hop: 1.2 * second, trips: decisive.trips, pause: 0.4 * second}
 	// afterLastBeat is for the rest of the stretch.

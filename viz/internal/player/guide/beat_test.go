@@ -45,6 +45,7 @@ var claims = map[string][]claim{
 		// A leader uses a configuration as soon as it's in its own log (section 6).
 		{states: "s5 stores 6 1", event: "s1 stores 7 1, s5 votes, not s5 stores 7 1"},
 	},
+	"lesson-2 3": {{event: "s2 elected s1 2"}},
 	"lesson-3 2": {
 		{passing: "s1 cut s5, s1 stores 3 1", event: "copies b 2"},
 		{passing: "s5 candidate", event: "s5 leads"},
@@ -59,7 +60,11 @@ var claims = map[string][]claim{
 		{passing: "s1 cut s2, s1 cut s7", event: "copies z 1"},
 		{states: "s1 stores 12 8, copies z 1", event: "s1 down"},
 	},
-	"lesson-5 5": {{passing: "s3 stores 9 6", event: "s6 stores 9 6, s7 stores 9 6"}},
+	"lesson-5 5": {
+		{states: "s1 stores 9 6, s2 stores 9 6, s4 stores 9 6, s5 stores 9 6, not s3 stores 9 6, not s6 stores 9 6, not s7 stores 9 6"},
+		{states: "s2 leads, s3 elected s2 10, s6 elected s2 10, s7 elected s2 10, s2 stores 9 6, not s3 stores 9 6, not s6 stores 9 6, not s7 stores 9 6"},
+		{passing: "s3 stores 9 6", event: "s6 stores 9 6, s7 stores 9 6"},
+	},
 	"lesson-6 1": {
 		{passing: "s1 down", event: "s5 leads"},
 		{states: "s5 leads", passing: "s5 cut s4", event: "copies b 1, s5 stores 2 3"},
@@ -93,10 +98,13 @@ var claims = map[string][]claim{
 		{passing: "s1 reaches s3", event: "not s1 leads"},
 		{states: "not s1 leads", event: "c1 got new"},
 	},
+	"lesson-10 3": {{passing: "s2 candidate, s4 candidate", event: "s2 leads, s4 leads"}},
+	"lesson-10 6": {{passing: "s2 candidate, s4 candidate", event: "s2 leads"}},
 	"lesson-10 7": {
 		{passing: "s2 stores 3 1, s3 stores 3 1, s4 stores 3 1, s5 stores 3 1", event: "s1 commits 3"},
 		{states: "committed 3 1", passing: "s5 stores 4 1", event: "s1 commits 4, s5 votes"},
 	},
+	"lesson-11 3": {{passing: "s3 refuses", event: "s3 stores 4 3"}},
 	"lesson-12 1": {
 		{passing: "value month February", event: "value month Dec"},
 		{event: "not s1 leads, s1 up, not s2 commits 13"},
@@ -104,6 +112,11 @@ var claims = map[string][]claim{
 	"lesson-12 6": {
 		{passing: "s1 down, s2 down, s3 down", event: "s2 leads"},
 		{states: "s2 leads", passing: "c1 waits", event: "c1 done"},
+	},
+	"lesson-13 6": {{passing: "s1 reaches s3", event: "not s1 leads"}},
+	"lesson-14 1": {
+		{passing: "s2 log empty", event: "s1 down"},
+		{event: "s3 up"},
 	},
 	"lesson-14 3": {
 		{passing: "s2 up, s3 candidate", event: "s3 leads"},
@@ -302,6 +315,14 @@ func watchBeats(t *testing.T, g guided, stop int, leave func(guided), beats []gu
 func checkShowing(t *testing.T, s showing, b guide.Beat) {
 	t.Helper()
 	const second = playback.TicksPerSecond
+	readingTicks := len(strings.Fields(s.text)) * second / 5
+	if b.Still {
+		if want := readingTicks + second; s.ticks < want {
+			t.Errorf("%q is shown for %d ticks, want at least %d to read it and look at the picture", s.text, s.ticks, want)
+		}
+		return
+	}
+
 	for fact, passed := range s.passed {
 		if !passed {
 			t.Errorf("%q: %q is never true, want it to happen under this caption", s.text, fact)
@@ -313,8 +334,8 @@ func checkShowing(t *testing.T, s showing, b guide.Beat) {
 	if want := second * 3 / 4; s.leadTicks < want {
 		t.Errorf("%q: the event happens after %d ticks, want at least %d", s.text, s.leadTicks, want)
 	}
-	if want := len(strings.Fields(s.text)) * second / 5; s.ticks < want {
-		t.Errorf("%q is shown for %d ticks, want at least %d to read it", s.text, s.ticks, want)
+	if s.ticks < readingTicks {
+		t.Errorf("%q is shown for %d ticks, want at least %d to read it", s.text, s.ticks, readingTicks)
 	}
 	if b.Decisive && s.pauseTicks < second {
 		t.Errorf("%q: the run pauses for %d ticks at the decisive event, want at least %d", s.text, s.pauseTicks, second)
@@ -430,16 +451,93 @@ func TestTheMessagesThatABeatAnnouncesAreSlowEnoughToFollow(t *testing.T) {
 	}
 }
 
+// result is what a lesson shows of the arrival that ends a beat.
+type result struct {
+	flightTicks int // for which the message moved
+	holdTicks   int // from its arrival to the end of the beat's pause
+}
+
+// watchLastArrivals plays a stretch, and returns the last arrival of each beat that ends with one.
+func watchLastArrivals(t *testing.T, g guided, stop int, beats []guide.Beat) map[string]result {
+	t.Helper()
+	const justBefore = netsim.Time(3 * time.Millisecond)
+	results := map[string]result{}
+	due := map[string]netsim.Time{}
+	playStretch(t, g, stop, pressNext, func() {
+		v, text := &g.player.View, g.Caption().Text
+		b := beats[slices.IndexFunc(beats, func(b guide.Beat) bool { return b.Text == text })]
+		endsBeat := func(m cluster.MessageView) bool { return m.Due <= b.Until && m.Due >= b.Until-justBefore }
+		r := results[text]
+		if i := slices.IndexFunc(v.InFlight, endsBeat); i >= 0 {
+			due[text] = v.InFlight[i].Due
+			r.flightTicks++
+		} else if due[text] > 0 && v.Now <= b.Until {
+			r.holdTicks++
+		}
+		results[text] = r
+	})
+	return results
+}
+
+func TestEachLessonHasADecisiveMessageThatIsSlowAndHeld(t *testing.T) {
+	const second = playback.TicksPerSecond
+	for _, file := range builtInLessons() {
+		g := openLesson(t, builtin.Code(), file)
+		decisive := 0
+		for stop := range g.Stops() {
+			beats := guide.BeatsAfter(file.Name, stop)
+			if beats == nil {
+				continue
+			}
+			results := watchLastArrivals(t, g, stop, beats)
+			for _, b := range beats {
+				r := results[b.Text]
+				if !b.SlowsMessage || r.flightTicks == 0 { // its event may be a fault
+					continue
+				}
+				decisive++
+				if want := second * 7 / 5; r.flightTicks < want {
+					t.Errorf("%s, %q: the last message moves for %d ticks, want at least %d", file.Name, b.Text, r.flightTicks, want)
+				}
+				if r.holdTicks < second {
+					t.Errorf("%s, %q: the result is held for %d ticks, want at least %d", file.Name, b.Text, r.holdTicks, second)
+				}
+			}
+		}
+		if decisive == 0 {
+			t.Errorf("%s has no beat that ends with a decisive message, want at least one", file.Name)
+		}
+	}
+}
+
+func TestAWipedDiskIsShownBeforeTheCrashAtTheSameInstant(t *testing.T) {
+	g := openLesson(t, builtin.Code(), lessonNamed("lesson-14"))
+	ticks := 0
+	playStretch(t, g, 0, pressNext, func() {
+		if allHold(t, g.player, "s2 log empty, s1 up") {
+			ticks++
+		}
+	})
+	if want := playback.TicksPerSecond * 3 / 2; ticks < want {
+		t.Errorf("S1 crashes %d ticks after S2's disk fails, want at least %d", ticks, want)
+	}
+}
+
 // giveaways maps each question that follows a beat, by lesson and 1-based stop, to words that would hint at its answer.
 var giveaways = map[string]string{
 	"lesson-1 6":  `majority|need|three|half`,
 	"lesson-1 8":  `majority|need|three|side`,
+	"lesson-2 4":  `win|majority|split|nobody`,
+	"lesson-2 6":  `win|majority|split|nobody|forever`,
 	"lesson-3 5":  `step|refus|later term|follower`,
 	"lesson-5 7":  `S6|vote`,
 	"lesson-6 4":  `overwr|lost|lose|safe|commit|disk`,
 	"lesson-6 7":  `refus|up to date|safe|two votes|can't win`,
+	"lesson-10 6": `win|old|both|major`,
+	"lesson-11 7": `harm|waste|resend|guess`,
 	"lesson-12 4": `snapshot`,
 	"lesson-12 6": `session|recogni`,
+	"lesson-14 3": `win|vote|payment|forg`,
 	"lesson-14 5": `alone|majority|nobody`,
 }
 
@@ -492,6 +590,24 @@ func TestABeatAfterAQuestionKeepsTheUsersAnswer(t *testing.T) {
 			t.Fatalf("at %v, the lines below the caption are %q, want %q", g.player.View.Now, got, want)
 		}
 	})
+}
+
+func TestAStillBeatStaysWhileTheUserPauses(t *testing.T) {
+	g := openLesson(t, builtin.Code(), lessonNamed("lesson-5"))
+	want := guide.BeatsAfter("lesson-5", 4)[1].Text
+	playStretch(t, g, 4, pressNext, func() {
+		if g.Caption().Text == want {
+			g.player.Toggle()
+			g.Interrupt()
+		}
+	})
+	expect.Equal(t, "the caption", g.Caption().Text, want)
+	expect.Len(t, "the circled servers", g.Picture.Focus().Servers, 4)
+
+	g.JumpTo(4)
+	for g.player.ContinueSeek() {
+	}
+	expect.Equal(t, "the caption at the stop before it", g.Caption().Text, g.Stops()[4].Text)
 }
 
 func TestAStudentsRaftGetsNoBeats(t *testing.T) {

@@ -64,6 +64,8 @@ func (p *Picture) Focus() scene.Focus {
 		}
 		if beat, ok := p.pos.currentBeat(); ok {
 			f.Cells = beat.cells
+			f.Servers = beat.servers
+			f.Remark = beat.remark
 		}
 	}
 

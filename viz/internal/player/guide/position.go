@@ -94,6 +94,14 @@ const ourRaft = "raftarium"
 // beats returns the beats of the stretch that is playing, after either Next or Play, or nil. A student's Raft gets none,
 // because its events happen at other times.
 func (p *Position) beats() []beat {
+	if !p.PlaysToStop() && !p.player.Playing {
+		return nil
+	}
+	return p.stretchBeats()
+}
+
+// stretchBeats is like beats, but also returns them while the run is paused.
+func (p *Position) stretchBeats() []beat {
 	style, _ := p.lessonStyle()
 	if style.beats == nil || p.player.View.RaftName != ourRaft {
 		return nil
@@ -104,19 +112,24 @@ func (p *Position) beats() []beat {
 
 	// After Play, the run stays in its future.
 	stop := p.Current()
-	if !p.player.Playing || p.InUnscriptedFuture() || p.Following() != stop+1 || !p.leadsTo(stop+1) {
+	if p.InUnscriptedFuture() || p.Following() != stop+1 || !p.leadsTo(stop+1) {
 		return nil
 	}
 	return style.beatsAfter(stop)
 }
 
-// currentBeat returns the beat that is playing, if any.
+// currentBeat returns the beat that is playing, if any. A still beat also stays while the user pauses to study it.
 func (p *Position) currentBeat() (b beat, ok bool) {
-	beats := p.beats()
+	beats := p.stretchBeats()
 	if beats == nil {
 		return beat{}, false
 	}
-	return beatAt(beats, p.player.View.Now), true
+	now := p.player.View.Now
+	b = beatAt(beats, now)
+	if p.beats() != nil {
+		return b, true
+	}
+	return b, b.pace == still && now > p.stops.all[p.Current()].At
 }
 
 // InUnscriptedFuture reports whether the current future is one that no stop describes, because the user has acted.

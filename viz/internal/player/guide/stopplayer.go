@@ -37,9 +37,11 @@ const (
 	maxTicksToRuleNote = 3 * playback.TicksPerSecond
 	// holdTicks is the minimum time that Auto spends on a lesson's action or drawn decision.
 	holdTicks = playback.TicksPerSecond
+	// wipeTicks replaces holdTicks for a wiped disk, whose entries take 1.1 s to fall away.
+	wipeTicks = playback.TicksPerSecond * 7 / 4
 )
 
-// holdTimers tracks the holds, which give the user time to see something. Each counts down from holdTicks. Time freezes
+// holdTimers tracks the holds, which give the user time to see something. Each counts down in ticks. Time freezes
 // for a decision, because any event could bring the next one. After an action, time keeps running, but slowly enough to
 // delay the next action.
 type holdTimers struct {
@@ -181,12 +183,16 @@ func (s *stopPlayer) advanceWithHolds(to travel.Moment) {
 	if holds.decision > 0 && !isWriting {
 		return
 	}
-	if next := slices.IndexFunc(p.World.Ahead(), isVisible); next >= 0 && holds.action > 0 {
-		wait := p.World.Ahead()[next].At - p.View.Now
-		if wait <= 0 {
+	if next := slices.IndexFunc(p.World.Ahead(), isVisible); next >= 0 {
+		action := p.World.Ahead()[next]
+		wait := action.At - p.View.Now
+		if holds.action > 0 && wait <= 0 {
 			return
 		}
-		to.At = min(to.At, p.View.Now+wait/netsim.Time(holds.action+1))
+		// A tick that goes past an instant performs all of its actions, but a wipe must be seen on its own.
+		if holds.action > 0 || isWipe(action) {
+			to.At = min(to.At, p.View.Now+wait/netsim.Time(holds.action+1))
+		}
 	}
 
 	for range p.Budget {
@@ -195,18 +201,32 @@ func (s *stopPlayer) advanceWithHolds(to travel.Moment) {
 		p.Travel.AdvanceTo(travel.Moment{Events: event, At: to.At}, p.Budget)
 		p.Refresh()
 
-		if len(p.World.Ahead()) < len(ahead) && isVisible(ahead[0]) {
-			holds.action = holdTicks
+		acted := len(p.World.Ahead()) < len(ahead) && isVisible(ahead[0])
+		if acted {
+			holds.action = holdAfter(ahead[0])
 		}
 		if now := s.picture.Taught().fingerprint(&p.View); now != holds.drawn && now != "" {
 			holds.drawn = now
 			holds.decision = holdTicks
 		}
-		showsNews := holds.action == holdTicks || holds.decision == holdTicks
+		showsNews := acted || holds.decision == holdTicks
 		if showsNews || p.View.Events < event || event >= to.Events || !p.Playing {
 			return
 		}
 	}
+}
+
+// holdAfter returns the least number of ticks between a visible action and the next one.
+func holdAfter(step script.Step) int {
+	if isWipe(step) {
+		return wipeTicks
+	}
+	return holdTicks
+}
+
+func isWipe(step script.Step) bool {
+	_, wipes := script.Final(step.Action).(script.Wipe)
+	return wipes
 }
 
 // isVisible reports whether step is an action that the user can watch, as opposed to commentary or a setting.

@@ -41,6 +41,9 @@ type period struct {
 	ticks        float64 // its length in real time
 }
 
+// flight is the trip of a message with news.
+type flight struct{ sent, due netsim.Time }
+
 // beginsWithEvent reports whether there is something to see from the period's start.
 func (p period) beginsWithEvent() bool { return p.hop > 0 || p.followsEvent }
 
@@ -71,7 +74,7 @@ func newTimetables(world *cluster.Session, stop travel.Moment, beats []beat, cap
 	if stop.Events > world.Events()+maxTimetableEvents {
 		return nil
 	}
-	periods := findPeriods(world.Clone(), stop)
+	periods, flights := findPeriods(world.Clone(), stop)
 	start := world.Now()
 	add := func(paceFrom, end netsim.Time, p pace, lead int, caption string) {
 		leadUp := clip(periods, start, paceFrom)
@@ -89,6 +92,9 @@ func newTimetables(world *cluster.Session, stop travel.Moment, beats []beat, cap
 		}
 		t.assignTicks(t.periods[:len(leadUp)], quick)
 		t.assignTicks(t.periods[len(leadUp):], p)
+		if last, ok := flightEndingAt(flights, end); ok && p.lastHop > 0 {
+			t.stretch(max(start, last.sent), last.due, p.lastHop)
+		}
 		all = append(all, t)
 		start = end + 1 // see beatAt
 	}
@@ -108,18 +114,23 @@ func newTimetables(world *cluster.Session, stop travel.Moment, beats []beat, cap
 	return all
 }
 
-// findPeriods advances s to stop, and returns the periods on the way. An action ends a wait.
-func findPeriods(s *cluster.Session, stop travel.Moment) (periods []period) {
+// findPeriods advances s to stop, and returns the periods on the way, and the flights in order of arrival. An action
+// ends a wait.
+func findPeriods(s *cluster.Session, stop travel.Moment) (periods []period, flights []flight) {
 	var view cluster.View
 	followsEvent, followsFault := false, false
 	for s.Events() < stop.Events {
 		s.View(&view)
 		next := period{from: view.Now, hop: fastestNews(&view), followsEvent: followsEvent, followsFault: followsFault}
+		arrival, hasArrival := nextNews(&view)
 		ahead := s.Ahead()
 		if !s.Step() {
 			break
 		}
 		next.to = s.Now()
+		if hasArrival && arrival.due == next.to {
+			flights = append(flights, arrival)
+		}
 
 		if next.to > next.from {
 			periods = extend(periods, next)
@@ -132,7 +143,18 @@ func findPeriods(s *cluster.Session, stop travel.Moment) (periods []period) {
 			followsFault = isFaultOrRepair(ahead[0])
 		}
 	}
-	return periods
+	return periods, flights
+}
+
+// flightEndingAt returns the last flight that arrives at or just before end.
+func flightEndingAt(flights []flight, end netsim.Time) (last flight, ok bool) {
+	const justBefore = 3 * time.Millisecond // a beat ends this soon after its event
+	for _, f := range slices.Backward(flights) {
+		if f.due <= end {
+			return f, end.Sub(f.due) <= justBefore
+		}
+	}
+	return flight{}, false
 }
 
 // extend appends next, or lengthens the last period if next only continues it.
@@ -145,13 +167,15 @@ func extend(periods []period, next period) []period {
 	return append(periods, next)
 }
 
-// clip returns the parts of the periods that lie between start and end.
+// clip returns the parts of the periods that lie between start and end. Each part keeps its speed.
 func clip(periods []period, start, end netsim.Time) (parts []period) {
 	for _, p := range periods {
+		ticksPerTime := p.ticks / float64(p.to-p.from)
 		if p.from < start {
 			p = period{from: start, to: p.to, hop: p.hop} // its event belongs to an earlier beat
 		}
 		p.to = min(p.to, end)
+		p.ticks = ticksPerTime * float64(p.to-p.from)
 		if p.from < p.to {
 			parts = append(parts, p)
 		}
@@ -184,6 +208,15 @@ func (t *timetable) assignTicks(periods []period, pace pace) {
 			p.ticks = max(p.ticks, faultTicks)
 		}
 	}
+}
+
+// stretch gives the span between from and to the given number of ticks, at a constant speed.
+func (t *timetable) stretch(from, to netsim.Time, ticks float64) {
+	if from >= to { // the user pressed Play after it
+		return
+	}
+	span := period{from: from, to: to, hop: to.Sub(from), ticks: ticks}
+	t.periods = slices.Concat(clip(t.periods, 0, from), []period{span}, clip(t.periods, to, t.end))
 }
 
 // isOver reports whether the next timetable takes over at now.
@@ -242,6 +275,17 @@ func isFaultOrRepair(step script.Step) bool {
 		return true
 	}
 	return false
+}
+
+// nextNews returns the flight of the next message with news to arrive.
+func nextNews(v *cluster.View) (next flight, ok bool) {
+	for i := range v.InFlight {
+		if m := &v.InFlight[i]; bringsNews(v, m) && (!ok || m.Due < next.due) {
+			next = flight{sent: m.Sent, due: m.Due}
+			ok = true
+		}
+	}
+	return next, ok
 }
 
 // fastestNews returns the shortest latency among the messages in flight that bring news, or 0 if there are none.
