@@ -131,7 +131,7 @@ var electionClaims = []claim{
 			hasWon := p.lastLeadership(m.server(1)).term == m.term(2)
 			return p.isRecent(p.electionTimeout(m.server(1))) && slices.Contains(p.candidates[m.term(2)], m.server(1)) && !hasWon && m.term(3) == m.term(2)+1
 		}},
-	{name: "split vote", pattern: `COUNT candidates split the (?:available )?votes of term #(, so none can win it)?. Random timeouts decide who tries next`,
+	{name: "split vote", pattern: `COUNT candidates split the (?:available )?votes of term #(, so none can win it)?. (?:Random timeouts decide who tries next|Their timeouts aren't random)`,
 		happened: func(p *player, m match) bool {
 			p.splitTerm = m.term(2) // the player verifies the prediction
 			couldWin := func(id raft.ID) bool {

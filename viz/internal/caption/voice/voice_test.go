@@ -364,6 +364,18 @@ func TestTheCaptionSaysWhyTheClusterIsStuck(t *testing.T) {
 	}
 }
 
+func TestASplitVoteWithEqualTimeoutsDoesNotCallThemRandom(t *testing.T) {
+	const want = "Their timeouts aren't random."
+	p := newPlayer(t, figure2+"election 200ms..200ms\n")
+	for range 1000 {
+		if p.said(want) {
+			return
+		}
+		p.play(time.Millisecond, 0)
+	}
+	p.fail("no caption says %q, want one within 1 s", want)
+}
+
 // S4 leads term 1 in each case, before the steps. No sentence may propose Fire before the wanted one.
 func TestTheCaptionSaysWhatDisturbsALeaderOrItsReads(t *testing.T) {
 	const partition = "reads lease; get c2 y; 40ms; partition s4 c1 | s1 s2 s3 s5; "

@@ -259,9 +259,13 @@ func describeSplitVote(run *diagnosis.Run) fact {
 	reachesAll := func(_, _ *cluster.ServerView) bool { return true }
 	winsAfterRepair := slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return mayWin(run, &s, term, reachesAll) })
 	count := names.OpeningNumber(candidates)
-	text := compose("%v candidates split the votes of term %v, so none can win it. Random timeouts decide who tries next.", count, term)
+	next := "Random timeouts decide who tries next"
+	if run.Timing.ElectionMin == run.Timing.ElectionMax {
+		next = "Their timeouts aren't random"
+	}
+	text := compose("%v candidates split the votes of term %v, so none can win it. %v.", count, term, next)
 	if winsAfterRepair {
-		text = compose("%v candidates split the available votes of term %v. Random timeouts decide who tries next.", count, term)
+		text = compose("%v candidates split the available votes of term %v. %v.", count, term, next)
 	}
 	f := newsFact(rankMajor, splitVoteTopic, text).withTone(Warning).withDisplay(displayUntilFalse).aboutTerm(term)
 	return f.dependsOn(term, candidates, winsAfterRepair).trueWhile(isUndecided)
