@@ -41,11 +41,11 @@ type period struct {
 	ticks        float64 // its length in real time
 }
 
-// flight is the trip of a message with news.
-type flight struct{ sent, due netsim.Time }
-
 // beginsWithEvent reports whether there is something to see from the period's start.
 func (p period) beginsWithEvent() bool { return p.hop > 0 || p.followsEvent }
+
+// flight is the trip of a message with news.
+type flight struct{ sent, due netsim.Time }
 
 // The real time that a timetable gives to waits, in ticks. A [pace] has the time for messages.
 const (
