@@ -18,7 +18,7 @@ func (s *Shell) stepCard() cards.StepCard {
 		return cards.StepCard{}
 	}
 	step := s.model.stepCard()
-	card := cards.StepCard{ID: stepID, Text: step.Text, ShortReason: step.ShortReason, Routine: step.Routine}
+	card := cards.StepCard{ID: stepID, Text: step.Text, ShortReason: step.ShortReason, Gists: step.Gists, Routine: step.Routine, Forbidden: step.Forbidden}
 	card.Buttons = slices.Clone(s.head.cover.Buttons)
 	if step.Routine {
 		skip := s.commands.Button("skip", "")

@@ -1,19 +1,15 @@
 package decision
 
 import (
-	"cmp"
-	"regexp"
 	"slices"
-	"strings"
 
 	"raftarium/internal/words"
 	"raftarium/raft"
-	"raftarium/viz/internal/caption/entrytext"
+	"raftarium/viz/internal/caption/steptext"
 	"raftarium/viz/scene"
 )
 
-// This file divides two step cards into what they share and what each has alone. It compares their clauses, and so
-// relies on their grammar, but not on their words:
+// This file divides the facts of two step cards into those that they share, and those that each has alone:
 //
 //	without the rule  S5 accepts S3's AppendEntries, yet it keeps a conflicting entry.
 //	with the rule     S5 accepts S3's AppendEntries, and deletes entry 7.
@@ -21,140 +17,73 @@ import (
 //	shared            S5 accepts S3's AppendEntries.
 //	decisions         S5 keeps a conflicting entry.  |  S5 deletes entry 7.
 
-// contrast returns the text for a server's two cards, without its time, and reports whether they differ.
-func contrast(server raft.ID, without, with entrytext.Text) (d scene.Decision, differs bool) {
+// contrast returns the text for a server's two accounts, without its time. It reports whether each side has something
+// of its own to say.
+func contrast(server raft.ID, without, with *steptext.Account) (d scene.Decision, differs bool) {
 	name := words.Name(server)
-	a := divide(name, without, with)
-	b := divide(name, with, without)
-	if len(a.ownVerdict)+len(a.ownReason)+len(b.ownVerdict)+len(b.ownReason) == 0 {
+	a, b := side{without, with}, side{with, without}
+	wrong, right := a.decision(), b.decision()
+	if len(wrong) == 0 || len(right) == 0 {
 		return d, false
 	}
 
 	d.Server = server
-	d.Shared = strings.Join(a.situation, " ")
-	d.Sides[0] = scene.DecisionSide{Text: cmp.Or(a.decision(b), name+" does nothing more."), Marks: without.Marks}
-	d.Sides[1] = scene.DecisionSide{Text: cmp.Or(b.decision(a), name+" doesn't do that here."), Marks: with.Marks}
-	if len(a.ownVerdict) > 0 && len(a.ownReason) > 0 { // this sentence names the check that the server skips
-		d.Sides[0].Detail = a.ownReason[0]
-	}
+	d.Shared = steptext.Write(name, a.situation())
+	d.Sides[0] = scene.DecisionSide{Text: steptext.Write(name, wrong), Detail: steptext.Write(name, a.detail()), Marks: without.Marks}
+	d.Sides[1] = scene.DecisionSide{Text: steptext.Write(name, right), Marks: with.Marks}
 	return d, true
 }
 
-// dividedCard holds one card's sentences, according to whether the other card has them too.
-type dividedCard struct {
-	// situation holds the shared sentences that lead up to the difference. It omits later ones, such as the restart of
-	// a timer.
-	situation             []string
-	ownVerdict, ownReason []string
+// side is one future's account of an event, beside the other future's.
+type side struct {
+	*steptext.Account
+	other *steptext.Account
 }
 
-// divide compares card with other. Both are about the named server.
-func divide(server string, card, other entrytext.Text) (d dividedCard) {
-	others := append(clausesOf(server, other.Verdict), clausesOf(server, other.Reason)...)
-	for _, p := range passagesOf(clausesOf(server, card.Verdict), others) {
-		if p.isShared {
-			d.situation = append(d.situation, p.text)
-		} else {
-			d.ownVerdict = append(d.ownVerdict, p.text)
+// isShared reports whether the other side has c's fact too.
+func (s side) isShared(c steptext.Clause) bool {
+	isSame := func(other steptext.Clause) bool { return other.Text == c.Text }
+	return slices.ContainsFunc(s.other.Outcome, isSame) || slices.ContainsFunc(s.other.Details, isSame)
+}
+
+// own returns the clauses in the given role that only this side has.
+func (s side) own(clauses []steptext.Clause, role steptext.Role) []steptext.Clause {
+	return steptext.Select(clauses, func(c steptext.Clause) bool { return c.Role == role && !s.isShared(c) })
+}
+
+// situation returns the shared facts that lead up to the difference. It omits later ones, such as the restart of a timer.
+func (s side) situation() []steptext.Clause {
+	leadUp := s.Details
+	if i := slices.IndexFunc(leadUp, func(c steptext.Clause) bool { return !s.isShared(c) }); i >= 0 {
+		leadUp = leadUp[:i]
+	}
+	isFinding := func(c steptext.Clause) bool { return c.Role == steptext.Finding }
+	return append(steptext.Select(s.Outcome, s.isShared), steptext.Select(leadUp, isFinding)...)
+}
+
+// decision returns the facts that tell this side from the other, or nil if it has none.
+func (s side) decision() []steptext.Clause {
+	for _, clauses := range [][]steptext.Clause{
+		s.own(s.Outcome, steptext.Finding),
+		s.own(s.Details, steptext.Finding),
+		s.Omission(s.other),
+		s.own(s.Details, steptext.Routine),
+	} {
+		if len(clauses) > 0 {
+			return clauses
 		}
 	}
-	for _, p := range passagesOf(clausesOf(server, card.Reason), others) {
-		if !p.isShared {
-			d.ownReason = append(d.ownReason, p.text)
-		} else if len(d.ownReason) == 0 {
-			d.situation = append(d.situation, p.text)
-		}
-	}
-	return d
+	return nil
 }
 
-// decision returns the sentence that tells d's side from the other, or "" if it has none.
-func (d dividedCard) decision(other dividedCard) string {
-	switch {
-	case len(d.ownVerdict) > 0:
-		return strings.Join(d.ownVerdict, " ")
-	case len(d.ownReason) == 0:
-		return ""
-	case len(other.ownVerdict) == 0 || len(other.ownReason) == 0:
-		return d.ownReason[0]
-	}
-
-	// Only the other side has an outcome, such as a commit. This side may begin with bookkeeping, so look for the
-	// sentence that answers the other side's reason.
-	reason := strings.Fields(other.ownReason[0])
-	wordsInReason := func(sentence string) int {
-		return len(slices.DeleteFunc(strings.Fields(sentence), func(word string) bool { return !slices.Contains(reason, word) }))
-	}
-	return slices.MaxFunc(d.ownReason, func(x, y string) int { return cmp.Compare(wordsInReason(x), wordsInReason(y)) })
-}
-
-// clause is a part of a sentence.
-type clause struct {
-	joint string // the conjunction before it, such as ", so ", or "" at the start of a sentence
-	text  string // as written
-	alone string // as a sentence of its own, without the full stop
-}
-
-// saysSameAs reports whether two clauses are equal, except that one may have "it" for an entry's name.
-func (c clause) saysSameAs(other clause) bool {
-	matches := func(a, b string) bool { return a == b || a == "it" || b == "it" }
-	return slices.EqualFunc(strings.Fields(c.alone), strings.Fields(other.alone), matches)
-}
-
-// boundary matches the end of a sentence, or a conjunction between two clauses.
-var boundary = regexp.MustCompile(`\.( |$)|, (and|so|yet) `)
-
-// clausesOf splits text about the named server into clauses.
-func clausesOf(server, text string) (clauses []clause) {
-	joint := ""
-	for text != "" {
-		end, next := len(text), len(text)
-		if at := boundary.FindStringIndex(text); at != nil {
-			end, next = at[0], at[1]
-		}
-		clauses = append(clauses, clause{joint: joint, text: text[:end], alone: standAlone(server, joint, text[:end])})
-
-		joint = ""
-		if strings.HasPrefix(text[end:], ",") {
-			joint = text[end:next]
-		}
-		text = text[next:]
-	}
-	return clauses
-}
-
-// standAlone gives a clause its subject: "and replies" and "so it replies" both become "S1 replies".
-func standAlone(server, joint, clause string) string {
-	first, rest, _ := strings.Cut(clause, " ")
-	isPlainWord := first != "" && strings.Trim(first, "abcdefghijklmnopqrstuvwxyz'") == "" // unlike S1 and commitIndex
-	isVerb := isPlainWord && first != "its" && (strings.HasSuffix(first, "s") || strings.HasSuffix(first, "n't"))
-	switch {
-	case strings.EqualFold(first, "it"):
-		return server + " " + rest
-	case isVerb && joint == ", and ":
-		return server + " " + clause
-	case isPlainWord:
-		return strings.ToUpper(clause[:1]) + clause[1:]
-	}
-	return clause
-}
-
-// passage is a sentence made of adjacent clauses that are all shared, or all not.
-type passage struct {
-	text     string
-	isShared bool
-}
-
-// passagesOf joins the clauses again, except where one is among the others and its neighbour isn't.
-func passagesOf(clauses, others []clause) (passages []passage) {
-	for _, c := range clauses {
-		isShared := slices.ContainsFunc(others, c.saysSameAs)
-		last := len(passages) - 1
-		if c.joint != "" && passages[last].isShared == isShared {
-			passages[last].text = strings.TrimSuffix(passages[last].text, ".") + c.joint + c.text + "."
-		} else {
-			passages = append(passages, passage{text: c.alone + ".", isShared: isShared})
-		}
-	}
-	return passages
+// detail returns what Raft requires instead of this side's decision. If that decision is an outcome, such as a commit,
+// the finding that makes it wrong comes first.
+func (s side) detail() []steptext.Clause {
+	isObjection := func(c steptext.Clause) bool { return c.Role == steptext.Objection }
+	first := slices.IndexFunc(s.Details, isObjection)
+	hasOwnOutcome := len(s.own(s.Outcome, steptext.Finding)) > 0
+	return steptext.Select(s.Details, func(c steptext.Clause) bool {
+		isGround := hasOwnOutcome && first > 0 && c == s.Details[first-1]
+		return (isGround || isObjection(c)) && !s.isShared(c)
+	})
 }

@@ -11,12 +11,12 @@ import (
 	"raftarium/viz/internal/facts"
 )
 
-// toldEvent is an event with its step card, and the states before and after it.
+// toldEvent is an event with the facts of its step card, and the states before and after it.
 type toldEvent struct {
 	netsim.Record
-	card   steptext.Card
-	before cluster.View
-	after  cluster.View
+	account steptext.Account
+	before  cluster.View
+	after   cluster.View
 }
 
 // tellNext runs and describes the next event of s. It returns nil if there is none.
@@ -34,7 +34,7 @@ func tellNext(s *cluster.Session) *toldEvent {
 
 	s.Checkpoint().View(&e.after)
 	e.after.RuleWasOff = true // otherwise the two runs' cards would use different words for the same thing
-	e.card = steptext.Describe(steptext.In{World: s, View: &e.after, Before: steptext.Remember(&e.before)})
+	e.account = steptext.AccountOf(steptext.In{World: s, View: &e.after, Before: steptext.Remember(&e.before)})
 	return e
 }
 

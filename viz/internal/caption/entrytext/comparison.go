@@ -11,6 +11,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene"
 )
 
@@ -26,6 +27,8 @@ type Comparison struct {
 
 	Question Heading
 	Answer   string // Yes, No, or "" while the request is in flight
+	// Forbidden means that the answer is Yes, although Raft requires No. It's never set in a run with a seeded bug.
+	Forbidden bool
 	// Cells lists the compared cells that are still in the log table.
 	Cells []scene.Cells
 }
@@ -71,7 +74,8 @@ func (c *Comparison) String() string {
 	for i, sign := range c.Signs {
 		parts = append(parts, c.Sides[0].Lines[i]+" "+spokenSigns[sign]+" "+c.Sides[1].Lines[i])
 	}
-	return strings.Join(parts, "; ") + ". " + c.Question.Full + " " + cmp.Or(c.Answer, "No answer yet") + "."
+	answer := cmp.Or(c.Answer, "No answer yet") + either(c.Forbidden, ", which is forbidden", "")
+	return strings.Join(parts, "; ") + ". " + c.Question.Full + " " + answer + "."
 }
 
 // finding puts the two sides of a comparison into words.
@@ -115,6 +119,7 @@ func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison,
 	default:
 		found = c.addLastEntries(v, d)
 	}
+	c.Forbidden = c.Answer == Yes && found.forbidden == Yes && v.Bug == ""
 	if !d.Replied || c.Answer == found.forbidden {
 		return c, "In Raft, " + found.rule + "."
 	}
@@ -240,6 +245,7 @@ func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison
 	}
 	c := &Comparison{Name: "Count", Answer: either(count.Committed, Yes, No)}
 	c.Question = Heading{"Has " + server + " committed " + entry + "?", "Committed?"}
+	c.Forbidden = isForbiddenCommit(v, &count)
 
 	switch {
 	case len(count.Outgoing) > 0:
@@ -259,6 +265,15 @@ func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison
 		}
 	}
 	return c
+}
+
+// isForbiddenCommit reports whether a rule that is off has let a leader commit the counted entry. With all rules on, a
+// count may fall short for an innocent reason, such as a later change of the voters.
+func isForbiddenCommit(v *cluster.View, count *cluster.Count) bool {
+	lacksMajority := facts.Count(count.Voters, count.Confirmed) < raft.Quorum(len(count.Voters))
+	tooFew := lacksMajority && rule.IsOff(v, rule.MajorityToCommit)
+	tooOld := count.LogTerm != count.Term && rule.IsOff(v, rule.CurrentTermCommit)
+	return count.Committed && (tooFew || tooOld)
 }
 
 // groupOf collects the acknowledgements from voters, with the leader's first. The heading starts with prefix.

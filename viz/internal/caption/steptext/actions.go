@@ -22,7 +22,7 @@ import (
 func describeAction(e *event) Card {
 	card := nameOnly(e)
 	if story.Commentary(e.Record) {
-		card.Reason = "No server notices it."
+		card.Reason = commentaryPurpose(e.Payload.(script.Action))
 		card.Routine = true
 		return card
 	}
@@ -45,6 +45,17 @@ func describeAction(e *event) Card {
 	return card
 }
 
+// commentaryPurpose says why a run has an event for a line that only describes or watches it.
+func commentaryPurpose(a script.Action) string {
+	switch a.(type) {
+	case script.Expect:
+		return "raftarium only checks that the run is going as planned."
+	case script.When:
+		return "raftarium only starts to watch for a later event."
+	}
+	return "This event only changes the text or the controls on the screen."
+}
+
 // serversAfterAction tells what the action made servers do, and marks those servers. With more than two of them, the
 // picture says it better.
 func serversAfterAction(e *event) (text string, marks []scene.Thing) {
@@ -65,6 +76,7 @@ func serversAfterAction(e *event) (text string, marks []scene.Thing) {
 		case server.Up:
 			all := d.effects()
 			l.does(all.takeAll()...)
+			tellExceptions(&l, d)
 			tellOptimism(&l, d)
 		}
 		if l.isEmpty() {
@@ -100,7 +112,7 @@ func tellCrashLoss(l *line, d *difference) {
 func persistentNoun(id raft.ID, state raft.HardState, last raft.Index) string {
 	nouns := []string{fmt.Sprint("term ", state.Term)}
 	if state.Vote != raft.None {
-		nouns = append(nouns, "its vote for "+either(state.Vote == id, "itself", words.Name(state.Vote)))
+		nouns = append(nouns, voteNoun(id, state.Vote))
 	}
 	if last == 0 {
 		return words.List(append(nouns, "an empty log"))

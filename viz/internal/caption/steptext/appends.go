@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/rule"
 )
 
 // This file tells how a server handles an AppendEntries, in the order of Figure 2's five steps.
@@ -25,7 +26,7 @@ func tellAppend(s *serverStep, m *raft.AppendEntries) {
 	}
 	tellEntries(s, m, passes)
 	keepsExtra := passes && tellExtraEntries(s, m)
-	tellLeaderCommit(s, m)
+	tellLeaderCommit(s, m, passes)
 	s.routine = passes && isHeartbeat(m) && !keepsExtra
 }
 
@@ -39,7 +40,8 @@ func tellExtraEntries(s *serverStep, m *raft.AppendEntries) bool {
 	if knewLeader || !hasExtra || !keepsAll {
 		return false
 	}
-	s.because("Nothing conflicts with "+rangeNoun(first, last), "keeps "+either(first == last, "it", "them"))
+	extra := rangeNoun(first, last)
+	s.because("Nothing conflicts with "+extra, "keeps "+either(s.spellsOut, extra, either(first == last, "it", "them")))
 	s.markCells(first, last)
 	return true
 }
@@ -64,7 +66,7 @@ func tellCheck(s *serverStep, d *cluster.RequestDecision) (passes bool) {
 	default:
 		s.state("The request's prevLogIndex is %d, but %s's entry %[1]d is from term %[3]d, not %d", d.Index, s.name, d.OwnLogTerm, d.LogTerm)
 	}
-	s.pointOutMissingRefusal(d, "append-consistency-check")
+	s.pointOutMissingRefusal(d, rule.ConsistencyCheck)
 	return false
 }
 
@@ -86,6 +88,10 @@ func tellEntries(s *serverStep, m *raft.AppendEntries, passes bool) {
 		if len(m.Entries) > 0 && !slices.ContainsFunc(m.Entries, isNew) {
 			s.does("already has " + batchNoun(s.view, m.Entries))
 		}
+		if passes && s.firstDeleted != 0 && needlessDeletion.isForbiddenIn(s.view) {
+			s.despite("No entry conflicts", s.untold.take(onLog)...)
+			s.forbid(needlessDeletion)
+		}
 		return
 	}
 
@@ -96,38 +102,50 @@ func tellEntries(s *serverStep, m *raft.AppendEntries, passes bool) {
 	case s.firstDeleted == conflict.Index:
 		s.because(reason, s.untold.take(onLog)...)
 		if conflict.Index <= s.was.commit {
-			s.bold += ", and deletes a committed entry"
+			s.addOutcome(and, "deletes a committed entry")
 			s.state("That breaks Raft's safety")
 		} else {
-			s.bold += ", and deletes " + rangeNoun(s.firstDeleted, s.was.last)
+			s.addOutcome(and, "deletes "+rangeNoun(s.firstDeleted, s.was.last))
 		}
 	case kept != nil && kept.Term == ownTerm:
-		s.bold += ", yet it keeps a conflicting entry"
+		s.addOutcome(yetIt, "keeps a conflicting entry")
 		s.state("%s", reason)
 		if passes {
-			s.state("Raft requires a deletion here")
+			s.forbid(keptConflict)
 		}
 		s.markCells(conflict.Index, conflict.Index)
 	}
 }
 
 // tellLeaderCommit gives the reason for a follower's commit index, if there's no other news. That index is the minimum of
-// leaderCommit and the request's last index.
-func tellLeaderCommit(s *serverStep, m *raft.AppendEntries) {
-	if s.firstNew != 0 || s.firstDeleted != 0 {
-		return
-	}
-
+// leaderCommit and the request's last index. passes is as for tellEntries.
+func tellLeaderCommit(s *serverStep, m *raft.AppendEntries, passes bool) {
 	commit := s.now.Raft.Commit
 	last := m.PrevIndex + raft.Index(len(m.Entries))
 	switch {
+	case !passes || s.forbidden: // the request proves nothing about this log
+	case commit > max(last, s.was.commit):
+		tellCommitBeyondRequest(s, m, last)
+	case s.firstNew != 0 || s.firstDeleted != 0:
 	case commit == last && last < m.Commit:
 		results := s.untold.take(onCommit, onService)
 		if len(results) == 0 {
 			results = []string{fmt.Sprint("keeps its commitIndex at ", commit)}
 		}
 		s.because(fmt.Sprintf("The request has leaderCommit %d, but only reaches index %d", m.Commit, last), results...)
-	case commit > s.was.commit && commit <= m.Commit:
+	case commit > s.was.commit && commit == m.Commit:
 		s.because(fmt.Sprint("The request's leaderCommit is ", m.Commit), s.untold.take(onCommit, onService)...)
 	}
+}
+
+// tellCommitBeyondRequest tells that a follower commits entries after last, the request's last index. leaderCommit is no
+// reason for that. But a Raft may know from earlier requests that those entries match, so it isn't always forbidden.
+func tellCommitBeyondRequest(s *serverStep, m *raft.AppendEntries, last raft.Index) {
+	if !rule.IsOff(s.view, rule.CommitUpToLastNewEntry) && !s.contradictsSender(m, s.now.Raft.Commit) {
+		return
+	}
+	s.does(s.untold.take(onLog)...)
+	s.despite(fmt.Sprint("The request only reaches index ", last), s.untold.take(onCommit, onService)...)
+	limit := fmt.Sprint("a commitIndex of at most ", max(last, s.was.commit))
+	s.forbid(breach{deed: "commits too far", noun: limit, rules: []string{rule.CommitUpToLastNewEntry}})
 }

@@ -34,7 +34,7 @@ var claims = func() map[string]claim {
 	all := map[string]claim{}
 	for _, group := range []map[string]claim{
 		eventClaims, effectClaims, sendClaims, answerClaims, voteClaims, appendClaims, leaderClaims, snapshotClaims,
-		timerClaims, diskClaims, requestClaims, clientClaims,
+		timerClaims, diskClaims, requestClaims, clientClaims, forbiddenClaims(),
 	} {
 		maps.Copy(all, group)
 	}
@@ -85,8 +85,12 @@ var eventClaims = map[string]claim{
 		return awaited != nil && namesOperation(m[0], &awaited.Op)
 	},
 
-	`The scenario has a note or a condition here`: func(w *witness, _ []string) bool { return story.Commentary(&w.event) },
-	`No server notices it`: func(w *witness, _ []string) bool {
+	`raftarium only checks that the run is going as planned`: func(w *witness, _ []string) bool { return is[script.Expect](w, nil) },
+	`raftarium only starts to watch for a later event`:       func(w *witness, _ []string) bool { return is[script.When](w, nil) },
+	`This event only changes the text or the controls on the screen`: func(w *witness, _ []string) bool {
+		return story.Commentary(&w.event) && !is[script.Expect](w, nil) && !is[script.When](w, nil)
+	},
+	`Nothing happens in the cluster`: func(w *witness, _ []string) bool {
 		sameRaft := func(a, b cluster.ServerView) bool {
 			return a.Raft.Term == b.Raft.Term && a.Raft.Last() == b.Raft.Last()
 		}
@@ -190,19 +194,18 @@ var effectClaims = map[string]claim{
 	`(raises|lowers) its commitIndex to #`: func(w *witness, m []string) bool {
 		return w.now.Raft.Commit == index(m[1]) && (m[0] == "raises") == (w.now.Raft.Commit > w.was.Raft.Commit)
 	},
-	`applies <entries>( again)?(?: \(its session table skips (?:entry #|# of them)\))?`: func(w *witness, m []string) bool {
+	`applies <entries>( again)?`: func(w *witness, m []string) bool {
 		first, last := w.was.KV.Applied+1, w.now.KV.Applied
-		var skipped []raft.Index
-		for i := first; i <= last; i++ {
-			if outcome := w.outcome(i); outcome != nil && outcome.Skipped {
-				skipped = append(skipped, i)
-			}
-		}
-		countsSkips := len(skipped) == number(m[3])
-		if m[2] != "" {
-			countsSkips = slices.Equal(skipped, []raft.Index{index(m[2])})
-		}
-		return w.namesOwn(m[0], first, last) && countsSkips && (m[1] == "" || w.outcome(first).Doubled())
+		return w.namesOwn(m[0], first, last) && (m[1] == "" || w.outcome(first).Doubled())
+	},
+	`ME's session table skips (?:entry #|# entries)`: func(w *witness, m []string) bool {
+		return namesSome(m[0], m[1], w.appliedWhere(isSkipped))
+	},
+	`executes the commands? in (?:entry #|# entries) again`: func(w *witness, m []string) bool {
+		return namesSome(m[0], m[1], w.appliedWhere((*cluster.Execution).Doubled))
+	},
+	`forgets its vote for <s>`: func(w *witness, m []string) bool {
+		return w.was.Raft.Vote == w.endpoint(m[0]).Server && w.forgetsVote()
 	},
 	`skips <entries> (as a duplicate|for lack of a session)`: func(w *witness, m []string) bool {
 		i := w.now.KV.Applied
@@ -316,23 +319,6 @@ var answerClaims = map[string]claim{
 	`Term # is old: ME is in term #`: func(w *witness, m []string) bool {
 		return w.term() == term(m[0]) && w.was.Raft.Term == term(m[1]) && w.term() < w.was.Raft.Term
 	},
-	`Raft requires a refusal here(?:, but ([a-z-]+) is off)?`: func(w *witness, off []string) bool {
-		if off[0] != "" && !slices.Contains(w.after.Without, off[0]) {
-			return false
-		}
-		was := &w.was.Raft
-		mustRefuse := w.term() < was.Term
-		switch m := w.event.Payload.(type) {
-		case *raft.RequestVote:
-			hasVoted := m.Term == was.Term && was.Vote != raft.None && was.Vote != w.peer.Server
-			mustRefuse = mustRefuse || hasVoted || !w.candidateIsUpToDate()
-		case *raft.PreVote:
-			mustRefuse = mustRefuse || !w.candidateIsUpToDate()
-		case *raft.AppendEntries:
-			mustRefuse = mustRefuse || termAt(w.was, m.PrevIndex) != m.PrevTerm
-		}
-		return mustRefuse && (w.saysYes() || w.reply() == nil)
-	},
 }
 
 var voteClaims = map[string]claim{
@@ -383,9 +369,9 @@ var voteClaims = map[string]claim{
 		}
 		return w.hasShare(m[1], now) && (m[0] == "now") == (len(now) > len(was)) && w.isMajority(now) == (m[3] == "")
 	},
-	`has <share> votes, (although Raft requires )?a majority`: func(w *witness, m []string) bool {
+	`has (only )?<share> votes(, a majority)?`: func(w *witness, m []string) bool {
 		votes := w.withSender(w.was.Raft.Votes)
-		return w.hasShare(m[0], votes) && w.isMajority(votes) == (m[1] == "")
+		return w.hasShare(m[1], votes) && w.isMajority(votes) == (m[0] == "") && w.isMajority(votes) == (m[2] != "")
 	},
 	`has <share> pre-votes`: func(w *witness, m []string) bool {
 		votes := w.withSender(w.was.Raft.PreVotes)
@@ -436,11 +422,6 @@ var appendClaims = map[string]claim{
 		return conflicts && w.firstChange() == i
 	},
 	`keeps a conflicting entry`: func(w *witness, _ []string) bool { return w.keepsConflict() },
-	`Raft requires a deletion here`: func(w *witness, _ []string) bool {
-		request := w.event.Payload.(*raft.AppendEntries)
-		matches := request.PrevIndex < w.was.Raft.FirstIndex() || termAt(w.was, request.PrevIndex) == request.PrevTerm
-		return w.keepsConflict() && matches && request.Term >= w.was.Raft.Term
-	},
 	`(?:deletes a committed entry|That breaks Raft's safety)`: func(w *witness, _ []string) bool {
 		return w.firstChange() <= w.was.Raft.Commit
 	},
@@ -462,7 +443,8 @@ var appendClaims = map[string]claim{
 		return carries(m[0])(w.event.Payload) && !slices.ContainsFunc(w.event.Payload.(*raft.AppendEntries).Entries, lacks)
 	},
 	`The request's leaderCommit is #`: func(w *witness, m []string) bool {
-		return is(w, func(r *raft.AppendEntries) bool { return r.Commit == index(m[0]) && r.Commit >= w.now.Raft.Commit })
+		explainsCommit := func(r *raft.AppendEntries) bool { return w.now.Raft.Commit == min(r.Commit, lastIndexOf(r)) }
+		return is(w, func(r *raft.AppendEntries) bool { return r.Commit == index(m[0]) && explainsCommit(r) })
 	},
 }
 

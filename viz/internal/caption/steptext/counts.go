@@ -9,6 +9,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene"
 )
 
@@ -126,7 +127,9 @@ func tellCommit(s *serverStep) {
 		return
 	}
 	committed := s.entries(s.was.commit+1, commit)
-	s.bold += ", and commits " + either(committed == s.stored, either(commit == s.was.commit+1, "it", "them"), committed)
+	if committed == s.stored && !s.spellsOut {
+		committed = either(commit == s.was.commit+1, "it", "them")
+	}
 
 	// The leader may have compacted the entry already. The narration saw the count before that.
 	c, hasCount := countAt(s, commit)
@@ -138,9 +141,8 @@ func tellCommit(s *serverStep) {
 	hadBothMajorities := !hasCount && because == cluster.BecauseJointMajorities
 	hadMajority := !hasCount && because == cluster.BecauseMajorityStored
 	hasMajority := followsRule || hadMajority || hadBothMajorities
-	if hasCount && c.isMajority() && !c.actual.isMajority() {
-		s.bold += " on a false count"
-	}
+	isFalseCount := hasCount && c.isMajority() && !c.actual.isMajority()
+	s.addOutcome(and, "commits "+committed+either(isFalseCount, " on a false count", ""))
 
 	raises := s.untold.take(onCommit)
 	switch {
@@ -151,8 +153,12 @@ func tellCommit(s *serverStep) {
 		s.does(raises...)
 	case !c.isMajority():
 		s.state("Entry %d is confirmed on only %s, yet commitIndex becomes %[1]d", commit, c.share("server"))
+		s.forbid(breach{noun: c.majorityNoun(), rules: []string{rule.MajorityToCommit, rule.BothMajorities, rule.CountOwnDisk}})
+		s.comparison.Forbidden = true
 	default:
 		s.state("Entry %d is from an earlier term, yet commitIndex becomes %[1]d", commit)
+		s.forbid(oldEntryCommit)
+		s.comparison.Forbidden = true
 	}
 	tellLacking(s, &c)
 	if hasMajority && commit > s.was.commit+1 {

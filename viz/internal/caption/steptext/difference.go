@@ -75,6 +75,12 @@ func (d *difference) startsElection() bool {
 	return st.Role == raft.Candidate && (d.was.role != raft.Candidate || triesAgain)
 }
 
+// forgetsVote reports whether the server erased its vote without moving to another term.
+func (d *difference) forgetsVote() bool {
+	st := &d.now.Raft
+	return st.Term == d.was.term && d.was.vote != raft.None && st.Vote == raft.None
+}
+
 // changesCounts reports whether the server's votes, or a follower's matchIndex or nextIndex, have changed.
 func (d *difference) changesCounts() bool {
 	st := &d.now.Raft
@@ -101,6 +107,9 @@ func (d *difference) entries(first, last raft.Index) string {
 // effects returns everything that the server did.
 func (d *difference) effects() effects {
 	all := effects{onRole: d.roleEffects(), onLog: d.logEffects(), onService: d.serviceEffects()}
+	if d.forgetsVote() {
+		all[onVote] = []string{"forgets " + voteNoun(d.now.ID, d.was.vote)}
+	}
 	if commit := d.now.Raft.Commit; commit != d.was.commit {
 		all[onCommit] = []string{fmt.Sprint(either(commit > d.was.commit, "raises", "lowers"), " its commitIndex to ", commit)}
 	}
@@ -132,7 +141,7 @@ func (d *difference) roleEffects() (predicates []string) {
 	case d.stepsDown():
 		predicates = append(predicates, "becomes a follower")
 	case st.Term != d.was.term && st.Role != raft.Follower:
-		predicates = append(predicates, either(st.Role == raft.Leader, "remains the leader", "remains a candidate"))
+		predicates = append(predicates, "remains "+roleNoun(st.Role))
 	}
 	return predicates
 }
@@ -206,7 +215,7 @@ func (d *difference) serviceEffects() (predicates []string) {
 func (d *difference) applyEffects(first, last raft.Index) []string {
 	noun := d.entries(first, last)
 	if first < last {
-		return []string{"applies " + noun + d.exceptions(first, last)}
+		return []string{"applies " + noun} // see tellExceptions
 	}
 
 	switch outcome := facts.SkipOrRepeatAt(d.view, d.now, first); {
@@ -221,27 +230,35 @@ func (d *difference) applyEffects(first, last raft.Index) []string {
 	return []string{"applies " + noun}
 }
 
-// exceptions returns a suffix that counts the entries in a range that the service skipped, or "". The run only keeps
-// the outcomes of recent entries, so a long range has none.
-func (d *difference) exceptions(first, last raft.Index) string {
+// appliedWhere returns the entries that the server has just applied with an outcome that matches. It only looks at
+// those that the service skipped or repeated. The run keeps the outcomes of recent entries, so a long range has none.
+func (d *difference) appliedWhere(matches func(*cluster.Execution) bool) (indexes []raft.Index) {
 	const longestRange = 256
-	if last-first >= longestRange {
-		return ""
+	first, last := d.was.applied+1, d.now.KV.Applied
+	if last >= first+longestRange || d.installsSnapshot() {
+		return nil
 	}
-
-	var skipped []raft.Index
 	for i := first; i <= last; i++ {
-		if outcome := facts.SkipOrRepeatAt(d.view, d.now, i); outcome != nil && outcome.Skipped {
-			skipped = append(skipped, i)
+		if outcome := facts.SkipOrRepeatAt(d.view, d.now, i); outcome != nil && matches(outcome) {
+			indexes = append(indexes, i)
 		}
 	}
-	switch len(skipped) {
-	case 0:
-		return ""
-	case 1:
-		return fmt.Sprintf(" (its session table skips entry %d)", skipped[0])
+	return indexes
+}
+
+// tellExceptions follows the effects of a server that has applied several entries, and points out those that its service
+// skipped or repeated. applyEffects does that for a single entry.
+func tellExceptions(l *line, d *difference) {
+	if d.now.KV.Applied <= d.was.applied+1 {
+		return
 	}
-	return fmt.Sprintf(" (its session table skips %d of them)", len(skipped))
+	if skipped := d.appliedWhere(func(x *cluster.Execution) bool { return x.Skipped }); len(skipped) > 0 {
+		l.state("%s's session table skips %s", l.subject, someEntriesNoun(skipped))
+	}
+	if repeated := d.appliedWhere((*cluster.Execution).Doubled); len(repeated) > 0 {
+		commands := words.ByCount(len(repeated), "command", "commands")
+		l.does(fmt.Sprintf("executes the %s in %s again", commands, someEntriesNoun(repeated)))
+	}
 }
 
 // isReply reports whether m answers the request that arrives in this event.

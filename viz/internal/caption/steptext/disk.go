@@ -17,6 +17,13 @@ func tellWrite(s *serverStep) {
 		s.setBold("%s's disk stores %s", s.name, words.List(stored))
 	}
 
+	// A disk can't commit, so such a line begins with the leader. So does an account, whose counterpart may commit.
+	commits := s.now.Raft.Commit > s.was.commit
+	if s.was.role == raft.Leader && (commits || s.spellsOut) {
+		s.stored = words.List(stored)
+		s.setBold("%s %s", s.name, either(len(stored) == 0, "completes a write", "stores "+s.stored))
+	}
+
 	// A message whose cause is an earlier event was waiting for this write.
 	isNew := func(m *cluster.MessageView) bool { return m.Cause == s.ID && m.To.Server != raft.None }
 	var released []string
@@ -26,13 +33,12 @@ func tellWrite(s *serverStep) {
 
 	durable := s.now.Durable
 	countsOwnCopy := s.was.role == raft.Leader && s.now.Raft.Role == raft.Leader && durable > s.was.durable
+	releasesTooMuch := slices.ContainsFunc(s.sent, s.isUnsavedVote) || slices.ContainsFunc(s.sent, s.isUnsavedConfirmation)
 	switch {
-	case s.now.Raft.Commit > s.was.commit && s.was.role == raft.Leader:
-		s.stored = words.List(stored)
-		s.setBold("%s %s", s.name, either(len(stored) == 0, "completes a write", "stores "+s.stored))
+	case commits && s.was.role == raft.Leader:
 		tellCommit(s)
 		s.does(released...)
-	case len(stored) == 0 && len(released) > 0:
+	case len(stored) == 0 && len(released) > 0, releasesTooMuch:
 		s.does(released...)
 	case len(stored) == 0:
 	case countsOwnCopy && len(released) == 0 && s.followsRaft():
@@ -54,7 +60,7 @@ func storedNouns(s *serverStep) (nouns []string, isPlural bool) {
 		nouns = append(nouns, fmt.Sprint("term ", saved.Term))
 	}
 	if saved != s.was.saved && saved.Vote != raft.None {
-		nouns = append(nouns, "its vote for "+either(saved.Vote == s.now.ID, "itself", words.Name(saved.Vote)))
+		nouns = append(nouns, voteNoun(s.now.ID, saved.Vote))
 	}
 
 	first, last := s.was.durable+1, s.now.Durable

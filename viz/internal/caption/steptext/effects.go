@@ -6,6 +6,7 @@ type effectKind uint8
 
 const (
 	onRole    effectKind = iota // its term, role and own vote
+	onVote                      // a vote that it forgets
 	onLog                       // deleted and appended entries
 	onCommit                    // its commit index
 	onService                   // applied entries, sessions and snapshots
@@ -28,5 +29,5 @@ func (all *effects) take(kinds ...effectKind) (predicates []string) {
 
 // takeAll removes and returns all predicates.
 func (all *effects) takeAll() []string {
-	return all.take(onRole, onLog, onCommit, onService, toClients, toServers)
+	return all.take(onRole, onVote, onLog, onCommit, onService, toClients, toServers)
 }

@@ -19,6 +19,16 @@ type event struct {
 	notes  []cluster.Note
 
 	entryIsAskedLater bool // see In
+	spellsOut         bool // the clauses are for an Account, so each must make sense alone
+}
+
+// isForRunningServer reports whether the event is a message, a timer or a finished write at a server that still runs.
+func (e *event) isForRunningServer() bool {
+	if e.Kind == cluster.KindAction || e.Kind == netsim.Lost {
+		return false
+	}
+	server := e.view.Server(e.owner().Server)
+	return server != nil && server.Up && server.Failed == ""
 }
 
 // owner returns the server or client that the event happens to. For a message, that's the receiver.

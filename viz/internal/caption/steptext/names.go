@@ -41,7 +41,7 @@ func eventName(e *event) string {
 
 	switch {
 	case story.Commentary(e.Record): // its text may hold an answer
-		return "The scenario has a note or a condition here"
+		return "Nothing happens in the cluster"
 	case isAction:
 		return "The action " + names.QuoteShort(script.Concealed(action)) + " takes place"
 	case e.Kind == netsim.Delivery:

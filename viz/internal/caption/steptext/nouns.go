@@ -54,6 +54,24 @@ func rangeNoun(first, last raft.Index) string {
 	return fmt.Sprintf("entries %d to %d", first, last)
 }
 
+// someEntriesNoun names a single entry by its index, and counts several: "entry 7" or "3 entries".
+func someEntriesNoun(indexes []raft.Index) string {
+	if len(indexes) == 1 {
+		return rangeNoun(indexes[0], indexes[0])
+	}
+	return fmt.Sprint(len(indexes), " entries")
+}
+
+// voteNoun returns "its vote for S2" or "its vote for itself".
+func voteNoun(voter, candidate raft.ID) string {
+	return "its vote for " + either(candidate == voter, "itself", words.Name(candidate))
+}
+
+// roleNoun returns "the leader", "a candidate" or "a follower".
+func roleNoun(role raft.Role) string {
+	return either(role == raft.Leader, "the ", "a ") + role.String()
+}
+
 // logNoun names a range of a server's entries.
 func logNoun(v *cluster.View, s *cluster.ServerView, first, last raft.Index) string {
 	if e := s.Raft.Entry(first); e != nil && first == last {

@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/rule"
 )
 
 // This file tells how a leader handles the replies to its AppendEntries.
@@ -51,7 +52,7 @@ func tellSnapshotNeed(s *serverStep) {
 func tellOutdatedReply(s *serverStep, term raft.Term) bool {
 	if s.tellTerm(term) {
 		if s.stepsDown() {
-			s.bold += ", and steps down"
+			s.addOutcome(and, "steps down")
 		}
 		return true
 	}
@@ -106,6 +107,12 @@ func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.
 	}
 	if m.Term != s.was.term {
 		s.state("The reply is from the old term %d, yet %s counts it", m.Term, s.name)
+		s.forbid(outdatedReply)
+	}
+	if now.Match > m.Index && rule.IsOff(s.view, rule.MatchOnlyWhatWasSent) {
+		s.despite(fmt.Sprint("The reply only confirms entry ", m.Index), fmt.Sprintf("counts %s up to entry %d", s.peer, now.Match))
+		limit := fmt.Sprint("a matchIndex of at most ", max(m.Index, was.Match))
+		s.forbid(breach{deed: "counts too much", noun: limit, rules: []string{rule.MatchOnlyWhatWasSent}})
 	}
 	if s.now.Raft.Commit > s.was.commit {
 		return // the commit is the news, and its comparison shows this follower
@@ -115,7 +122,7 @@ func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.
 	if now.Next != was.Next && now.Next == now.Match+1 {
 		update += fmt.Sprint(" and its nextIndex to ", now.Next)
 	}
-	s.does(update)
+	s.add(Routine, opens, update)
 	tellCount(s, now.Match)
 }
 
@@ -155,6 +162,6 @@ func tellRefusal(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.PeerS
 	}
 	s.because(fmt.Sprintf("The check at entry %d failed", m.Index), results...)
 	if now.Next < m.Index && m.ConflictIndex != 0 && now.Next >= m.ConflictIndex {
-		s.state("The reply's hint lets it go back several entries at once (not in Figure 2)")
+		s.stateAs(Aside, "The reply's hint lets it go back several entries at once (not in Figure 2)")
 	}
 }

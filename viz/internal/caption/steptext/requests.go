@@ -20,24 +20,39 @@ func tellRequest(s *serverStep, request *kv.Request) {
 	switch {
 	case s.firstNew != 0 && s.was.role == raft.Leader:
 		tellProposal(s)
+		if s.answersEarly(reply) {
+			s.does(s.untold.take(toClients)...)
+			s.forbid(earlyAnswer)
+		}
 	case reply == nil:
 		tellSilence(s, request)
 	case reply.Status != kv.OK:
-		s.bold += ", and refuses it"
+		s.addOutcome(and, "refuses "+either(s.spellsOut, operation, "it"))
 		tellRefusedRequest(s, reply)
 	case reply.Duplicate:
-		s.bold += ", and recognizes a duplicate"
+		s.addOutcome(and, "recognizes a duplicate")
 		s.untold.take(toClients)
 		s.because("Its session table has this request", "repeats the reply without a new entry")
 		s.notInFigure2 = "session table"
 	case request.Op.Kind == kv.Get:
-		s.untold.take(toClients)
-		answers := "answers " + s.peer + " from its own store"
-		if reply.By == kv.ReadsByLease {
-			s.becauseIt("holds a lease", answers)
-		} else {
-			s.does(answers + " without asking another server")
-		}
+		tellLocalRead(s, reply)
+	}
+}
+
+// tellLocalRead tells that a server answers a Get as soon as it arrives.
+func tellLocalRead(s *serverStep, reply *kv.Reply) {
+	s.untold.take(toClients)
+	answers := "answers " + s.peer + " from its own store"
+	if reply.By == kv.ReadsByLease {
+		s.becauseIt("holds a lease", answers)
+	} else {
+		s.does(answers + " without asking another server")
+	}
+
+	if reply.By != kv.ReadsByLease && !s.isSoleVoter() {
+		s.forbid(unconfirmedRead)
+	}
+	if !s.forbidden {
 		s.notInFigure2 = "such reads"
 	}
 }
@@ -71,7 +86,7 @@ func tellProposal(s *serverStep) {
 	leftOut := slices.DeleteFunc(slices.Clone(st.Peers), func(p raft.PeerStatus) bool { return !isLeftOut(p) })
 	owesNoReply := func(p raft.PeerStatus) bool { return p.InFlight == 0 }
 	if len(leftOut) > 0 && !slices.ContainsFunc(leftOut, owesNoReply) {
-		s.state("%s the entry yet, because %s first waits for earlier replies (not in Figure 2)", leftOutNoun(leftOut, len(st.Peers)), s.name)
+		s.stateAs(Aside, "%s the entry yet, because %s first waits for earlier replies (not in Figure 2)", leftOutNoun(leftOut, len(st.Peers)), s.name)
 	}
 }
 

@@ -25,7 +25,7 @@ var settings = []struct {
 	name, header string
 	actions      []string
 }{
-	{"the paper's Raft", paper, []string{`note "hello"`}},
+	{"the paper's Raft", paper, []string{`note "hello"`, "expect safe", "when s%d leads note hello"}},
 	{"no no-op", "without leader-noop pre-vote leader-stickiness check-quorum\n", nil},
 	{"the extensions", "", []string{"transfer s%d", "transfer s%d; fire 3 x", "isolate s%d; transfer s%d"}},
 	{"a bad network", "loss 10%\nduplicate 20%\nreorder 20%\n", []string{
@@ -39,6 +39,7 @@ var settings = []struct {
 	{"reads by index", "reads index\n", []string{"get c1 x", "get c2 x; get c3 x"}},
 	{"reads by lease", "reads lease\n", []string{"get c1 x", "get c2 x; get c3 x"}},
 	{"wiped disks", paper, []string{"wipe s%d; restart all"}},
+	{"no session table", "without session-table\nloss 10%\n", []string{"lose reply; fire 3 x", "load append"}},
 	{"one server", "servers 1\n", nil},
 	{"a workload", paper + "snapshot 400\n", []string{"load append", "load none"}},
 }
@@ -95,6 +96,7 @@ var rareRuns = map[string]string{
 	"a lost AppendEntries": paper + "at 1ms timeout s1\nat 100ms cut s1 s3\nat 100ms append c1 x A via s1\nat 140ms heal\nat 300ms heal\n",
 	"a new leader counts a committed entry": "without leader-noop pre-vote leader-stickiness check-quorum\nat 1ms timeout s1\n" +
 		"at 60ms append c1 x A via s1\nat 300ms crash s2\nat 300ms restart s2\nat 300ms timeout s2\nat 400ms heal\n",
+	"a win with one vote":                   "without majority-to-win pre-vote\nat 1ms timeout s1\nat 100ms heal\n",
 	"a full backlog":                        "clients 5\nuncommitted 1\nat 1ms timeout s1\nat 100ms isolate s2\nat 100ms isolate s3\nat 100ms fire 5 x\nat 200ms heal\n",
 	"a renewed lease":                       "reads lease\nlatency 1ms\nat 1ms timeout s1\nat 100ms get c1 x\nat 600ms heal\n",
 	"a pre-vote's reply waits for the disk": "disk 400ms\nat 1ms timeout s1\nat 3s heal\n",
@@ -103,6 +105,7 @@ var rareRuns = map[string]string{
 // faulty wraps our Raft, and changes what it receives, sends and reports.
 type faulty struct {
 	raft.Machine
+	lacks   string // a rule that is secretly off
 	misses  func(raft.Message) bool
 	send    func(*raft.Send) (keep bool)
 	inspect func(*raft.Status)
@@ -111,6 +114,11 @@ type faulty struct {
 func (f faulty) Step(ev raft.Event, out *raft.Effects) {
 	if delivery, ok := ev.(*raft.Deliver); ok && f.misses != nil && f.misses(delivery.Msg) {
 		return
+	}
+	if start, ok := ev.(*raft.Start); ok && f.lacks != "" {
+		secret := *start
+		secret.Without = append(slices.Clone(start.Without), f.lacks)
+		ev = &secret
 	}
 	f.Machine.Step(ev, out)
 	kept := out.Sends[:0]

@@ -38,7 +38,7 @@ func sendEffects(d *difference) []string {
 			return sendFormat(m.Payload)
 		case len(batches) > maxBatches:
 			return "sends entries to %s"
-		case len(batches) == 1 && sendsNewEntries(d, request):
+		case len(batches) == 1 && !d.spellsOut && sendsNewEntries(d, request):
 			return either(len(request.Entries) == 1, "sends it to %s", "sends them to %s")
 		case len(request.Entries) > 1: // "entries 2 to 5 to S1" is hard to read
 			return "sends %s " + batchNoun(d.view, request.Entries)
@@ -94,7 +94,7 @@ func tellOptimism(l *line, d *difference) {
 	if slices.Min(raisedTo) == slices.Max(raisedTo) {
 		raises += fmt.Sprint(" to ", raisedTo[0])
 	}
-	l.state("Unlike Figure 2, %s %s as it sends", l.subject, raises)
+	l.stateAs(Aside, "Unlike Figure 2, %s %s as it sends", l.subject, raises)
 }
 
 // tellEarlierOptimism explains a nextIndex that the leader is about to lower, if the reader may never have seen it rise.
@@ -104,7 +104,7 @@ func tellEarlierOptimism(s *serverStep, was *raft.PeerStatus) {
 	isAhead := last > was.Match && s.was.termAt(last) == s.was.term
 	mayBeSet := was.Match == 0 || s.view.BrokenAssumptions // for a new member, or by an action
 	if isAhead && !mayBeSet {
-		s.state("Unlike Figure 2, %s raised nextIndex when it sent entry %d", s.name, last)
+		s.stateAs(Aside, "Unlike Figure 2, %s raised nextIndex when it sent entry %d", s.name, last)
 	}
 }
 

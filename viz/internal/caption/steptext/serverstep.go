@@ -16,16 +16,9 @@ import (
 	"raftarium/viz/scene"
 )
 
-// describeServerEvent returns the card for a message, a timer or a finished write at a server.
-func describeServerEvent(e *event) Card {
-	server := e.view.Server(e.owner().Server)
-	if !server.Up || server.Failed != "" { // its code broke the contract, so its state says nothing
-		card := nameOnly(e)
-		card.Reason = e.remarks()
-		return card
-	}
-
-	s := newServerStep(e, server)
+// tellServerEvent tells a message, a timer or a finished write at a running server, except for the remaining effects.
+func tellServerEvent(e *event) *serverStep {
+	s := newServerStep(e, e.view.Server(e.owner().Server))
 	switch m := e.Payload.(type) {
 	case *raft.RequestVote:
 		tellVoteRequest(s, m.Term)
@@ -54,7 +47,7 @@ func describeServerEvent(e *event) Card {
 			tellTimer(s)
 		}
 	}
-	return s.finish()
+	return s
 }
 
 // serverStep builds the card for one server's event.
@@ -68,8 +61,8 @@ type serverStep struct {
 	// isIdle means that the server changed nothing, and sent nothing.
 	isIdle bool
 
-	// bold is the bold line without its full stop. It starts out as the event's name.
-	bold string
+	// bold is the bold line. It starts out as the event's name.
+	bold line
 	// stored names the entries that the bold line says were stored, or is "".
 	stored string
 	// reply is a predicate about the reply to a request, or "". A long line omits it.
@@ -78,15 +71,20 @@ type serverStep struct {
 	notInFigure2 string
 	// routine means that the event is no news, unless it changes the server's state.
 	routine bool
+	// forbidden means that the line has an Objection. deed is the first breach's, for the bold line.
+	forbidden bool
+	deed      string
 
 	comparison *entrytext.Comparison
+	compared   int // the index of the clause that explains the comparison
 	marks      []scene.Thing
 }
 
 func newServerStep(e *event, server *cluster.ServerView) *serverStep {
 	d := newDifference(e, server)
-	s := &serverStep{difference: d, name: words.Name(server.ID), untold: d.effects(), bold: eventName(e)}
+	s := &serverStep{difference: d, name: words.Name(server.ID), untold: d.effects()}
 	s.subject = s.name
+	s.setBold("%s", eventName(e))
 	if e.Kind == netsim.Delivery {
 		s.peer = words.Upper(e.sender())
 	}
@@ -95,22 +93,36 @@ func newServerStep(e *event, server *cluster.ServerView) *serverStep {
 	return s
 }
 
-// changesState reports whether the event changed the server's term, role, log, commit index or service.
+// changesState reports whether the event changed the server's term, role, vote, log, commit index or service.
 func (s *serverStep) changesState() bool {
 	all := s.effects()
-	return len(all.take(onRole, onLog, onCommit, onService)) > 0
+	return len(all.take(onRole, onVote, onLog, onCommit, onService)) > 0
 }
 
 // followsRaft reports whether the run's servers can be trusted to remember what Raft says they must.
 func (s *serverStep) followsRaft() bool { return fate.DoubtIn(s.view) == fate.NoDoubt }
 
+// isSoleVoter reports whether the server is a majority by itself.
+func (s *serverStep) isSoleVoter() bool { return tallyOf(s, []raft.ID{s.now.ID}).isMajority() }
+
 // setBold sets the bold line, without its full stop.
-func (s *serverStep) setBold(format string, args ...any) { s.bold = fmt.Sprintf(format, args...) }
+func (s *serverStep) setBold(format string, args ...any) {
+	s.bold = line{subject: s.name}
+	s.bold.state(format, args...)
+}
+
+// addOutcome adds a predicate to the bold line.
+func (s *serverStep) addOutcome(j joint, predicate string) { s.bold.add(Finding, j, predicate) }
 
 // setAnswer sets the bold line for a server that answers a request with the given verb, such as "accepts".
 func (s *serverStep) setAnswer(verb string) {
-	first := either(s.was.role == raft.Leader && s.stepsDown(), "steps down, and ", "")
-	s.setBold("%s %s%s %s's %s", s.name, first, verb, s.peer, messageNoun(s.Payload))
+	s.bold = line{subject: s.name}
+	j := opens
+	if s.was.role == raft.Leader && s.stepsDown() {
+		s.bold.does("steps down")
+		j = and
+	}
+	s.addOutcome(j, fmt.Sprintf("%s %s's %s", verb, s.peer, messageNoun(s.Payload)))
 }
 
 // ignores tells that the server did nothing, and why. It says nothing if the server did act.
@@ -140,6 +152,11 @@ func (s *serverStep) tellTerm(term raft.Term) (isNewer bool) {
 		// The server went further, which the remaining effects tell.
 	case s.stepsDown() && rule.IsOff(s.view, rule.StepDown): // it follows the sender, which is another rule
 		s.does(s.untold.take(onRole)...)
+	case st.Role != raft.Follower:
+		s.untold.take(onRole)
+		s.becauseIt("sees a newer term", fmt.Sprint("moves to term ", term))
+		s.add(Finding, yetIt, "remains "+roleNoun(st.Role))
+		s.forbid(keptRole)
 	default:
 		s.becauseIt("sees a newer term", s.untold.take(onRole)...)
 	}
@@ -159,7 +176,7 @@ func (s *serverStep) showDecision(d *cluster.RequestDecision) {
 	s.compare(c)
 
 	if slices.ContainsFunc(s.sent, s.isReply) {
-		s.reply = "replies"
+		s.reply = either(s.spellsOut, "replies at once", "replies")
 	} else if s.now.Writing > 0 {
 		s.reply = "waits for its disk before replying"
 	}
@@ -171,20 +188,38 @@ func (s *serverStep) tellOldTerm(d *cluster.RequestDecision) (isOld bool) {
 		return false
 	}
 	s.state("Term %d is old: %s is in term %d", d.Term, s.name, d.OwnTerm)
-	s.pointOutMissingRefusal(d, either(d.Kind == raft.KindAppendEntries, "refuse-stale-appends", ""))
+	s.pointOutMissingRefusal(d, either(d.Kind == raft.KindAppendEntries, rule.RefuseStaleAppends, ""))
 	return true
 }
 
-// pointOutMissingRefusal follows a reason for a refusal. If the server said yes, it keeps the reader from taking the
-// bug for the rule. ruleName is the switch for that refusal, or "".
-func (s *serverStep) pointOutMissingRefusal(d *cluster.RequestDecision, ruleName string) {
-	switch {
-	case !d.Yes:
-	case slices.Contains(s.view.Without, ruleName):
-		s.state("Raft requires a refusal here, but %s is off", ruleName)
-	default:
-		s.state("Raft requires a refusal here")
+// pointOutMissingRefusal follows a reason for a refusal, and objects if the server said yes. rules lists the switches for
+// that refusal.
+func (s *serverStep) pointOutMissingRefusal(d *cluster.RequestDecision, rules ...string) {
+	if d.Yes {
+		s.forbid(breach{noun: "a refusal here", rules: rules})
 	}
+}
+
+// forbid marks a step that fits b as forbidden, and says what Raft requires instead. That keeps the reader from taking
+// the bug for the rule.
+func (s *serverStep) forbid(b breach) {
+	if !b.isForbiddenIn(s.view) {
+		return
+	}
+	s.forbidden = true
+	s.stateAs(Objection, "%s", b.objection(s.view, s.name))
+	if s.deed == "" {
+		s.deed = b.deed
+	}
+}
+
+// boldLine returns the finished bold line. Call it after endLine.
+func (s *serverStep) boldLine() string {
+	if s.deed != "" {
+		beginsWithServer := s.Kind == netsim.Delivery || len(s.bold.clauses) > 1 // and not with its disk or timer
+		s.addOutcome(joint(", and "+either(beginsWithServer, "", s.name+" ")), s.deed)
+	}
+	return either(s.forbidden, "Forbidden: ", "") + s.bold.String()
 }
 
 // compare adds a comparison, which may be nil, and marks its cells.
@@ -193,6 +228,7 @@ func (s *serverStep) compare(c *entrytext.Comparison) {
 		return
 	}
 	s.comparison = c
+	s.compared = len(s.clauses)
 	for _, cell := range c.Cells {
 		if !cell.Overwritten {
 			s.marks = append(s.marks, scene.ThingCell(cell.Server, cell.From))
@@ -218,10 +254,10 @@ func (s *serverStep) tellTimerAndReply() {
 	if s.restartsElectionTimer() && !s.startsTimerAsFollower() && (s.reply != "" || s.startsElection()) {
 		predicates = append(predicates, "restarts its election timer")
 	}
-	if withReply := append(predicates, s.reply); s.reply != "" && s.hasRoomFor(withReply) {
+	if withReply := append(predicates, s.reply); s.reply != "" && (s.spellsOut || s.hasRoomFor(withReply)) {
 		predicates = withReply
 	}
-	s.does(predicates...)
+	s.add(Routine, opens, predicates...)
 }
 
 // tellRemainingEffects tells the effects that have no reason. A leader that steps down in its own term does so last,
@@ -249,6 +285,8 @@ func (s *serverStep) endLine(withRoutine bool) string {
 		s.untold.take(toServers)
 	}
 	s.tellRemainingEffects()
+	tellExceptions(&s.line, s.difference)
+	tellForbiddenEffects(s)
 	if !omitsMessages {
 		tellOptimism(&s.line, s.difference)
 	}
@@ -260,16 +298,30 @@ func (s *serverStep) endLine(withRoutine bool) string {
 		s.state("%s's term, log and commitIndex stay as they are", s.name)
 	}
 	if s.notInFigure2 != "" {
-		s.state("Figure 2 has no %s", s.notInFigure2)
+		s.stateAs(Aside, "Figure 2 has no %s", s.notInFigure2)
 	}
 	return strings.TrimSpace(s.line.String() + " " + s.remarks())
 }
 
-// finish returns the card.
-func (s *serverStep) finish() Card {
-	short := *s
-	short.sentences = slices.Clone(s.sentences)
+// gists returns Card.Gists for the finished line. The first has the comparison's reason and any objections. The last
+// leaves that reason to the comparison, so it may be empty.
+func (s *serverStep) gists() []string {
+	if s.comparison == nil {
+		return nil
+	}
+	isObjection := func(c Clause) bool { return c.Role == Objection }
+	objections := Select(s.clauses, isObjection)
+	if s.compared == len(s.clauses) || isObjection(s.clauses[s.compared]) {
+		return []string{Write(s.name, objections)}
+	}
 
+	reason := s.clauses[s.compared]
+	withReason := Select(s.clauses, func(c Clause) bool { return c == reason || isObjection(c) })
+	return []string{Write(s.name, withReason), Write(s.name, objections)}
+}
+
+// allMarks returns the marks so far, and those for the server's new entries, its commit and its messages.
+func (s *serverStep) allMarks() []scene.Thing {
 	if s.firstNew != 0 {
 		s.markCells(s.firstNew, s.now.Raft.Last())
 	}
@@ -279,16 +331,22 @@ func (s *serverStep) finish() Card {
 	for _, m := range s.sent {
 		s.marks = append(s.marks, scene.ThingMessage(m.ID))
 	}
+	return s.marks
+}
 
-	return Card{
-		Text: entrytext.Text{
-			Verdict:    s.bold + ".",
-			Reason:     s.endLine(true),
-			Icon:       s.icon(),
-			Marks:      s.marks,
-			Comparison: s.comparison,
-		},
-		ShortReason: short.endLine(false),
-		Routine:     s.routine && !s.changesState() && s.remarks() == "",
-	}
+// finish returns the card.
+func (s *serverStep) finish() Card {
+	short := *s
+	short.clauses = slices.Clone(s.clauses)
+
+	card := Card{ShortReason: short.endLine(false)}
+	card.Reason = s.endLine(true)
+	card.Verdict = s.boldLine()
+	card.Icon = s.icon()
+	card.Marks = s.allMarks()
+	card.Comparison = s.comparison
+	card.Gists = s.gists()
+	card.Forbidden = s.forbidden
+	card.Routine = s.routine && !s.forbidden && !s.changesState() && s.remarks() == ""
+	return card
 }

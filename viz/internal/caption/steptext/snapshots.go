@@ -25,12 +25,29 @@ func tellSnapshot(s *serverStep, m *raft.InstallSnapshot) {
 		s.setAnswer("refuses")
 		s.tellOldTerm(&d)
 	case s.installsSnapshot():
-		s.setBold("%s installs %s's snapshot", s.name, s.peer)
-		s.does(fmt.Sprintf("takes its state up to entry %d from the snapshot", m.LastIndex))
+		tellInstallation(s, m)
 	case s.was.commit >= m.LastIndex && st.Incoming.Index != m.LastIndex:
 		s.becauseIt(fmt.Sprint("has already committed entry ", m.LastIndex), "doesn't need the snapshot")
 	case st.Incoming.Index == m.LastIndex:
 		s.does(fmt.Sprintf("has the first %d of %d bytes", st.Have, st.Incoming.Size))
+	}
+}
+
+// tellInstallation tells that a server replaces its state with the snapshot whose last part has arrived.
+func tellInstallation(s *serverStep, m *raft.InstallSnapshot) {
+	if s.spellsOut { // the other account may have the arrival alone
+		s.addOutcome(and, "installs the snapshot")
+	} else {
+		s.setBold("%s installs %s's snapshot", s.name, s.peer)
+	}
+	s.does(fmt.Sprintf("takes its state up to entry %d from the snapshot", m.LastIndex))
+
+	switch {
+	case s.was.commit >= m.LastIndex:
+		s.forbid(outdatedSnapshot)
+	case s.firstDeleted != 0 && s.was.termAt(m.LastIndex) == m.LastTerm:
+		s.does(s.untold.take(onLog)...)
+		s.forbid(deletionAfterSnapshot)
 	}
 }
 

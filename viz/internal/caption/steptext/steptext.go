@@ -14,6 +14,9 @@
 // Each kind of event has a function tellX, which writes the bold line and takes those results that it has a reason for.
 // [serverStep.finish] then adds the remaining results, so that none goes untold. Every phrase needs a claim in
 // claims_test.go.
+//
+// Both lines are built from clauses (clause.go). [AccountOf] hands those out, so that nobody has to take a card's
+// sentences apart.
 package steptext
 
 import (
@@ -40,35 +43,46 @@ type In struct {
 	EntryIsAskedLater bool
 }
 
+// allowsOnlyName reports whether the run lacks the facts for more than the event's name, or must keep them secret.
+func (in In) allowsOnlyName() bool {
+	hasSecretBug := in.View.Bug != ""
+	return in.HidesAnswers || hasSecretBug || !facts.CoversInternals(in.View)
+}
+
 // Card is the content of a step's card.
 type Card struct {
 	entrytext.Text
 	// ShortReason is Reason without its routine effects, for a card that is short of room. It may be "", and then
 	// there is only Reason.
 	ShortReason string
+	// Gists holds ever shorter versions of Reason that explain only the comparison, for a card that would otherwise
+	// have no room for that. A card without a comparison has none.
+	Gists []string
 	// Routine means that the event brings no news, as with most heartbeats.
 	Routine bool
+	// Forbidden means that the server did something that Raft doesn't allow. The text says so too.
+	Forbidden bool
 }
 
 // Describe returns the card for the latest event, or the zero value if the run keeps no trace.
 func Describe(in In) (card Card) {
-	record, ok := in.World.Trace(in.View.Events)
-	if !ok {
+	e := latestEvent(in)
+	if e == nil {
 		return Card{}
 	}
-	e := &event{Record: record, view: in.View, before: in.Before, notes: latestNotes(in.World), entryIsAskedLater: in.EntryIsAskedLater}
 
-	lacksFacts := !facts.CoversInternals(in.View)
-	hasSecretBug := in.View.Bug != ""
 	switch {
-	case in.HidesAnswers || lacksFacts || hasSecretBug:
+	case in.allowsOnlyName():
 		card = nameOnly(e)
+	case e.isForRunningServer():
+		card = tellServerEvent(e).finish()
 	case e.Kind == cluster.KindAction:
 		card = describeAction(e)
 	case e.Kind == netsim.Lost:
 		card = describeLoss(e)
 	case in.View.Server(e.owner().Server) != nil:
-		card = describeServerEvent(e)
+		card = nameOnly(e) // its code broke the contract, so its state says nothing
+		card.Reason = e.remarks()
 	case in.View.Client(e.owner().Client) != nil || in.Before.client(e.owner().Client) != nil:
 		card = describeClientEvent(e)
 	case e.Kind == netsim.Timer: // the operator's
@@ -79,6 +93,15 @@ func Describe(in In) (card Card) {
 	card.Title = "The latest event"
 	card.Marks = append(card.Marks, arrival(e)...)
 	return card
+}
+
+// latestEvent returns the event that in describes, or nil if the run keeps no trace.
+func latestEvent(in In) *event {
+	record, ok := in.World.Trace(in.View.Events)
+	if !ok {
+		return nil
+	}
+	return &event{Record: record, view: in.View, before: in.Before, notes: latestNotes(in.World), entryIsAskedLater: in.EntryIsAskedLater}
 }
 
 // latestNotes returns the narration of the latest event.

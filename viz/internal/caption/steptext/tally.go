@@ -37,6 +37,9 @@ func (t tally) isMajority() bool {
 	return t.current.yes >= raft.Quorum(t.current.voters) && oldAgree
 }
 
+// majorityNoun names what isMajority asks for.
+func (t tally) majorityNoun() string { return either(t.isJoint(), "both majorities", "a majority") }
+
 // share returns "2 of 5 votes", or "2 of 3 old and 1 of 3 new votes".
 func (t tally) share(noun string) string {
 	if t.isJoint() {

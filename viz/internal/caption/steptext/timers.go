@@ -97,7 +97,7 @@ func tellQuorumTimer(s *serverStep) {
 			s.becauseIt("is no longer the leader", "has nothing to check")
 		}
 	case stepDown != nil && stepDown.Because == cluster.BecauseNoQuorum:
-		s.bold += ", and it steps down"
+		s.addOutcome(andIt, "steps down")
 		s.becauseIt("hasn't heard from a majority lately", s.untold.take(onRole)...)
 	case s.now.Raft.Role != raft.Leader:
 	case s.now.Raft.Yielding:

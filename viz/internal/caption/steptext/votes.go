@@ -7,6 +7,7 @@ import (
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/rule"
 )
 
 // This file tells the messages of an election.
@@ -28,7 +29,7 @@ func tellVoteRequest(s *serverStep, term raft.Term) {
 	case d.OtherVote != raft.None:
 		rival := either(d.OtherVote == d.Server, "itself", words.Name(d.OtherVote))
 		s.does(fmt.Sprintf("has already voted for %s in term %d", rival, d.Term))
-		s.pointOutMissingRefusal(&d, "one-vote-per-term")
+		s.pointOutMissingRefusal(&d, rule.OneVotePerTerm)
 	case tellBetterLog(s, &d):
 	case d.Yes:
 		s.does(freeVote(s, &d) + ", and " + s.peer + "'s log is at least as up-to-date as its own")
@@ -60,7 +61,7 @@ func tellBetterLog(s *serverStep, d *cluster.RequestDecision) bool {
 	default:
 		return false
 	}
-	s.pointOutMissingRefusal(d, "election-restriction")
+	s.pointOutMissingRefusal(d, rule.ElectionRestriction, rule.CompareLastTerms)
 	return true
 }
 
@@ -100,7 +101,7 @@ func tellVoteReply(s *serverStep, m *raft.RequestVoteReply) {
 		s.setBold("%s hears that %s refuses to vote for it", s.name, s.peer)
 	}
 	if s.stepsDown() {
-		s.bold += ", and steps down"
+		s.addOutcome(and, "steps down")
 	}
 	if s.tellTerm(m.Term) {
 		return
@@ -112,6 +113,7 @@ func tellVoteReply(s *serverStep, m *raft.RequestVoteReply) {
 	counts := m.Granted && !hadVote && (s.wins() || slices.Contains(st.Votes, voter))
 	if counts && m.Term < st.Term {
 		s.state("The vote is from the old term %d, yet %s counts it", m.Term, s.name)
+		s.forbid(outdatedVote)
 	}
 	switch {
 	case s.wins():
@@ -136,7 +138,7 @@ func tellVoteReply(s *serverStep, m *raft.RequestVoteReply) {
 // tellWin tells how a candidate becomes the leader on getting a reply.
 func tellWin(s *serverStep, granted bool) {
 	st := &s.now.Raft
-	s.bold += fmt.Sprint(", and wins term ", st.Term)
+	s.addOutcome(and, fmt.Sprint("wins term ", st.Term))
 	s.untold.take(onRole)
 
 	if reportsVotes := len(s.was.votes) > 0; reportsVotes {
@@ -144,8 +146,12 @@ func tellWin(s *serverStep, granted bool) {
 		if granted {
 			votes = append(votes, s.sender().Server)
 		}
-		t := tallyOf(s, votes)
-		s.does("has " + t.share("vote") + either(t.isMajority(), ", a majority", ", although Raft requires a majority"))
+		if t := tallyOf(s, votes); t.isMajority() {
+			s.does("has " + t.share("vote") + ", a majority")
+		} else {
+			s.does("has only " + t.share("vote"))
+			s.forbid(breach{noun: t.majorityNoun(), rules: []string{rule.MajorityToWin, rule.BothMajorities}})
+		}
 	}
 
 	differs := func(p raft.PeerStatus) bool { return p.Next != st.Peers[0].Next || p.Match != 0 }

@@ -127,13 +127,28 @@ func (s *strip) addComparison(c *entrytext.Comparison) {
 	s.add(none, s.length(28, 7), func(r draw.Rect) {
 		s.c.List.Rect(draw.Rect{X: r.Center().X, Y: r.Y - minFontSize*s.scale, W: 1, H: r.H + minFontSize*s.scale}, 0, th.Line)
 	})
-	s.add(c.Question, s.length(64, 46), func(r draw.Rect) {
-		if c.Answer == "" {
-			s.write(r, "in flight", draw.Sans, th.Dim)
-			return
-		}
+	width := s.length(64, 46)
+	if c.Forbidden {
+		width = text.Width(draw.SansBold, minFontSize*s.scale, forbiddenLabel) + s.length(10, 2)
+	}
+	s.add(c.Question, width, func(r draw.Rect) { s.drawAnswer(r, c) })
+}
+
+// forbiddenLabel stands below an answer that Raft doesn't allow.
+const forbiddenLabel = "forbidden"
+
+func (s *strip) drawAnswer(r draw.Rect, c *entrytext.Comparison) {
+	th := s.c.Theme
+	switch {
+	case c.Answer == "":
+		s.write(r, "in flight", draw.Sans, th.Dim)
+	case c.Forbidden:
+		label := widget.CutBottom(&r, (minFontSize+2)*s.scale)
+		s.c.List.Text(r.Center(), c.Answer, draw.SansBold, 18*s.scale, draw.Center, th.Danger)
+		s.c.List.Text(label.Center(), forbiddenLabel, draw.SansBold, minFontSize*s.scale, draw.Center, th.Danger)
+	default:
 		s.c.List.Text(r.Center(), c.Answer, draw.SansBold, 21*s.scale, draw.Center, s.inkFor(c.Answer == entrytext.Yes))
-	})
+	}
 }
 
 // inkFor returns the colour for a comparison sign or an answer. A refusal isn't a fault, so it isn't red.

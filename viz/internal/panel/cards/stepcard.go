@@ -14,12 +14,15 @@ import (
 // StepCard describes the event of a single step.
 //
 // People press the step key many times in a row, so all these cards have the same height and type. If a text doesn't
-// fit, the card first leaves out its routine effects, and then its comparison. Smaller type is the last resort.
+// fit, the card first leaves out its routine effects, and then the words that its comparison doesn't need. A phone
+// leaves out the comparison instead. Smaller type is the last resort.
 type StepCard struct {
 	ID string // node ID, and the ID prefix for its children
 	entrytext.Text
-	ShortReason string // Reason without its routine effects, or "" to keep all of Reason
-	Routine     bool   // the step is no news, so the card is dim
+	ShortReason string   // Reason without its routine effects, or "" to keep all of Reason
+	Gists       []string // ever shorter replacements for Reason, which only make sense beside the comparison
+	Routine     bool     // the step is no news, so the card is dim
+	Forbidden   bool     // Raft doesn't allow the step, so the card is red
 	// Buttons is ordered most important first. A narrow card drops buttons from the end.
 	Buttons []ui.Button
 	Close   widget.Intent // nil for a card without a close button
@@ -71,8 +74,13 @@ func (card *StepCard) Draw(c widget.Surface, at Place) draw.Rect {
 	const radius = 10
 	r := card.bounds(c, at)
 	edge, ink := c.Theme.Accent, c.Theme.Text
-	if card.Routine {
+	boldInk := ink
+	switch {
+	case card.Forbidden:
+		edge, boldInk = c.Theme.Danger, c.Theme.Danger
+	case card.Routine:
 		edge, ink = c.Theme.Line, c.Theme.Dim
+		boldInk = ink
 	}
 	c.List.Box(r, radius, c.Theme.Panel, edge, 2)
 	c.Add(ui.Node{ID: card.ID, Role: ui.RoleGroup, Label: card.Title, Rect: r})
@@ -87,7 +95,7 @@ func (card *StepCard) Draw(c widget.Surface, at Place) draw.Rect {
 	}
 
 	contents := card.arrange(c, rest, at, isStacked)
-	contents.text.draw(c, contents.textArea, ink)
+	contents.text.draw(c, contents.textArea, boldInk, ink)
 	contents.evidence.draw(contents.evidenceArea)
 	addEvidenceNode(c, card.ID, &card.Text, contents.evidenceArea)
 
@@ -167,7 +175,11 @@ func (card *StepCard) arrange(c widget.Surface, r draw.Rect, at Place, isStacked
 			if card.Close != nil {
 				contents.textArea.W = min(contents.textArea.W, r.W-c.ControlHeight()+2*cardPadding)
 			}
-			for _, reason := range [...]string{card.Reason, cmp.Or(card.ShortReason, card.Reason)} {
+			reasons := []string{card.Reason, cmp.Or(card.ShortReason, card.Reason)}
+			if contents.evidence.width > 0 && !at.Narrow {
+				reasons = append(reasons, card.Gists...)
+			}
+			for _, reason := range reasons {
 				contents.text = wrapStepText(card.Verdict, reason, sizes, contents.textArea.W)
 				if contents.text.height() <= contents.textArea.H {
 					return contents
@@ -221,9 +233,9 @@ func (t *stepText) height() float32 {
 }
 
 // draw draws the lines that fit in r, centred vertically.
-func (t *stepText) draw(c widget.Surface, r draw.Rect, ink draw.Color) {
+func (t *stepText) draw(c widget.Surface, r draw.Rect, boldInk, ink draw.Color) {
 	y := r.Y + max(r.H-t.height(), 0)/2
-	write := func(lines []string, font draw.Font, size float32) {
+	write := func(lines []string, font draw.Font, size float32, ink draw.Color) {
 		for _, line := range lines {
 			if y+size > r.Y+r.H { // in a tiny frame, even the smallest font can overflow
 				return
@@ -232,6 +244,6 @@ func (t *stepText) draw(c widget.Surface, r draw.Rect, ink draw.Color) {
 			y += stepLineSpacing * size
 		}
 	}
-	write(t.bold, draw.SansBold, t.sizes.bold)
-	write(t.reason, draw.Sans, t.sizes.plain)
+	write(t.bold, draw.SansBold, t.sizes.bold, boldInk)
+	write(t.reason, draw.Sans, t.sizes.plain, ink)
 }
