@@ -3,11 +3,13 @@ package app
 import (
 	"errors"
 	"io/fs"
+	"os"
 	"strings"
 
 	"github.com/hajimehoshi/ebiten/v2"
 
 	"raftarium/viz/app/shell"
+	"raftarium/web/link"
 )
 
 // This file contains the input code shared by desktop and browser: key names, the wheel step and dropped files.
@@ -41,13 +43,16 @@ const maxFileBytes = 64 << 20
 
 var errTooLarge = errors.New("the file is larger than 64 MB, but a scenario is a short text file")
 
-// droppedFiles reads the first file that was dropped in this tick.
+// droppedFiles reads the first file or link that was dropped in this tick.
 func droppedFiles() []shell.File {
-	dropped := ebiten.DroppedFiles()
-	if dropped == nil {
-		return nil
+	if dropped := ebiten.DroppedFiles(); dropped != nil {
+		return readDrop(dropped)
 	}
-	var files []shell.File
+	return nil
+}
+
+// readDrop reads the first file or link in dropped.
+func readDrop(dropped fs.FS) (files []shell.File) {
 	err := fs.WalkDir(dropped, ".", func(path string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
 			return err
@@ -62,8 +67,33 @@ func droppedFiles() []shell.File {
 		files = append(files, f)
 		return fs.SkipAll // only one run can be open
 	})
+	if link, ok := droppedLink(err); ok {
+		return []shell.File{{Name: "The link", Text: link}}
+	}
 	if err != nil {
 		files = append(files, shell.File{Name: "The file", Err: err})
 	}
 	return files
 }
+
+// droppedLink recovers a dropped link from the error that reading it caused. Under X11, Ebitengine decodes a link's
+// percent escapes and takes the result for a path, such as "/home/ann/http:/example.org/#s=servers 3". The path in the
+// error is all that we get to see of it.
+func droppedLink(err error) (address string, ok bool) {
+	missing, ok := errors.AsType[*fs.PathError](err)
+	if !ok {
+		return "", false
+	}
+	path := missing.Path
+	if dir, err := os.Getwd(); err == nil {
+		path = strings.TrimPrefix(strings.TrimPrefix(path, dir), "/")
+	}
+
+	page, fragment, _ := strings.Cut(path, "#")
+	isWebPage := strings.HasPrefix(page, "http:/") || strings.HasPrefix(page, "https:/")
+	isLocalPage := strings.HasSuffix(page, ".html") && fragment != ""
+	return link.DefaultPage + "#" + restoreEscapes.Replace(fragment), isWebPage || isLocalPage
+}
+
+// restoreEscapes escapes the characters that can't stand for themselves in a link.
+var restoreEscapes = strings.NewReplacer("%", "%25", " ", "%20", "\n", "%0A", "\r", "%0D", "\t", "%09")

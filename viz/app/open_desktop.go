@@ -18,6 +18,9 @@ import (
 
 const maxListedFiles = 200
 
+// listedExtensions are those of scenarios, recordings, tables of logs or operations, and saved links.
+var listedExtensions = []string{".txt", ".raft", ".csv", ".url"}
+
 // Scenarios lists the scenario files in Save's folder, newest first, up to maxListedFiles.
 func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
 	folder = cmp.Or(h.dir, ".")
@@ -31,7 +34,7 @@ func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
 
 	var files []fs.FileInfo
 	for _, e := range entries {
-		if ext := strings.ToLower(filepath.Ext(e.Name())); ext != ".txt" && ext != ".raft" {
+		if !slices.Contains(listedExtensions, strings.ToLower(filepath.Ext(e.Name()))) {
 			continue
 		}
 		// Stat follows symlinks. The file may have been removed since the folder was read.

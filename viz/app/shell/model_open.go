@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/opener"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
@@ -23,7 +24,6 @@ import (
 	"raftarium/viz/internal/panel/eventlog"
 	"raftarium/viz/internal/panel/inspector"
 	"raftarium/viz/internal/panel/stage"
-	"raftarium/viz/internal/player/address"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/setup"
@@ -292,13 +292,17 @@ func (m *model) openFile(name string) {
 	}
 }
 
-// openUserFile opens a file that was dropped or chosen.
+// openUserFile opens a file that was dropped or chosen. It may hold a scenario, a recording, a history or a link.
 func (m *model) openUserFile(f File) {
 	if f.Err != nil {
 		m.showError(f.Name+" was not opened", f.Err.Error())
 		return
 	}
-	if address.IsHistory(f.Text) {
+	if link, ok := opener.AddressInFile(f.Text); ok {
+		m.openUserAddress(link)
+		return
+	}
+	if opener.IsHistory(f.Text) {
 		openWrittenHistory{text: f.Text}.apply(m)
 		return
 	}

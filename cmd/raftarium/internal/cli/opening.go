@@ -10,6 +10,7 @@ import (
 
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/internal/failedtest"
+	"raftarium/internal/opener"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -34,11 +35,7 @@ func isLink(arg string) bool {
 
 // parseLink parses an argument that isLink accepts. It doesn't contact the link's host.
 func parseLink(arg string) (link.Start, error) {
-	fragment := strings.TrimSpace(arg)
-	if _, after, ok := strings.Cut(fragment, "#"); ok {
-		fragment = after
-	}
-	start, err := link.Parse(fragment)
+	start, err := link.Parse(opener.Fragment(arg))
 	if err != nil {
 		return start, usageError{err}
 	}
@@ -46,10 +43,12 @@ func parseLink(arg string) (link.Start, error) {
 		return start, usageErrorf("the address contains a history, not a run: pass it to the `history` command, or open it in a browser")
 	}
 	if start.Scenario == "" && start.Open == "" {
-		return start, usageErrorf(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)
+		return start, errNoRunInLink
 	}
 	return start, nil
 }
+
+var errNoRunInLink = usageErrorf(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)
 
 // parseViolation parses "violation:N" as N and "violation" as 1. It returns 0 if text doesn't start with "violation".
 func parseViolation(flag, text string) (int, error) {
@@ -102,7 +101,8 @@ func resolveOpening(ctx context.Context, p Program, o openOptions, s Streams) (O
 	case out.positionInLink:
 		start, err = parseLink(o.scenario)
 	case isLink(o.scenario):
-		start, err = parseLinkAt(o.scenario, out.At)
+		start, err = parseLink(o.scenario)
+		start = withTime(start, out.At)
 	case failedtest.Read(sc.Source.Text) != nil: // the visualizer finds the test's failure in the comments
 		start.Scenario = sc.Source.Text
 	case libraryName(&p, o.scenario) != "": // opening a lesson by name keeps its place in the course and its saved progress
@@ -118,15 +118,13 @@ func resolveOpening(ctx context.Context, p Program, o openOptions, s Streams) (O
 	return out, nil
 }
 
-// parseLinkAt parses a link and overrides its time. It clears the event number, digest and stop, which only apply to
-// the original time.
-func parseLinkAt(arg string, at time.Duration) (link.Start, error) {
-	start, err := parseLink(arg)
+// withTime overrides a link's time. It clears the event number, digest and stop, which only apply to the original time.
+func withTime(start link.Start, at time.Duration) link.Start {
 	start.At = at
 	start.Events = 0
 	start.Digest = ""
 	start.Step = 0
-	return start, err
+	return start
 }
 
 // beforeViolation plays sc as `run` would, and returns the position just before its nth violation.

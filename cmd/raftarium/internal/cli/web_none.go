@@ -3,7 +3,9 @@
 package cli
 
 import (
+	"context"
 	"errors"
+	"fmt"
 
 	"github.com/spf13/cobra"
 )
@@ -18,4 +20,9 @@ func addWeb(root *cobra.Command, _ Program, _ Streams) {
 				"use `raftarium web` in the native program (go run ./cmd/raftarium web)")
 		},
 	})
+}
+
+// courseOpening returns an error, because only a build with the web server can read a course.
+func courseOpening(_ context.Context, _ Program, o openOptions, _ Streams) (Opening, error) {
+	return Opening{}, fmt.Errorf("%q is a directory, but this build can't open a course: name a file in it", o.scenario)
 }

@@ -8,8 +8,6 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/history"
-	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/names"
@@ -111,14 +109,4 @@ func Mismatch(l link.Start, v *cluster.View) widget.Message {
 		"This program has replayed the link's actions up to that moment, so you may not see what the link's author saw.",
 		names.Clock(l.At), names.Printable(l.Digest, digestBytes), Digest(v))
 	return widget.Message{Title: "The link describes a different run", Text: text}
-}
-
-// IsHistory reports whether text is meant as a history of client operations, to be checked for linearizability.
-// Scenarios and recordings never are, whatever their notes contain.
-func IsHistory(text string) bool {
-	if recording.Is(text) || !history.Is(text) {
-		return false
-	}
-	_, err := script.Parse(strings.NewReader(text), "")
-	return err != nil
 }
