@@ -26,7 +26,7 @@ import (
 func ServeRebuilding(ctx context.Context, ln net.Listener, o Options, build func(context.Context) (*Site, error), ready func()) error {
 	defer ln.Close()
 	ctx, cancel := context.WithCancel(ctx)
-	b := &rebuilder{ctx: ctx, build: build, folders: o.sourceFolders}
+	b := &rebuilder{ctx: ctx, build: build, folders: o.sourceFolders, notice: rebuildNotice}
 	defer b.builds.Wait()
 	defer cancel()
 
@@ -43,6 +43,7 @@ type rebuilder struct {
 	ctx     context.Context // cancels builds
 	build   func(context.Context) (*Site, error)
 	folders func(context.Context) []string // lists the source directories
+	notice  *template.Template             // stands in for the page; see writeNotice
 	builds  sync.WaitGroup
 
 	mu       sync.Mutex
@@ -50,9 +51,9 @@ type rebuilder struct {
 	err      error       // from the last build
 	source   sourceState // as it was at the start of the last build
 	building bool
-	// errShown is true once err has been displayed. The waiting page reloads itself, and that request must get the
-	// error instead of starting another build.
-	errShown bool
+	// buildIsDue makes the next request for the page start a build. After a failure, it's only set once err has been
+	// displayed, because the waiting page reloads itself, and that request must get the error.
+	buildIsDue bool
 }
 
 // ServeHTTP serves the site, or a notice in place of an outdated page.
@@ -63,11 +64,11 @@ func (b *rebuilder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	// A request for the page starts a build if the source has changed, or if the user has seen the error
 	// and reloads.
 	if isPage && !b.building {
-		if b.errShown || b.source.hasChanged() {
+		if b.buildIsDue || b.source.hasChanged() {
 			b.building = true
 			b.builds.Go(b.rebuild)
 		} else {
-			b.errShown = b.err != nil
+			b.buildIsDue = b.err != nil
 		}
 	}
 	site := b.site
@@ -77,9 +78,9 @@ func (b *rebuilder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 	switch {
 	case isPage && building:
-		writeNotice(w, "")
+		b.writeNotice(w, "")
 	case isPage && err != nil:
-		writeNotice(w, err.Error())
+		b.writeNotice(w, err.Error())
 	default:
 		site.ServeHTTP(w, r)
 	}
@@ -94,25 +95,25 @@ func (b *rebuilder) rebuild() {
 	b.source = source
 	b.building = false
 	b.err = err
-	b.errShown = false
+	b.buildIsDue = false
 	if err == nil {
 		b.site = site
 	}
 }
 
 //go:embed page/building.html
-var noticeText string
+var rebuildNoticeText string
 
-var noticeTemplate = template.Must(template.New("notice").Parse(noticeText))
+var rebuildNotice = template.Must(template.New("notice").Parse(rebuildNoticeText))
 
 // writeNotice responds with a build error or, if failure is "", a page that waits for the build.
 //
 // The response must be immediate and have status 200, or the service worker will show its cached copy of the old page.
-func writeNotice(w http.ResponseWriter, failure string) {
+func (b *rebuilder) writeNotice(w http.ResponseWriter, failure string) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
-	_ = noticeTemplate.Execute(w, failure) // only the connection can fail
+	_ = b.notice.Execute(w, failure) // only the connection can fail
 }
 
 // sourceState records the size and modification time of each non-test Go file in folders.

@@ -23,7 +23,7 @@ func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
 		}
 	}
 	sites := map[string]*Site{"first": testSite(t, "first"), "the second": testSite(t, "second")}
-	b := &rebuilder{ctx: t.Context(), folders: func(context.Context) []string { return []string{dir} }}
+	b := &rebuilder{ctx: t.Context(), notice: rebuildNotice, folders: func(context.Context) []string { return []string{dir} }}
 	b.build = func(context.Context) (*Site, error) {
 		text, _ := os.ReadFile(filepath.Join(dir, "node.go"))
 		if site := sites[string(text)]; site != nil {
@@ -65,7 +65,7 @@ func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
 func TestEachReloadOfAnErrorBuildsAgain(t *testing.T) {
 	site := testSite(t, "cured")
 	builds := 0
-	b := &rebuilder{ctx: t.Context(), folders: func(context.Context) []string { return nil }}
+	b := &rebuilder{ctx: t.Context(), notice: rebuildNotice, folders: func(context.Context) []string { return nil }}
 	b.build = func(context.Context) (*Site, error) {
 		builds++
 		if builds < 3 { // the cure is in no watched file

@@ -47,22 +47,53 @@ func manualURL(host any) string {
 	return ""
 }
 
-// HasManual reports whether the host knows the manual's URL.
-func HasManual(host any) bool { return manualURL(host) != "" }
+// ManualServer is a host that serves the manual itself, once a page is needed.
+type ManualServer interface {
+	// ServesManual reports whether the program has a manual to serve.
+	ServesManual() bool
+	// OpenManual starts to open a page such as "book.html" in a browser, without blocking.
+	OpenManual(page string)
+}
+
+// HasManual reports whether the host can serve the manual, or knows its URL.
+func HasManual(host any) bool {
+	if server, ok := host.(ManualServer); ok {
+		return server.ServesManual()
+	}
+	return manualURL(host) != ""
+}
 
 // OpenPaper asks the host to open the paper. It returns nil on success, or else a message showing the URL.
 func OpenPaper(host any) widget.Intent {
 	if browse(host, paperURL) {
 		return nil
 	}
-	return widget.Message{Title: "The Raft paper", Text: "raftarium can't open a browser here. The paper is at\n\n" + paperURL}
+	return NoBrowser(host, paperURL)
 }
 
-// OpenManual is like [OpenPaper], but opens a manual page such as "exercises.html".
+// OpenManual is like [OpenPaper], but opens a manual page such as "exercises.html" at the URL that the host knows.
 func OpenManual(host any, page string) widget.Intent {
-	if HasManual(host) && browse(host, manualURL(host)+page) {
+	if manual := manualURL(host); manual != "" && browse(host, manual+page) {
 		return nil
 	}
-	const hint = "The manual is part of the website. If you have the full raftarium program, run \"raftarium web\", and open\n\n"
-	return widget.Message{Title: "The manual", Text: hint + link.DefaultPage + "manual/" + page}
+	text := "This program doesn't include the book and the manual. If you have the full raftarium program, run\n\n" +
+		"raftarium web\n\nand then open\n\n" + link.DefaultPage + "manual/" + page
+	return widget.Message{Title: "The book and the manual", Text: text, Remedy: copyButton(host, "Copy this text", text)}
 }
+
+// NoBrowser returns the message for a page that the host couldn't open.
+func NoBrowser(host any, url string) widget.Message {
+	text := "raftarium can't start a browser here. Open this address in your browser:\n\n" + url
+	return widget.Message{Title: "Open the page yourself", Text: text, Remedy: copyButton(host, "Copy the address", url)}
+}
+
+// copyButton returns a button that copies text, or the zero Item if the host has no clipboard.
+func copyButton(host any, label, text string) widget.Item {
+	if _, ok := host.(interface{ Copy(text string) error }); !ok {
+		return widget.Item{}
+	}
+	return widget.Item{Label: label, Intent: CopyText{text}}
+}
+
+// CopyText is an intent to put a dialog's text on the clipboard.
+type CopyText struct{ Text string }

@@ -26,3 +26,8 @@ func addWeb(root *cobra.Command, _ Program, _ Streams) {
 func courseOpening(_ context.Context, _ Program, o openOptions, _ Streams) (Opening, error) {
 	return Opening{}, fmt.Errorf("%q is a directory, but this build can't open a course: name a file in it", o.scenario)
 }
+
+// offerManual returns no manual, because this build can't serve one.
+func offerManual(context.Context, Program) (manual func(page string) (string, error), stop func()) {
+	return nil, func() {}
+}
