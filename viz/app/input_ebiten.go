@@ -58,6 +58,9 @@ func readDrop(dropped fs.FS) (files []shell.File) {
 			return err
 		}
 		f := shell.File{Name: e.Name()}
+		if onDisk, ok := e.(ebiten.AbsPather); ok {
+			f.Path = onDisk.AbsPath()
+		}
 		if info, err := e.Info(); err == nil && info.Size() > maxFileBytes {
 			f.Err = errTooLarge
 		} else {

@@ -3,12 +3,11 @@
 package app
 
 import (
-	"cmp"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/viz/app/shell"
 )
@@ -21,38 +20,57 @@ const maxListedFiles = 200
 // listedExtensions are those of scenarios, recordings, tables of logs or operations, and saved links.
 var listedExtensions = []string{".txt", ".raft", ".csv", ".url"}
 
-// Scenarios lists the scenario files in Save's folder, newest first, up to maxListedFiles.
+// Scenarios lists the working folder's files that the shell can open, newest first, up to maxListedFiles. If Save has to
+// use another folder, the list includes that folder's files too, by their full paths.
 func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
-	folder = cmp.Or(h.dir, ".")
-	entries, err := os.ReadDir(folder)
-	if err != nil {
+	folders := h.saveFolders()
+	folder = absolute(folders[0])
+	files, err := listFiles(folder)
+	if i := slices.IndexFunc(folders, isWritable); i > 0 {
+		saved, _ := listFiles(folders[i])
+		for _, f := range saved {
+			files = append(files, listedFile{filepath.Join(folders[i], f.name), f.modified})
+		}
+	}
+	if err != nil && len(files) == 0 {
 		return folder, nil, err
 	}
-	if abs, err := filepath.Abs(folder); err == nil {
-		folder = abs
-	}
 
-	var files []fs.FileInfo
+	slices.SortStableFunc(files, func(a, b listedFile) int { return b.modified.Compare(a.modified) })
+	for _, f := range files[:min(len(files), maxListedFiles)] {
+		names = append(names, f.name)
+	}
+	return folder, names, nil
+}
+
+type listedFile struct {
+	name     string
+	modified time.Time
+}
+
+// listFiles returns the regular files in folder that have one of the listedExtensions.
+func listFiles(folder string) (files []listedFile, err error) {
+	entries, err := os.ReadDir(folder)
 	for _, e := range entries {
 		if !slices.Contains(listedExtensions, strings.ToLower(filepath.Ext(e.Name()))) {
 			continue
 		}
 		// Stat follows symlinks. The file may have been removed since the folder was read.
 		if info, err := os.Stat(filepath.Join(folder, e.Name())); err == nil && info.Mode().IsRegular() {
-			files = append(files, info)
+			files = append(files, listedFile{e.Name(), info.ModTime()})
 		}
 	}
-
-	slices.SortStableFunc(files, func(a, b fs.FileInfo) int { return b.ModTime().Compare(a.ModTime()) })
-	for _, f := range files[:min(len(files), maxListedFiles)] {
-		names = append(names, f.Name())
-	}
-	return folder, names, nil
+	return files, err
 }
 
-// ReadScenario reads a file listed by Scenarios.
+// ReadScenario reads a file listed by Scenarios, or the file at a [shell.File].Path.
 func (h *desktopHost) ReadScenario(name string) shell.File {
-	path := filepath.Join(h.dir, name)
+	path := name
+	if !filepath.IsAbs(name) {
+		path = absolute(filepath.Join(h.dir, name))
+	}
+	name = filepath.Base(path)
+
 	info, err := os.Stat(path)
 	if err != nil {
 		return shell.File{Name: name, Err: err}
@@ -61,5 +79,5 @@ func (h *desktopHost) ReadScenario(name string) shell.File {
 		return shell.File{Name: name, Err: errTooLarge}
 	}
 	data, err := os.ReadFile(path)
-	return shell.File{Name: name, Text: string(data), Err: err}
+	return shell.File{Name: name, Path: path, Text: string(data), Err: err}
 }

@@ -44,7 +44,7 @@ func TestScenarioFilesAreListedNewestFirstAndCanBeRead(t *testing.T) {
 		t.Errorf("Scenarios() = %q, %v, want %q (only scenario files, newest first) and no error", names, err, want)
 	}
 	expect.Equal(t, "the path that Save returns", saved, filepath.Join(folder, "run.txt"))
-	expect.Equal(t, "ReadScenario(run.txt)", h.ReadScenario("run.txt"), shell.File{Name: "run.txt", Text: "seed 8\n"})
+	expect.Equal(t, "ReadScenario(run.txt)", h.ReadScenario("run.txt"), shell.File{Name: "run.txt", Path: saved, Text: "seed 8\n"})
 	if f := h.ReadScenario("none.txt"); f.Err == nil {
 		t.Error("ReadScenario of a missing file succeeded, want an error")
 	}

@@ -204,10 +204,7 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		return refuse(m.openRecording(file.Text, file.Name))
 	}
 
-	sc, err := script.ParseFor(strings.NewReader(file.Text), file.Name, m.code.Known(), nil)
-	if err == nil {
-		err = sc.Check(m.code.Known())
-	}
+	sc, err := m.parseScenario(file)
 	if err != nil {
 		return refuse(err)
 	}
@@ -309,6 +306,7 @@ func (m *model) openUserFile(f File) {
 	if !m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
 		return
 	}
+	m.setDiskFile(f.Path)
 
 	// Going to a lesson's first stop would leave the future in which the user saved it.
 	isSavedAttempt := m.guide.PausesAtStops() && m.player.Base.Current > 0 && m.failed == nil
@@ -331,8 +329,12 @@ func (m *model) openRecording(text, name string) error {
 // The functions below restart the open run, optionally with a different seed or settings. Each restart creates a new
 // run, and the toast's Undo restores the old one.
 
-// rewind restarts the run without the user's actions.
+// rewind restarts the run without the user's actions. If its file has been edited, it opens the new text instead.
 func (m *model) rewind() {
+	if m.reopenEditedFile() {
+		return
+	}
+
 	// restartWith replaces m.run, so save these two and restore them below.
 	reportWasOpen := m.showsBugReport
 	testFails := m.failed != nil && !m.failed.differs

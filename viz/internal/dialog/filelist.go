@@ -28,7 +28,7 @@ func (p *FileList) Draw(c widget.Surface, d *widget.Dialog) {
 	helpHeight := c.ParagraphHeight(width-widget.DialogPadding, help, draw.Sans, ui.SizeBody)
 	rowHeight := c.ControlHeight() + filesRowGap
 	height := d.ListHeight(helpHeight + float32(len(p.Names))*rowHeight + widget.DialogChrome)
-	r := c.Dialog(d.Window, "dialog", "Open a scenario", width, height)
+	r := c.Dialog(d.Window, "dialog", "Open a file", width, height)
 
 	c.Paragraph(r, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	c.Add(ui.Node{ID: "files/help", Role: ui.RoleText, Label: help, Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: helpHeight}})
@@ -45,7 +45,7 @@ func (p *FileList) Draw(c widget.Surface, d *widget.Dialog) {
 }
 
 func (p *FileList) help() string {
-	const drop = " You can also drop a file on the window."
+	const drop = " You can also drop a file on the window, or paste a link."
 	if len(p.Names) == 0 {
 		return "There is no scenario file in " + p.Folder + ". Press Save to create one." + drop
 	}

@@ -79,6 +79,19 @@ func New(all []scenarios.Scenario, course string) Library {
 	return l
 }
 
+// With returns a copy of a teacher's library in which file replaces the scenario of the same name.
+func (l *Library) With(file scenarios.Scenario) Library {
+	all := slices.Clone(l.All)
+	for i := range all {
+		if all[i].Name == file.Name {
+			all[i] = file
+		}
+	}
+	next := New(all, l.course)
+	next.FindUnlisted = l.FindUnlisted
+	return next
+}
+
 // Has reports whether file is in the library.
 func (l *Library) Has(file *scenarios.Scenario) bool { return slices.Contains(l.All, *file) }
 
