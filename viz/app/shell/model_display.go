@@ -53,17 +53,13 @@ type Settings = settings.Settings
 // changeSettings is an intent to modify and save the settings.
 type changeSettings func(*Settings)
 
-func (change changeSettings) apply(m *model) {
-	change(&m.settings)
-	m.settings.Save(m.host)
-}
+func (change changeSettings) apply(m *model) { m.settings.Change(m.host, change) }
 
 // setLarge turns large type for projectors on or off.
 type setLarge struct{ On bool }
 
 func (i setLarge) apply(m *model) {
-	m.settings.Large = i.On
-	m.settings.Save(m.host)
+	m.settings.Change(m.host, func(s *Settings) { s.Large = i.On })
 	if i.On && m.tooSmallToZoom && !m.presenting {
 		m.say("The window is too small for larger text. Enlarge the window, or start the presentation.")
 	}

@@ -53,8 +53,7 @@ func (m *model) sliderRun() more.Run {
 
 // toggleSection collapses or expands a section of the More drawer.
 func (m *model) toggleSection(section string) {
-	m.settings.ToggleFold(section)
-	m.settings.Save(m.host)
+	m.settings.Change(m.host, func(s *Settings) { s.ToggleFold(section) })
 	if !m.settings.Folded(section) {
 		m.morePanel.Reveal(section)
 	}

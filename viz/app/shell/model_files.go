@@ -1,28 +1,23 @@
 package shell
 
 import (
-	"path/filepath"
 	"strings"
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/player/address"
 )
 
 // On a desktop, a run stays connected to its file. Save derives a name from it, and "Start again" picks up the changes
 // that a teacher has made in an editor. The file is either the user's own or part of a course's folder.
 
-// setDiskFile records that the run has just been opened from the file at path, which may be "".
-func (m *model) setDiskFile(path string) {
-	m.origin.onDisk = diskFile{path: path, text: m.player.Base.Source.Text}
-}
-
 // diskFile returns the open run's file, and reports whether it belongs to the course.
-func (m *model) diskFile() (file diskFile, inCourse bool) {
-	if m.origin.onDisk.path != "" || !m.origin.inLibrary || m.isBuiltIn() {
-		return m.origin.onDisk, false
+func (m *model) diskFile() (file address.DiskFile, inCourse bool) {
+	if m.origin.inLibrary && !m.isBuiltIn() {
+		return address.NewDiskFile(m.coursePaths[m.origin.file.Name], m.origin.file.Text), true
 	}
-	return diskFile{path: m.coursePaths[m.origin.file.Name], text: m.origin.file.Text}, true
+	return m.origin.onDisk, false
 }
 
 // reopenEditedFile reads the run's file again, and reports whether it has changed. If so, it opens the new text, or
@@ -31,10 +26,10 @@ func (m *model) diskFile() (file diskFile, inCourse bool) {
 func (m *model) reopenEditedFile() (changed bool) {
 	old, inCourse := m.diskFile()
 	host, ok := m.host.(Folder)
-	if !ok || old.path == "" || m.player.Recording != nil {
+	if !ok || old.Path == "" || m.player.Recording != nil {
 		return false
 	}
-	f := host.ReadScenario(old.path)
+	f := host.ReadScenario(old.Path)
 	if f.Err != nil {
 		return false
 	}
@@ -44,7 +39,7 @@ func (m *model) reopenEditedFile() (changed bool) {
 		m.showError(f.Name+" has a mistake", err.Error()+"\n\nThe run is unchanged. Correct the file, and start again.")
 		return true
 	}
-	if sc.Source.Text == old.text {
+	if address.NewDiskFile(old.Path, sc.Source.Text) == old {
 		return false
 	}
 
@@ -61,7 +56,7 @@ func (m *model) reopenEditedFile() (changed bool) {
 }
 
 // reopenInCourse replaces the open run's file in the teacher's library, and opens it. old is the file's earlier version.
-func (m *model) reopenInCourse(file scenarios.Scenario, old diskFile) {
+func (m *model) reopenInCourse(file scenarios.Scenario, old address.DiskFile) {
 	// Undo may bring back the open run, whose text is then in no library.
 	m.origin.inLibrary = false
 	m.origin.onDisk = old
@@ -78,12 +73,4 @@ func (m *model) parseScenario(file Open) (*script.Scenario, error) {
 		return nil, err
 	}
 	return sc, sc.Check(m.code.Known())
-}
-
-// fileName returns the name of the run's file on the desktop, or "" if it has none.
-func (m *model) fileName() string {
-	if file, _ := m.diskFile(); file.path != "" {
-		return filepath.Base(file.path)
-	}
-	return ""
 }

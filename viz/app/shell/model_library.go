@@ -188,11 +188,23 @@ func (m *model) saveProgress() {
 	if m.embedded && !solvedPuzzle {
 		return
 	}
-	if stop := m.guide.Current(); stop != guide.NoStop {
-		stops := m.guide.Stops()
-		taskIsOpen := stops[stop].Task && !solved
-		m.library.SaveProgress(m.host, &m.progress, m.origin.file.Name, stops, stop, taskIsOpen, moves)
+	stop := m.guide.Current()
+	if stop == guide.NoStop {
+		return
 	}
+	m.leftFirstStop = m.leftFirstStop || stop > 0
+	stop = max(stop, m.savedStopAhead()) // merely opening a lesson doesn't move its bookmark
+	stops := m.guide.Stops()
+	taskIsOpen := stops[stop].Task && !solved
+	m.library.SaveProgress(m.host, &m.progress, m.origin.file.Name, stops, stop, taskIsOpen, moves)
+}
+
+// savedStopAhead returns the index of the bookmarked stop if the open lesson is still at its first one, and otherwise 0.
+func (m *model) savedStopAhead() int {
+	if m.leftFirstStop || !m.guide.InLesson() || m.nameInLibrary() == "" || m.guide.Current() > 0 {
+		return 0
+	}
+	return m.progress.Lessons[m.origin.file.Name].Resume(m.guide.Stops())
 }
 
 // adjacentLesson returns the next (by = 1) or previous (by = -1) lesson, or nil.

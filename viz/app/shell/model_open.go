@@ -24,6 +24,7 @@ import (
 	"raftarium/viz/internal/panel/eventlog"
 	"raftarium/viz/internal/panel/inspector"
 	"raftarium/viz/internal/panel/stage"
+	"raftarium/viz/internal/player/address"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/setup"
@@ -306,7 +307,7 @@ func (m *model) openUserFile(f File) {
 	if !m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
 		return
 	}
-	m.setDiskFile(f.Path)
+	m.origin.onDisk = address.NewDiskFile(f.Path, m.player.Base.Source.Text)
 
 	// Going to a lesson's first stop would leave the future in which the user saved it.
 	isSavedAttempt := m.guide.PausesAtStops() && m.player.Base.Current > 0 && m.failed == nil

@@ -29,8 +29,22 @@ func (s *Settings) ToggleFold(section string) {
 	if s.Folded(section) {
 		sign = unfoldedSign
 	}
-	others := slices.DeleteFunc(strings.Fields(s.Folds), func(word string) bool { return word[1:] == section })
-	s.Folds = strings.Join(append(others, sign+section), " ")
+	s.setFold(sign + section)
+}
+
+// setFold replaces the word about a section with fold, such as "-network".
+func (s *Settings) setFold(fold string) {
+	others := slices.DeleteFunc(strings.Fields(s.Folds), func(word string) bool { return word[1:] == fold[1:] })
+	s.Folds = strings.Join(append(others, fold), " ")
+}
+
+// adoptFolds sets the folds that are in after but not in before.
+func (s *Settings) adoptFolds(before, after string) {
+	for fold := range strings.FieldsSeq(after) {
+		if !slices.Contains(strings.Fields(before), fold) {
+			s.setFold(fold)
+		}
+	}
 }
 
 // wellFormedFolds removes the words that lack a sign or a name.

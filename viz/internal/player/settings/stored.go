@@ -23,8 +23,31 @@ type stored struct {
 	Fixed bool `json:"fixedSpeed,omitempty"`
 }
 
-// Save writes the settings to store.
-func (s Settings) Save(store widget.Store) { store.Store(Key, s.Encode()) }
+// Change applies change to s, and saves only the settings that it alters. The others keep their stored values, which
+// another window or tab may have changed since s was loaded.
+func (s *Settings) Change(store widget.Store, change func(*Settings)) {
+	before := *s
+	change(s)
+
+	saved := Load(store)
+	adopt(&saved.Theme, before.Theme, s.Theme)
+	adopt(&saved.Motion, before.Motion, s.Motion)
+	adopt(&saved.TourDone, before.TourDone, s.TourDone)
+	adopt(&saved.Large, before.Large, s.Large)
+	adopt(&saved.Speed, before.Speed, s.Speed)
+	if before.Width != s.Width || before.Height != s.Height {
+		saved.Width, saved.Height = s.Width, s.Height
+	}
+	saved.adoptFolds(before.Folds, s.Folds)
+	store.Store(Key, saved.Encode())
+}
+
+// adopt sets *saved to after if that differs from before.
+func adopt[T comparable](saved *T, before, after T) {
+	if before != after {
+		*saved = after
+	}
+}
 
 // Load reads the settings from store; see [Parse].
 func Load(store widget.Store) Settings { return Parse(store.Load(Key)) }
