@@ -140,7 +140,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 		before, err := w.read()
 		w.ok("reading the state file", err)
 		w.key("s")
-		name := filepath.Join(w.home, "raftarium-7.txt")
+		name := filepath.Join(w.home, "quiet-saved.txt")
 		var sc *script.Scenario
 		w.until("a valid scenario in "+name, func(state) bool {
 			f, err := os.Open(name)

@@ -177,7 +177,7 @@ func launchIn(t *testing.T, dir, home string, env []string, program string, args
 		}
 	})
 	w.until("the window's first screen", func(s state) bool { return len(s.Screen.Nodes) > 0 })
-	w.id = strings.Fields(w.xdotool("search", "--sync", "--onlyvisible", "--name", "^raftarium( |$)"))[0]
+	w.id = strings.Fields(w.xdotool("search", "--sync", "--onlyvisible", "--class", "^raftarium$"))[0]
 	w.xdotool("windowfocus", w.id)
 	return w
 }

@@ -217,6 +217,74 @@ func (s *Shell) typeInField(f *widget.Field, in *ui.Input) {
 	}
 }
 
+// pointInField handles a press of the mouse that began in the open field, and reports whether there is one. A click
+// places the caret, a drag or a click with Shift selects text, and a double click selects a word. A page leaves all that
+// to its input element.
+func (s *Shell) pointInField(in *ui.Input) bool {
+	f, line := s.model.openField(), s.ctx.FocusedField
+	mouseIsPressed := (in.Down || in.Released) && !in.Touch
+	if !s.desktop || f == nil || !mouseIsPressed {
+		return false
+	}
+	if n := s.nodeAt(in.Start); n == nil || n.ID != line.ID {
+		return false
+	}
+
+	if in.Pressed {
+		f.PointAt(line, in.Start.X, s.shiftHeld)
+	}
+	if in.Dragging {
+		const extend = true
+		f.PointAt(line, in.Pointer.X, extend)
+	}
+	if in.Double {
+		f.SelectWord()
+	}
+	if in.Released {
+		s.endPress() // the press may have begun before the field opened
+	}
+	return true
+}
+
+// copySelection copies the text that is selected in f, and reports whether it did. A failure is shown at the field.
+func (s *Shell) copySelection(f *widget.Field) bool {
+	host, ok := s.model.host.(Linker)
+	if !ok || f.SelectedText() == "" {
+		return false
+	}
+	if err := host.Copy(f.SelectedText()); err != nil {
+		f.Error = "Not copied: " + err.Error() + "."
+		return false
+	}
+	return true
+}
+
+// desktopShortcut handles the shortcuts that a browser would handle itself, and reports whether letter currently
+// applies. C and X copy and cut the selected text, C also copies a message, and O lists the files to open.
+func (s *Shell) desktopShortcut(letter string) bool {
+	m := &s.model
+	f := m.openField()
+	_, hasClipboard := m.host.(Linker)
+	mayOpenFile := !m.screenBlanked && (m.screen.Dialog() == onscreen.NoDialog || m.screen.ShowsLibrary())
+	switch {
+	case letter == "C" && f != nil:
+		s.copySelection(f)
+	case letter == "X" && f != nil:
+		if s.copySelection(f) {
+			f.Key("Delete")
+		}
+	case letter == "C" && m.screen.Dialog() == onscreen.DialogMessage && hasClipboard:
+		s.Apply(dialog.CopyText{Text: m.message.Text})
+	case letter == "O" && mayOpenFile:
+		m.screen.CloseMenu()
+		s.Apply((*model).chooseFile)
+	default:
+		return false
+	}
+	s.dirty = true
+	return true
+}
+
 // pasteKey handles Ctrl+V on hosts that can read the clipboard. A web page sends [Paste] instead.
 func (s *Shell) pasteKey(in *ui.Input) {
 	host, ok := s.model.host.(interface{ Clipboard() (string, error) })

@@ -22,8 +22,9 @@ type Field struct {
 	Error string // why the last submission failed
 	// Selected is true if the whole text is selected, so that typing replaces it.
 	Selected   bool
-	afterCaret int // bytes of Text after the caret
-	extent     int // byte offset from the caret to the selection's anchor; may be negative
+	afterCaret int     // bytes of Text after the caret
+	extent     int     // byte offset from the caret to the selection's anchor; may be negative
+	scroll     float32 // see ui.TextField.Scroll
 }
 
 // Caret returns the caret's byte offset in Text.
@@ -31,7 +32,7 @@ func (f *Field) Caret() int { return max(len(f.Text)-f.afterCaret, 0) }
 
 // View returns an unlabelled widget that displays the field.
 func (f *Field) View(id string) ui.TextField {
-	return ui.TextField{ID: id, Text: f.Text, Caret: f.Caret(), Error: f.Error, Selected: f.Selected, Extent: f.extent}
+	return ui.TextField{ID: id, Text: f.Text, Caret: f.Caret(), Error: f.Error, Selected: f.Selected, Extent: f.extent, Scroll: f.scroll}
 }
 
 // SelectAll selects the whole text.
@@ -92,6 +93,40 @@ func (f *Field) ShiftKey(name string) {
 	anchor := f.anchor()
 	f.moveCaret(f.destination(name))
 	f.extent = anchor - f.Caret()
+}
+
+// PointAt moves the caret to the boundary between characters that is nearest to x, given where the text was drawn. If
+// extend is set, it adjusts the selection, as a drag or a click with Shift does.
+func (f *Field) PointAt(line ui.FieldLine, x float32, extend bool) {
+	to := 0
+	for to < len(f.Text) {
+		next := to + firstClusterSize(f.Text[to:])
+		if middle := (line.X(f.Text[:to]) + line.X(f.Text[:next])) / 2; x < middle {
+			break
+		}
+		to = next
+	}
+
+	anchor := f.anchor()
+	f.moveCaret(to)
+	f.scroll = line.Scroll // the text mustn't slip away under the pointer
+	if extend {
+		f.extent = anchor - to
+	}
+}
+
+// SelectWord selects the word at the caret, which reaches from one space to the next.
+func (f *Field) SelectWord() {
+	from := strings.LastIndexByte(f.Text[:f.Caret()], ' ') + 1
+	word, _, _ := strings.Cut(f.Text[from:], " ")
+	f.moveCaret(from + len(word))
+	f.extent = -len(word)
+}
+
+// SelectedText returns the selected text, or "" if there is none.
+func (f *Field) SelectedText() string {
+	from, to := f.selection()
+	return f.Text[from:to]
 }
 
 func movesCaret(key string) bool {
