@@ -89,6 +89,18 @@ func (s *Search) Result() (d cluster.Difference, ok bool) {
 	return d, false
 }
 
+// Rules returns each rule that has a last chance, in the order in which [Search.Result] prefers them. Obeying any one of
+// them would have prevented the violation.
+func (s *Search) Rules() (names []string) {
+	latestFirst := func(a, b cluster.Difference) int { return cmp.Compare(b.Event, a.Event) }
+	for _, chances := range [][]cluster.Difference{s.prevent, s.delay} {
+		for _, chance := range slices.SortedStableFunc(slices.Values(chances), latestFirst) {
+			names = append(names, chance.Rule)
+		}
+	}
+	return names
+}
+
 // survey replays the run up to the violation, and collects the checkpoints and suspects.
 func (s *Search) survey(start *cluster.Session, then func()) {
 	s.cloneAfter(start, horizon(s.violation), func(run *cluster.Session) {

@@ -37,11 +37,11 @@ type breakage struct {
 const leaderInMinority = "partition L F c1 | G X Y c2 c3 c4 c5"
 
 var breakages = []breakage{
-	{"election-restriction", "isolate F; fire 5 x; 400ms; heal; timeout F", "overwrite that entry"},
+	{"election-restriction", "isolate F; fire 5 x; 400ms; heal; timeout F", "lost confirmed writes"},
 	{"one-vote-per-term", "timeout F; timeout G", "two leaders"},
 	{"persistent-vote", "crash L", "crashed now"},
 	{"append-consistency-check", leaderInMinority + "; append c1 x Q via L; 1s; fire 5 x; 500ms; crash leader; heal", ""},
-	{"majority-to-commit", leaderInMinority + "; append c1 x Q via L", "erase a confirmed write"},
+	{"majority-to-commit", leaderInMinority + "; append c1 x Q via L", "different entries were applied"},
 	{"majority-to-win", leaderInMinority + "; timeout F", "two leaders"},
 	{"session-table", "lose reply; fire 5 x", "took effect twice"},
 	{"step-down-on-higher-term", "timeout F", "two leaders"},
@@ -146,6 +146,9 @@ func checkComparison(t *testing.T, r *rig, rule string, violation check.Violatio
 		}
 	}
 	expect.Contains(t, "the cards", without+with, words.Name(d.Server))
+	if onlyReplies := words.Name(d.Server) + " replies"; strings.HasPrefix(with, onlyReplies) {
+		t.Errorf("the side with the rule says %q, want its decision", with)
+	}
 
 	replay := r.travel.Current()
 	a := serverBeforeAndAfter(r.travel, replay.Parent(), d.Server, d.At)
@@ -155,12 +158,15 @@ func checkComparison(t *testing.T, r *rig, rule string, violation check.Violatio
 		t.Errorf("after the decision, both futures have the state %s, want a difference", a[1])
 	}
 
-	if r.view.Now < violation.At {
+	if delay := d.HarmAt.Sub(violation.At); delay < 0 || delay > time.Second {
+		t.Errorf("the harm comes %v after the violation, want at most a second", delay)
+	}
+	if r.view.Now < d.HarmAt {
 		r.click("tip/next")
-		r.tick(4 * TicksPerSecond)
+		r.tick(9 * TicksPerSecond)
 		r.settle()
 	}
-	expect.Equal(t, "the time after Play both", r.view.Now, violation.At)
+	expect.Equal(t, "the time after Play both", r.view.Now, d.HarmAt)
 	expect.Equal(t, "the run plays on after the harm", r.player.Playing, false)
 	expect.Equal(t, "the second side's verdict", r.node("pair/verdict/B").Label, "no violation")
 	expect.Equal(t, "the first side has no violation", r.node("pair/verdict/A").Label == "no violation", false)
@@ -304,7 +310,8 @@ func TestALinkKeepsTheDecision(t *testing.T) {
 				expect.Equal(t, rule+": "+id+" after a reload at "+moment, again.node(id).Label, r.node(id).Label)
 			}
 
-			if r.Press("tip/next", false) {
+			if r.view.Now < r.shownDecision().HarmAt {
+				r.pressNodes("tip/next")
 				r.passUntilPaused()
 			}
 		}

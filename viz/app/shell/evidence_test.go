@@ -77,7 +77,7 @@ at 300ms append c1 x B via s2
 at 400ms get c2 k via s1
 `)
 	expect.Equal(t, "the key beside the logs", r.logs.Grid().Key, "k")
-	r.find("violation/more", `C1's append "k" "A" had returned`)
+	r.find("violation/text", "C2 read an empty value after C1's Append of “A” was confirmed.")
 }
 
 // atTutorialVerdict opens the verdict at the end of the tutorial's scenario.

@@ -212,6 +212,12 @@ func (m *model) watchRule(name string) {
 	openFromLibrary{Scenario: file}.apply(m)
 }
 
+// hasDemonstration reports whether watchRule can open anything for the named rule.
+func (m *model) hasDemonstration(name string) bool {
+	_, exists := m.ruleLessons.Text(name)
+	return exists
+}
+
 // demonstratedRule returns the rule whose demonstration is open, or nil.
 func (m *model) demonstratedRule() *raft.Rule {
 	if r := m.ruleLessons.Rule(m.origin.file.Name); r != nil && m.isBuiltIn() {

@@ -7,9 +7,11 @@ package damage
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"slices"
 
 	"raftarium/internal/evidence"
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -66,6 +68,56 @@ func Culprit(v *check.Violation) raft.ID {
 	return v.Server
 }
 
+// Headline names v in a few words, without a full stop.
+func (r Report) Headline(v *check.Violation) string {
+	return cmp.Or(r.Precursor(v), "Violated: "+string(v.Property))
+}
+
+// Precursor says what a server did, if v only breaks a rule that prevents two leaders, and no term has had two yet. The
+// name "election safety" would make the reader look for them. For any other violation, it returns "".
+func (r Report) Precursor(v *check.Violation) string {
+	if r.IsHidden() {
+		return ""
+	}
+	text := ""
+	switch e := v.Evidence().(type) {
+	case evidence.DoubleVote:
+		text = fmt.Sprintf("%s voted twice in term %d", words.Name(v.Server), e.Term)
+	case evidence.NoMajority:
+		text = words.Name(v.Server) + " acted as leader without being elected"
+	}
+	if text == "" || r.hasHadTwoLeaders() {
+		return ""
+	}
+	return text
+}
+
+// hasHadTwoLeaders reports whether any term has had two leaders. The checkers only list the first few violations of a
+// property, so it looks at the servers too.
+func (r Report) hasHadTwoLeaders() bool {
+	if first, _ := r.TwoLeaders(); first != nil {
+		return true
+	}
+	return slices.ContainsFunc(r.violations(), func(v check.Violation) bool {
+		_, isDoubleVote := v.Evidence().(evidence.DoubleVote)
+		return v.Property == check.ElectionSafety && v.Against.Event != 0 && !isDoubleVote
+	})
+}
+
+// TwoLeaders returns two servers that now lead the same term, in the order of their IDs. Both are nil if there are none.
+func (r Report) TwoLeaders() (first, second *cluster.ServerView) {
+	if r.IsHidden() {
+		return nil, nil
+	}
+	for i := range r.view.Servers {
+		first = &r.view.Servers[i]
+		if second = rivalOf(r.view, first); second != nil {
+			return first, second
+		}
+	}
+	return nil, nil
+}
+
 // PropertyToName returns the property that stands for v, which must have a violation. It's the sentence's property, or
 // the first violated one if the report is hidden.
 func (r Report) PropertyToName(v *check.Verdict) check.Property {
@@ -113,8 +165,8 @@ func (r Report) OfClient(c *cluster.ClientView) string {
 	return ""
 }
 
-// LostWrite reports whether c shows a confirmed write that is gone: a leader of the latest term has committed something
-// else at its index, and no leader has a copy.
+// LostWrite reports whether c shows a confirmed write that is gone. No leader has it, and either no log does, or a leader
+// of the latest term has committed without it.
 func (r Report) LostWrite(c *cluster.ClientView) bool {
 	wrote := c.LastOp.Kind == kv.Put || c.LastOp.Kind == kv.Append || c.Last.Swapped
 	showsWrite := wrote && !c.Busy && !c.GaveUp && !c.Last.Expired
@@ -133,22 +185,49 @@ func (r Report) LostWrite(c *cluster.ClientView) bool {
 		if !facts.Leads(s) {
 			continue
 		}
-		if mayHoldLastWrite(s, c) {
+		if hasAppliedLastWrite(s, c) || mayStoreLastWrite(s, c) {
 			return false
 		}
-		if s.Raft.Commit >= c.Last.Index {
+		if commitsInsteadOf(s, c.Last.Index) {
 			replacedIn = max(replacedIn, s.Raft.Term)
 		}
 	}
-	return replacedIn != 0 && replacedIn == latest
+	if replacedIn != 0 && replacedIn == latest {
+		return true
+	}
+	return !slices.ContainsFunc(r.view.Servers, func(s cluster.ServerView) bool { return mayStoreLastWrite(&s, c) })
 }
 
-// mayHoldLastWrite reports whether c's last write is in s's log, or could be in its snapshot.
-func mayHoldLastWrite(s *cluster.ServerView, c *cluster.ClientView) bool {
-	const maxSearched = 1000 // this runs in every frame
+// LostWriters returns the clients for which [Report.LostWrite] is true.
+func (r Report) LostWriters() (ids []kv.ClientID) {
+	if r.IsHidden() {
+		return nil
+	}
+	for i := range r.view.Clients {
+		if c := &r.view.Clients[i]; r.LostWrite(c) {
+			ids = append(ids, c.ID)
+		}
+	}
+	return ids
+}
+
+// commitsInsteadOf reports whether a leader's commits rule out an entry at index that it lacks. It may have committed
+// another entry there. Or it has committed one from its own term, which no entry from an earlier term can follow.
+func commitsInsteadOf(leader *cluster.ServerView, index raft.Index) bool {
+	st := &leader.Raft
+	last := st.Entry(st.Commit)
+	return st.Commit >= index || (last != nil && last.Term == st.Term)
+}
+
+func hasAppliedLastWrite(s *cluster.ServerView, c *cluster.ClientView) bool {
 	session := facts.SessionAt(s, c.ID)
-	wasApplied := session != nil && session.Seq >= c.Last.Seq
-	if wasApplied || c.Last.Index < s.Raft.FirstIndex() || len(s.Raft.Log) > maxSearched {
+	return session != nil && session.Seq >= c.Last.Seq
+}
+
+// mayStoreLastWrite reports whether c's last write is in s's log, or could be in its snapshot.
+func mayStoreLastWrite(s *cluster.ServerView, c *cluster.ClientView) bool {
+	const maxSearched = 1000 // this runs in every frame
+	if s.Failed != "" || c.Last.Index < s.Raft.FirstIndex() || len(s.Raft.Log) > maxSearched {
 		return true
 	}
 	for i := s.Raft.Last(); i >= s.Raft.FirstIndex(); i-- {
@@ -237,4 +316,12 @@ func (r Report) Sentence(key string) Sentence {
 		return Sentence{}
 	}
 	return newSentence(r.view, worst, key)
+}
+
+// Describe states v's damage in the words of [Report.Sentence]. It returns "" if those would only repeat v.Text.
+func (r Report) Describe(v *check.Violation) string {
+	if r.IsHidden() {
+		return ""
+	}
+	return describeFacts(r.view, v, facts.ViolatedKey(r.view, v))
 }

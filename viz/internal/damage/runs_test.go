@@ -226,16 +226,30 @@ func (w *witness) checkClient(c *cluster.ClientView) {
 	}
 }
 
-// checkLostWrite checks that a write marked as lost isn't in the leader's log.
+// checkLostWrite checks that a write marked as lost isn't in a leader's log, and that an erased write is marked.
 func (w *witness) checkLostWrite(c *cluster.ClientView) {
-	if !w.report.LostWrite(c) {
+	if c.LastOp.Kind != kv.Append || !w.report.Exists() || w.view.Events%8 != 0 { // this check reads all logs
 		return
 	}
-	w.marks["lost write"]++
-	for _, e := range w.view.Leader().Raft.Log {
-		if facts.CommandOf(&e).Op == c.LastOp {
-			w.errorf("%v's %v is marked as lost, want no mark, because it's the leader's entry %d", c.ID, c.LastOp, e.Index)
-		}
+	isTheWrite := func(e raft.Entry) bool { return facts.CommandOf(&e).Op == c.LastOp }
+	isStored, isOnLeader := false, false
+	for i := range w.view.Servers {
+		s := &w.view.Servers[i]
+		stores := slices.ContainsFunc(s.Raft.Log, isTheWrite)
+		session := facts.SessionAt(s, c.ID)
+		isStored = isStored || stores
+		isOnLeader = isOnLeader || (facts.Leads(s) && (stores || (session != nil && session.Seq >= c.Last.Seq)))
+	}
+
+	isMarked := w.report.LostWrite(c)
+	if isMarked {
+		w.marks["lost write"]++
+	}
+	if isMarked && isOnLeader {
+		w.errorf("%v's %v is marked as lost, want no mark, because a leader has it", c.ID, c.LastOp)
+	}
+	if !isMarked && !isStored && !isOnLeader {
+		w.errorf("%v's %v isn't marked as lost, want a mark, because no log has it", c.ID, c.LastOp)
 	}
 }
 

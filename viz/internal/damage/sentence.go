@@ -73,7 +73,15 @@ func visibility(view *cluster.View, v *check.Violation) int {
 // rivalLeader returns another leader of the term that v's server now leads, if v violates election safety, or nil.
 func rivalLeader(view *cluster.View, v *check.Violation) *cluster.ServerView {
 	s := view.Server(v.Server)
-	if v.Property != check.ElectionSafety || s == nil || !facts.Leads(s) {
+	if v.Property != check.ElectionSafety || s == nil {
+		return nil
+	}
+	return rivalOf(view, s)
+}
+
+// rivalOf returns another leader of the term that s leads, or nil.
+func rivalOf(view *cluster.View, s *cluster.ServerView) *cluster.ServerView {
+	if !facts.Leads(s) {
 		return nil
 	}
 	for i := range view.Servers {
@@ -107,6 +115,27 @@ const maxCheckerText = 125
 
 // describe says what happened, or returns "" if it can't do so briefly.
 func describe(view *cluster.View, v *check.Violation, key string) string {
+	if rival := rivalLeader(view, v); rival != nil {
+		first, second := min(v.Server, rival.ID), max(v.Server, rival.ID)
+		return fmt.Sprintf("%s and %s both lead term %d.", words.Name(first), words.Name(second), rival.Raft.Term)
+	}
+	if text := describeFacts(view, v, key); text != "" || rankOf(v) < rest {
+		return text
+	}
+	if v.Text == "" || names.Printable(v.Text, maxCheckerText) != v.Text {
+		return ""
+	}
+
+	// A stall's text mentions a connected majority, which may have gone since.
+	isStall := v.Property == check.Progress || v.Property == check.ChangeEnds
+	if isStall && !slices.ContainsFunc(view.Servers, func(s cluster.ServerView) bool { return s.Quorum }) {
+		return names.Sentence("earlier, " + v.Text)
+	}
+	return names.Sentence(v.Text)
+}
+
+// describeFacts says what v did to an entry or a client, or returns "" if it doesn't know.
+func describeFacts(view *cluster.View, v *check.Violation, key string) string {
 	switch e := v.Evidence().(type) {
 	case evidence.Divergence:
 		return describeDivergence(view, v, e, key)
@@ -121,23 +150,10 @@ func describe(view *cluster.View, v *check.Violation, key string) string {
 		return describeResult(e)
 	}
 
-	if rival := rivalLeader(view, v); rival != nil {
-		first, second := min(v.Server, rival.ID), max(v.Server, rival.ID)
-		return fmt.Sprintf("%s and %s both lead term %d.", words.Name(first), words.Name(second), rival.Raft.Term)
-	}
 	if confirmedEarly := v.Property == check.AckDurable && v.Key != ""; confirmedEarly {
 		return nameConfirmedWrite(view, v) + " was confirmed, but hadn't taken effect in the committed log."
 	}
-	if v.Text == "" || names.Printable(v.Text, maxCheckerText) != v.Text {
-		return ""
-	}
-
-	// A stall's text mentions a connected majority, which may have gone since.
-	isStall := v.Property == check.Progress || v.Property == check.ChangeEnds
-	if isStall && !slices.ContainsFunc(view.Servers, func(s cluster.ServerView) bool { return s.Quorum }) {
-		return names.Sentence("earlier, " + v.Text)
-	}
-	return names.Sentence(v.Text)
+	return ""
 }
 
 func describeResult(w evidence.WrongResult) string {

@@ -98,3 +98,8 @@ func ruleNames(lapses []Lapse) (names []string) {
 	}
 	return names
 }
+
+// indexOfRule returns the index of the named rule's first lapse, or -1.
+func indexOfRule(lapses []Lapse, name string) int {
+	return slices.IndexFunc(lapses, func(l Lapse) bool { return l.Rule.Name == name })
+}

@@ -109,7 +109,7 @@ func did[A script.Action](p *player) (A, bool) {
 	return a, ok
 }
 
-var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, delayClaims, snapshotClaims, membershipClaims, waitClaims, timerClaims, recipeClaims, damageClaims)
+var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, delayClaims, snapshotClaims, membershipClaims, waitClaims, timerClaims, recipeClaims, damageClaims, breachClaims)
 
 var totalPattern = regexp.MustCompile(`\d of (\d+) servers`)
 

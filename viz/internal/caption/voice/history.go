@@ -6,6 +6,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/rule"
 )
 
 // History records which kinds of action the user has tried. It's used to propose something new (see tour), and to find
@@ -17,6 +18,8 @@ type History struct {
 	crashed    bool // a server was crashed
 	lostReply  bool // an action asked for a reply to be lost
 	singleOps  singleOperations
+	// switchedOff lists the rules that actions have switched off, oldest first. Some may be on again.
+	switchedOff []string
 	// partitions holds the most recent actions if they're partitions: at most two, newest first.
 	partitions []script.Partition
 
@@ -60,6 +63,8 @@ func (h *History) addEarlier(a script.Action) {
 		h.singleOps = append(h.singleOps, a)
 	case script.Heal:
 		h.hasFoundHeal = true
+	case script.Without:
+		h.switchedOff = slices.Concat(a.Rules, rule.Except(h.switchedOff, a.Rules))
 	case script.LoseReply:
 		h.lostReply = true
 	case script.Tear, script.Wipe, script.Forget:

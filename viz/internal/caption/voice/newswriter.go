@@ -2,6 +2,7 @@ package voice
 
 import (
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/facts"
@@ -33,6 +34,8 @@ func (w newsWriter) tell(i int, before beforeNote) (f fact) {
 		// The lesson displays commentary itself, and it doesn't supersede the previous action.
 	case n.Kind == cluster.NoteAction && w.waitsAfterPartition:
 		f = tellWaitAfterPartition(w.run)
+	case n.Kind == cluster.NoteAction && n.Action == script.Without{}.Verb():
+		f = tellRulesOff(w.run, n, w.history.switchedOff)
 	case n.Kind == cluster.NoteAction:
 		f = tellAction(w.run, n, w.history.partitions)
 	case n.Says == cluster.SaysRedirect && w.isFirstBurst():

@@ -2,6 +2,7 @@ package voice
 
 import (
 	"slices"
+	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -10,6 +11,7 @@ import (
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/caption/voice/internal/query"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/rule"
 )
 
 // This file holds the captions for user and scenario actions, such as a crash, a partition or a new operation. A note's
@@ -96,6 +98,16 @@ func tellAction(run *diagnosis.Run, n *cluster.Note, partitions []script.Partiti
 		}
 	}
 	return fallback
+}
+
+// tellRulesOff lists all rules that actions have switched off, because n only has the latest action's. switchedOff is
+// History.switchedOff.
+func tellRulesOff(run *diagnosis.Run, n *cluster.Note, switchedOff []string) fact {
+	off := slices.DeleteFunc(slices.Clone(switchedOff), func(name string) bool { return !rule.IsOff(run.View, name) })
+	if len(off) < 2 {
+		return noteFact(rankMajor, actionTopic, n)
+	}
+	return newsFact(rankMajor, actionTopic, compose("Rules off: %v.", strings.Join(off, ", ")), compose("%v rules are switched off.", len(off)))
 }
 
 // droppedSince reports whether an action has dropped a message since the given time.

@@ -1,6 +1,7 @@
 package bar
 
 import (
+	"cmp"
 	"strings"
 
 	"raftarium/viz/draw"
@@ -135,7 +136,12 @@ func (b *presentationBar) drawNote() {
 	c := b.c
 	text, color := b.Stops.TaskNote(), c.Theme.Dim
 	if v := b.Targets.View; len(v.Verdict.Violations) > 0 && !b.Stops.HidesTools {
-		text = "Violated: " + string(damage.In(v).PropertyToName(&v.Verdict))
+		report := damage.In(v)
+		worst := cmp.Or(report.Worst(), &v.Verdict.Violations[0])
+		if g := b.Stops.Guide; g.InCase() || g.Questions.HasOpen() { // the server's mistake may be the answer
+			report = damage.Report{}
+		}
+		text = report.Headline(worst)
 		color = c.Theme.Danger
 	}
 	if text != "" && c.Width(draw.Sans, b.fontSize, text) < b.rest.W {

@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/damage"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
@@ -109,7 +110,11 @@ func (cs *Captions) lessonCaption() Caption {
 
 	// A violation is newer than any stale text. Its property would mean nothing while parts are still hidden.
 	if v := cs.player.PausedAtViolation(); v != nil && c.Stale && cs.staging.Hidden() == 0 {
-		c.Caption = widget.Caption{Text: "Violated: " + string(v.Property), Tone: widget.Violated}
+		report := damage.In(&cs.player.View)
+		if cs.pos.InCase() || cs.questions.HasOpen() { // the server's mistake may be the answer
+			report = damage.Report{}
+		}
+		c.Caption = widget.Caption{Text: report.Headline(v), Tone: widget.Violated}
 	}
 	return c
 }
