@@ -1,11 +1,15 @@
 package web
 
 import (
+	"context"
 	"errors"
+	"io"
+	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -80,4 +84,49 @@ func TestAnOnDemandManualKeepsNoPageInMemory(t *testing.T) {
 	if err := site.Write(dir); !errors.Is(err, failure) {
 		t.Errorf("Write with a page that fails returned %v, want %v", err, failure)
 	}
+}
+
+func TestAManualIsServedBeforeItsPageIsBuilt(t *testing.T) {
+	ln, err := Listen(t.Context(), "127.0.0.1:0")
+	if err != nil {
+		t.Fatalf("listening: %v", err)
+	}
+	url, _ := Addresses(ln)
+	get := func(name string) string {
+		response, err := http.Get(url + name)
+		if err != nil {
+			t.Fatalf("requesting %q: %v", name, err)
+		}
+		defer response.Body.Close()
+		body, _ := io.ReadAll(response.Body)
+		return string(body)
+	}
+	// afterBuild follows the notice's reloads.
+	afterBuild := func() (page string) {
+		for page = get(""); strings.Contains(page, "Preparing the visualizer"); {
+			page = get("")
+		}
+		return page
+	}
+
+	site := testSite(t, "\x00asm")
+	var builds atomic.Int32
+	build := func(context.Context) (*Site, error) {
+		if builds.Add(1) == 1 {
+			return nil, errors.New("<no> toolchain")
+		}
+		return site, nil
+	}
+	manual := map[string]func() ([]byte, error){"book.html": func() ([]byte, error) { return []byte("the book"), nil }}
+	ctx, stop := context.WithCancel(t.Context())
+	ended := make(chan error)
+	go func() { ended <- ServeManual(ctx, ln, manual, build) }()
+
+	expect.Equal(t, "the book", get("manual/book.html"), "the book")
+	expect.Equal(t, "builds before any link to a run", builds.Load(), 0)
+	expect.Contains(t, "the page after a failed build", afterBuild(), "&lt;no&gt; toolchain", "paste it")
+	expect.Contains(t, "the page after a reload", afterBuild(), `data-manual="manual/"`)
+	expect.Equal(t, "the book after the build", get("manual/book.html"), "the book")
+	stop()
+	expect.Equal(t, "the server's error", <-ended, nil)
 }

@@ -3,6 +3,7 @@
 package app
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -10,7 +11,10 @@ import (
 	"time"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster"
+	"raftarium/tests/builtin"
 	"raftarium/viz/app/shell"
+	"raftarium/web/link"
 )
 
 // The window can open the files that it saves.
@@ -62,4 +66,61 @@ func TestTwoWindowsShareTheSettingsFile(t *testing.T) {
 	b.Store("settings", "dark")
 	expect.Equal(t, "the course that window b loads after a stored it", b.Load("course"), "lesson 1 is done")
 	expect.Equal(t, "the settings that window a loads after b stored them", a.Load("settings"), "dark")
+}
+
+func TestSaveFallsBackToAFolderThatItCanWrite(t *testing.T) {
+	home := t.TempDir()
+	documents := filepath.Join(home, "Documents")
+	h := &desktopHost{dir: filepath.Join(home, "gone"), otherDirs: []string{documents, home}}
+	saved, _ := h.Save("run.txt", "seed 8\n")
+	expect.Equal(t, "the path without a documents folder", saved, filepath.Join(home, "run.txt"))
+
+	if err := os.Mkdir(documents, 0o700); err != nil {
+		t.Fatalf("creating the documents folder: %v", err)
+	}
+	saved, _ = h.Save("run.txt", "seed 9\n")
+	expect.Equal(t, "the path with a documents folder", saved, filepath.Join(documents, "run.txt"))
+	_, names, _ := h.Scenarios()
+	expect.DeepEqual(t, "the file list", names, []string{saved})
+	expect.Equal(t, "the listed file's text", h.ReadScenario(saved).Text, "seed 9\n")
+}
+
+func TestEachImplementationHasItsOwnLastRun(t *testing.T) {
+	ours, theirs := builtin.Code(), builtin.Code()
+	theirs.Server.Name = "theirs"
+	dir := filepath.Join(t.TempDir(), "runs")
+	hostFor := func(code *cluster.Code) *desktopHost {
+		return &desktopHost{runPath: filepath.Join(dir, runFileName(code))}
+	}
+
+	hostFor(&ours).StoreRun("our run")
+	expect.Equal(t, "our last run", hostFor(&ours).LoadRun(), "our run")
+	expect.Equal(t, "their last run", hostFor(&theirs).LoadRun(), "")
+	hostFor(&ours).StoreRun("")
+	expect.Equal(t, "our last run after its removal", hostFor(&ours).LoadRun(), "")
+}
+
+// missingPath is what Ebitengine makes of a dropped link under X11.
+type missingPath string
+
+func (p missingPath) Open(string) (fs.File, error) {
+	return nil, &fs.PathError{Op: "stat", Path: string(p), Err: fs.ErrNotExist}
+}
+
+func TestADroppedLinkIsRecoveredFromItsPath(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "C#")
+	if err := os.Mkdir(dir, 0o700); err != nil {
+		t.Fatalf("creating the working folder: %v", err)
+	}
+	t.Chdir(dir)
+	for path, want := range map[string]string{
+		dir + "/http:/127.0.0.1:8777/#lesson-1":                  "lesson-1",
+		dir + "/https:/example.org/#s=loss 5%\n&select=server/2": "s=loss%205%25%0A&select=server/2",
+		"/srv/site/index.html#at=1s":                             "at=1s",
+	} {
+		expect.DeepEqual(t, "the drop of "+path, readDrop(missingPath(path)), []shell.File{{Name: "The link", Text: link.DefaultPage + "#" + want}})
+	}
+	if files := readDrop(missingPath(dir + "/gone.txt")); len(files) != 1 || files[0].Err == nil {
+		t.Errorf("the drop of a missing file gives %+v, want an error", files)
+	}
 }

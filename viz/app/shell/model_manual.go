@@ -9,14 +9,14 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// This file opens the book and the manual. A page links to them, but a desktop first has to start a server. That takes
-// a few seconds, during which a dialog counts the time and the run goes on.
+// This file opens the book and the manual. A page links to them, but a desktop first has to start a server. That may
+// take seconds, during which a dialog counts the time and the run goes on.
 
 // manualWait is the state of a request that a [ManualServer] hasn't finished.
 type manualWait struct {
-	ticks   int
-	covered onscreen.Dialog // the dialog that the progress dialog replaced
-	shown   bool            // model.message is the progress dialog
+	ticks       int
+	fromLibrary bool // the progress dialog replaced the library
+	shown       bool // model.message is the progress dialog
 }
 
 const (
@@ -35,7 +35,7 @@ func (m *model) openManual(page string) {
 	if m.manualWait == nil { // otherwise, an impatient user would get several tabs
 		m.manualWait = new(manualWait)
 		server.OpenManual(page)
-	} else if !m.showsManualProgress() {
+	} else {
 		m.showManualProgress()
 	}
 }
@@ -48,7 +48,7 @@ func (m *model) tickManualWait() bool {
 	}
 	w.ticks++
 	switch {
-	case w.ticks == progressDelay && !m.dialogHasField():
+	case w.ticks == progressDelay:
 		m.showManualProgress()
 	case w.ticks%TicksPerSecond == 0 && m.showsManualProgress():
 		m.message = w.message()
@@ -63,8 +63,12 @@ func (w *manualWait) message() widget.Message {
 	return widget.Message{Title: progressTitle, Text: text + "\n\nTime so far: " + strconv.Itoa(w.ticks/TicksPerSecond) + " s", Prose: true}
 }
 
+// showManualProgress opens the progress dialog, unless the user is busy in a dialog other than the library.
 func (m *model) showManualProgress() {
-	m.manualWait.covered = m.screen.Dialog()
+	if m.screen.Dialog() != onscreen.NoDialog && !m.screen.ShowsLibrary() {
+		return
+	}
+	m.manualWait.fromLibrary = m.screen.ShowsLibrary()
 	m.showMessage(m.manualWait.message())
 	m.manualWait.shown = true
 }
@@ -99,7 +103,7 @@ func (i BrowseEnded) apply(m *model) {
 func (m *model) endManualWait() {
 	if m.showsManualProgress() {
 		m.screen.CloseDialog()
-		if m.manualWait.covered == onscreen.DialogLibrary {
+		if m.manualWait.fromLibrary {
 			m.screen.ShowDialog(onscreen.DialogLibrary)
 		}
 	}

@@ -1,0 +1,369 @@
+package shell
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/settings"
+	"raftarium/viz/ui"
+)
+
+// desktopHost is a desktop in memory. Several windows can share one.
+type desktopHost struct {
+	memory
+	files     map[string]string // keyed by path
+	lastRun   string
+	hasManual bool
+	requested []string // pages of the manual
+}
+
+func (h *desktopHost) Scenarios() (string, []string, error) { return "/home/me", nil, nil }
+func (h *desktopHost) LoadRun() string                      { return h.lastRun }
+func (h *desktopHost) StoreRun(text string)                 { h.lastRun = text }
+func (h *desktopHost) ServesManual() bool                   { return h.hasManual }
+func (h *desktopHost) OpenManual(page string)               { h.requested = append(h.requested, page) }
+
+func (h *desktopHost) ReadScenario(name string) File {
+	text, exists := h.files[name]
+	if !exists {
+		return File{Name: path.Base(name), Err: fs.ErrNotExist}
+	}
+	return File{Name: path.Base(name), Path: name, Text: text}
+}
+
+// launch opens a paused window.
+func (h *desktopHost) launch(t *testing.T, o Options) *rig {
+	t.Helper()
+	o.Code = code
+	o.Host = h
+	o.Desktop = true
+	s, err := New(o)
+	if err != nil {
+		t.Fatalf("creating the shell: %v", err)
+	}
+	r := &rig{Shell: s, model: &s.model, t: t, host: &h.memory, size: laptop}
+	r.player.Playing = false
+	r.tick(1)
+	return r
+}
+
+// launchWithFile opens a window, and drops the file at path on it.
+func (h *desktopHost) launchWithFile(t *testing.T, path, text string) *rig {
+	t.Helper()
+	h.files = map[string]string{path: text}
+	r := h.launch(t, Options{})
+	r.do(Tick{Files: []File{h.ReadScenario(path)}})
+	return r
+}
+
+var plainLaunch = Options{PlainLaunch: true}
+
+func (r *rig) ctrl(letter string) {
+	r.do(Tick{Devices: ui.Devices{Keys: []ui.Key{{Name: letter, Ctrl: true}}}})
+}
+
+func (r *rig) offersToContinue() bool { return r.Tree().Find("continue") != nil }
+
+func TestASharedLinkCanBePasted(t *testing.T) {
+	author := open(t, laptop).lead()
+	author.mustDo("crash s2")
+	author.click("button/link")
+	expect.Contains(t, "the toast after Share", author.screen.Toast().Text, "paste it into their own")
+
+	reader := open(t, laptop).lead()
+	reader.mustDo("crash s4")
+	reader.Apply(Paste{author.host.copied})
+	reader.settle()
+	expect.Equal(t, "the digest after pasting", reader.view.Digest, author.view.Digest)
+	reader.click(undoID)
+	reader.wantActions("crash s4")
+}
+
+func TestALinkWithAMistakeKeepsTheRun(t *testing.T) {
+	for _, fragment := range []string{"", "#top", "#at=soon", "#digest=0123abcd", "#s=servers%200", "#no-such-lesson", "#history=c1%200"} {
+		r := open(t, laptop)
+		before := r.travel
+		r.Apply(Paste{"http://127.0.0.1:8777/" + fragment})
+		expect.Contains(t, "the dialog's title for "+fragment, r.message.Title, "was not opened")
+		expect.Equal(t, "the run is the same after "+fragment, r.travel == before, true)
+	}
+}
+
+func TestTheWindowShowsProgressUntilTheBookOpens(t *testing.T) {
+	h := &desktopHost{hasManual: true}
+	r := h.launch(t, Options{})
+	r.click("button/library")
+	r.pressNodes("library/manual", "library/manual")
+	r.tick(2 * TicksPerSecond)
+	expect.DeepEqual(t, "the pages requested by two clicks", h.requested, []string{"index.html"})
+	expect.Contains(t, "the progress after two seconds", r.node("dialog/text").Label, "2 s")
+
+	r.Apply(BrowseEnded{Address: "http://127.0.0.1:1/manual/index.html", IsManual: true, Opened: true})
+	expect.Equal(t, "the dialog once the browser has opened", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogLibrary))
+}
+
+func TestTheAddressCanBeCopiedWithoutABrowser(t *testing.T) {
+	const address = "http://127.0.0.1:1/manual/book.html"
+	h := &desktopHost{hasManual: true}
+	r := h.launch(t, Options{})
+	r.chooseInMenu("Read the book")
+	r.Apply(BrowseEnded{Address: address, IsManual: true})
+	r.tick(1)
+	r.click("dialog/ok")
+	expect.Equal(t, "the clipboard", h.copied, address)
+
+	r.chooseInMenu("Manual")
+	r.Apply(BrowseEnded{IsManual: true, Err: errors.New("no free port")})
+	r.ctrl("C")
+	expect.Equal(t, "the clipboard after Ctrl+C on an error", h.copied, "no free port")
+}
+
+func TestAProgramWithoutAManualSaysWhereItIs(t *testing.T) {
+	h := new(desktopHost)
+	r := h.launch(t, Options{})
+	r.click("button/library")
+	r.click("library/manual")
+	r.click("dialog/ok")
+	expect.Contains(t, "the clipboard", h.copied, "raftarium web", "/manual/index.html")
+}
+
+func TestTheNextPlainLaunchContinuesTheLastRun(t *testing.T) {
+	h := new(desktopHost)
+	first := h.launch(t, plainLaunch).lead()
+	expect.Equal(t, "the first launch offers a run", first.offersToContinue(), false)
+	first.mustDo("crash s2")
+	first.mustDo("crash s3")
+	first.Close()
+
+	idle := h.launch(t, plainLaunch).lead()
+	idle.Close()
+	expect.Equal(t, "a launch with a scenario offers the run", h.launch(t, Options{Scenario: fourServers()}).offersToContinue(), false)
+
+	next := h.launch(t, plainLaunch)
+	checkLayout(t, next)
+	next.click("continue")
+	next.settle()
+	expect.Equal(t, "the continued run's digest", next.view.Digest, first.view.Digest)
+	expect.Equal(t, "the continued run offers itself", next.offersToContinue(), false)
+	next.ctrl("Z")
+	next.wantActions("crash s2")
+}
+
+func TestWorkIsKeptEvenIfTheWindowNeverCloses(t *testing.T) {
+	for what, after := range map[string]func(r *rig){
+		"a second has passed":      func(r *rig) { r.tick(TicksPerSecond) },
+		"a lesson has replaced it": func(r *rig) { r.Apply(Paste{"#lesson-1"}) },
+	} {
+		h := new(desktopHost)
+		r := h.launch(t, plainLaunch)
+		r.mustDo("crash s2")
+		after(r)
+		expect.Equal(t, "the run is offered once "+what, h.launch(t, plainLaunch).offersToContinue(), true)
+	}
+}
+
+func TestTheSampleOfALastRunOpens(t *testing.T) {
+	sample, err := os.ReadFile("testdata/last-run.json")
+	if err != nil {
+		t.Fatalf("reading the sample: %v", err)
+	}
+	h := &desktopHost{lastRun: string(sample)}
+	r := h.launch(t, plainLaunch)
+	r.click("continue")
+	r.settle()
+	r.wantActions("crash s2")
+	r.ctrl("S")
+	expect.Equal(t, "the saved file's name", h.name, "my-saved.txt")
+
+	for cut := 0; cut < len(sample)-2; cut += 40 {
+		h.lastRun = string(sample[:cut])
+		expect.Equal(t, "a damaged run is offered", h.launch(t, plainLaunch).offersToContinue(), false)
+	}
+}
+
+func TestOpeningALessonKeepsItsBookmark(t *testing.T) {
+	h := new(desktopHost)
+	visit := func(address string) *rig {
+		r := h.launch(t, Options{})
+		r.OpenAddress(address, true)
+		r.settle()
+		r.tick(TicksPerSecond)
+		r.Close()
+		return r
+	}
+	visit("open=lesson-1&step=4")
+	visit("open=lesson-1")
+
+	r := visit("open=lesson-1")
+	expect.Equal(t, "the stop at which the lesson opens", r.guide.Current(), 0)
+	r.click("continue")
+	r.settle()
+	expect.Equal(t, "the stop after continuing", r.guide.Current(), 3)
+
+	r.tick(TicksPerSecond)
+	r.guide.JumpTo(0)
+	r.settle()
+	r.Close()
+	expect.Equal(t, "the bookmark after going back on purpose", r.progress.Lessons["lesson-1"].Step, 1)
+}
+
+func TestTwoWindowsKeepEachOthersSettings(t *testing.T) {
+	changes := map[string]func(r *rig){
+		"theme":       func(r *rig) { r.pressNodes("button/theme") },
+		"motion":      func(r *rig) { r.pressNodes("button/motion") },
+		"large type":  func(r *rig) { r.Apply(setLarge{true}) },
+		"speed":       func(r *rig) { r.Apply(setSpeed{playback.Fastest}) },
+		"size":        func(r *rig) { r.SetWindow(800, 600) },
+		"a fold":      func(r *rig) { r.toggleSection("network") },
+		"other folds": func(r *rig) { r.toggleSection("clients") },
+	}
+	h, alone := new(desktopHost), new(desktopHost)
+	windows := map[string]*rig{}
+	for name := range changes {
+		windows[name] = h.launch(t, Options{})
+	}
+	single := alone.launch(t, Options{})
+	for name, change := range changes {
+		change(windows[name])
+		change(single)
+		expect.Equal(t, "the stored settings after another window changes "+name, settings.Load(h), single.Settings())
+	}
+}
+
+func TestARunIsSavedUnderItsFilesName(t *testing.T) {
+	for file, want := range map[string]string{
+		"my.txt":         "my-saved.txt",
+		"week-2.raft":    "week-2-saved.txt",
+		"my-saved.txt":   "my-saved.txt",
+		"my-saved-2.txt": "my-saved.txt",
+	} {
+		h := new(desktopHost)
+		r := h.launchWithFile(t, "/home/me/"+file, "servers 3\n")
+		r.Apply(newSeed{5})
+		r.ctrl("S")
+		expect.Equal(t, "the name for a run from "+file, h.name, want)
+	}
+}
+
+func TestStartAgainReadsTheFileAgain(t *testing.T) {
+	const file = "/home/me/my.txt"
+	lesson := func(note string) string { return "# Votes\n# topic: Course\nservers 3\nat 10ms note " + note + "\n" }
+	for route, open := range map[string]func(h *desktopHost) *rig{
+		"a drop": func(h *desktopHost) *rig { return h.launchWithFile(t, file, lesson("First.")) },
+		"the command line": func(h *desktopHost) *rig {
+			sc, err := script.Parse(strings.NewReader(lesson("First.")), "my.txt")
+			if err != nil {
+				t.Fatalf("parsing the lesson: %v", err)
+			}
+			r := h.launch(t, Options{Scenario: sc, Name: "my.txt", Text: sc.Source.Text})
+			r.SetFile(file, sc.Source.Text)
+			return r
+		},
+		"a course": func(h *desktopHost) *rig {
+			course := []scenarios.Scenario{scenarios.New("my", lesson("First."))}
+			r := h.launch(t, Options{Library: course, Course: "week", CoursePaths: map[string]string{"my": file}})
+			r.Apply(Paste{"#my"})
+			return r
+		},
+	} {
+		t.Run(route, func(t *testing.T) {
+			h := new(desktopHost)
+			r := open(h)
+			startAgain := func(text string) {
+				h.files = map[string]string{file: text}
+				r.screen.Uncover()
+				r.key("Shift+Home")
+				r.settle()
+			}
+
+			startAgain(strings.ReplaceAll(lesson("First."), "\n", "\r\n"))
+			expect.Contains(t, "the toast if only the line ends differ", r.screen.Toast().Text, "The same run")
+
+			startAgain(lesson("Second."))
+			expect.Equal(t, "the note after an edit", r.guide.Caption().Text, "Second.")
+			expect.Equal(t, "the lesson is part of a course", r.lessonNumber() == 1, route == "a course")
+
+			before := r.travel
+			startAgain(lesson("Third.") + "at 1s crsh s1\n")
+			expect.Contains(t, "the error", r.node("dialog/text").Label, "my.txt:5:", "crash")
+			expect.Equal(t, "the run is the same after a mistake", r.travel == before, true)
+
+			startAgain(lesson("Fourth."))
+			expect.Equal(t, "the note after the correction", r.guide.Caption().Text, "Fourth.")
+
+			h.files = nil
+			r.key("Shift+Home")
+			expect.Contains(t, "the toast once the file is gone", r.screen.Toast().Text, "The same run")
+		})
+	}
+}
+
+func TestAScreenshotShowsTheCaption(t *testing.T) {
+	r := open(t, laptop)
+	r.Say("Saved as raftarium.png", false)
+	r.key("F12")
+	expect.Equal(t, "the toast in the picture", r.head.in.Toast.Text, "")
+}
+
+func TestTheWindowsTitleNamesTheRun(t *testing.T) {
+	r := open(t, laptop)
+	expect.Equal(t, "the title in free play", r.WindowTitle(), "raftarium")
+	r.Apply(Open{Name: "my.txt", Text: "servers 3\n"})
+	expect.Equal(t, "the title with a file", r.WindowTitle(), "my.txt · raftarium")
+}
+
+// afterPrefix returns the point in the open field that follows the given start of its text.
+func (r *rig) afterPrefix(prefix string) draw.Point {
+	return draw.Point{X: r.ctx.FocusedField.X(prefix) + 1, Y: r.node(fieldID).Rect.Center().Y}
+}
+
+func TestTheMouseEditsTheActionBox(t *testing.T) {
+	r := open(t, laptop)
+	r.key("/")
+	r.typeText("crash s1 s3")
+	r.clickAt(r.afterPrefix("crash s1"))
+	r.typeText(" s2")
+	expect.Equal(t, "the text after a click and typing", r.field.Text, "crash s1 s2 s3")
+
+	r.drag(false, r.afterPrefix("crash s1 s2"), r.afterPrefix("crash s"), r.afterPrefix("crash"))
+	r.ctrl("X")
+	expect.Equal(t, "the clipboard after Ctrl+X", r.host.copied, " s1 s2")
+	expect.Equal(t, "the text after Ctrl+X", r.field.Text, "crash s3")
+
+	r.drag(true, r.afterPrefix("cr"))
+	expect.Equal(t, "the selection after a click with Shift", r.field.SelectedText(), "ash")
+
+	r.tick(TicksPerSecond)
+	r.clickAt(r.afterPrefix("cra"))
+	r.clickAgain(r.afterPrefix("cra"))
+	r.ctrl("C")
+	expect.Equal(t, "the clipboard after a double click and Ctrl+C", r.host.copied, "crash")
+
+	r.host.fails = errors.New("no clipboard")
+	r.ctrl("X")
+	expect.Equal(t, "the text after a failed cut", r.field.Text, "crash s3")
+	expect.Contains(t, "the field's error", r.field.Error, "no clipboard")
+}
+
+func TestALongTextStandsStillUnderAClick(t *testing.T) {
+	r := open(t, laptop)
+	r.key("/")
+	text := strings.Repeat("é1234 ", 30)
+	r.Apply(Paste{text})
+	r.tick(1)
+	prefix := strings.Repeat("é1234 ", 27)
+	before := r.afterPrefix(prefix)
+	r.clickAt(before)
+	expect.Equal(t, "the caret", r.field.Caret(), len(prefix))
+	expect.Equal(t, "the clicked character's position", r.afterPrefix(prefix), before)
+}
