@@ -99,6 +99,13 @@ func TestALinkWithAMistakeKeepsTheRun(t *testing.T) {
 	}
 }
 
+func TestAFileAfterAHistoryOpensInItsOwnView(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Paste{"c1 0 4 put x 1\n"})
+	r.Apply(Paste{"servers 3\n"})
+	expect.Equal(t, "the view", r.screen.Tab(), onscreen.TabCluster)
+}
+
 func TestTheWindowShowsProgressUntilTheBookOpens(t *testing.T) {
 	h := &desktopHost{hasManual: true}
 	r := h.launch(t, Options{})

@@ -304,8 +304,13 @@ func (m *model) openUserFile(f File) {
 		openWrittenHistory{text: f.Text}.apply(m)
 		return
 	}
+
+	replacesHistory := m.showsWrittenHistory()
 	if !m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
 		return
+	}
+	if replacesHistory { // the user didn't choose the Histories view
+		m.screen.ShowTab(m.firstTab())
 	}
 	m.origin.onDisk = address.NewDiskFile(f.Path, m.player.Base.Source.Text)
 
