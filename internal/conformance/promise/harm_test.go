@@ -138,6 +138,30 @@ func TestEachLevelNamesTheBrokenPromise(t *testing.T) {
 	}
 }
 
+// The simplest failure is shortened by leaving out events, which must not change or lose it.
+func TestTheSimplestFailureIsNoLongerThanTheFirst(t *testing.T) {
+	for _, c := range slow.OneIn(4, flaws) {
+		t.Run(c.flaw, func(t *testing.T) {
+			code := nodeWith(c.flaw)
+			table := Requests(c.level)
+			first := table.First(code, Hooks{}).Failure
+			if first == nil {
+				table = Replies(c.level)
+				first = table.First(code, Hooks{}).Failure
+			}
+
+			simplest := table.Simplest(code, Hooks{}).Failure
+			if simplest == nil {
+				t.Fatalf("Simplest passes, although First reports %q", first.Mistake)
+			}
+			if simplest.events > first.events {
+				t.Errorf("the simplest failure has %d events, want at most the first failure's %d", simplest.events, first.events)
+			}
+			expect.Contains(t, "the situation's first event", simplest.Situation[1].Text, "Start as S1")
+		})
+	}
+}
+
 func TestAFalseSuccessIsReportedBeforeItsApply(t *testing.T) {
 	for level := Logs; level <= Snapshots; level++ {
 		t.Run("node trusts a new commit index, level "+levelNames[level], func(t *testing.T) {

@@ -228,5 +228,5 @@ func (n *network) fail(f *Failure) {
 	f.Got = describe.EventAfter(n.active.handles, n.latest)
 	f.server = n.active.id
 	f.story = n.setup
-	panic(f)
+	n.active.attempt.fail(f)
 }

@@ -15,6 +15,7 @@ func Reads() Table { return Table{play: playReads} }
 const noSuccessor = "stale reads, because the test couldn't get a second leader elected (with TimerElection) and a write committed while the first was cut off"
 
 func playReads(run *runner) {
+	hasAnswered := false
 	for _, size := range []int{3, 5} {
 		for _, setup := range leaderSetups {
 			for _, pending := range pendingRequests {
@@ -22,6 +23,7 @@ func playReads(run *runner) {
 					r := newReadRun(newNetwork(run, size, firstIDs(size)), readsOnNewEvidence)
 					r.describe(fmt.Sprintf("a cluster of %d servers, where %s", size, setup.had))
 					setup.play(r)
+					hasAnswered = hasAnswered || r.hasAnswered
 					r.leavePending(pending)
 					if !r.replaceLeader(r.ids()[size/2:]) {
 						return false
@@ -31,6 +33,10 @@ func playReads(run *runner) {
 				})
 			}
 		}
+	}
+
+	if !hasAnswered {
+		run.result.Gap = "stale reads, because a leader never answered a Read with Done, even without faults"
 	}
 	run.explainIfEmpty(noSuccessor)
 }
@@ -73,6 +79,7 @@ type readRun struct {
 	side          []raft.ID   // S1's side of the partition
 	writeIndex    raft.Index  // index of the successor's write, or 0 until it completes
 	lastOldHandle raft.Handle // the last request made before that write completed
+	hasAnswered   bool        // some server has answered Done
 }
 
 func newReadRun(n *network, p *promise) *readRun {
@@ -85,6 +92,7 @@ func newReadRun(n *network, p *promise) *readRun {
 // and the server's commit index are below that write.
 func (r *readRun) checkAnswers(s *server) *breach {
 	for _, a := range s.out.Answers {
+		r.hasAnswered = r.hasAnswered || a.Outcome == raft.Done
 		isLaterRead := a.Handle > r.lastOldHandle && a.Handle <= r.handle
 		if isLaterRead && a.Outcome == raft.Done && max(a.Index, s.status.Commit) < r.writeIndex {
 			number := slices.Index(s.handles, a.Handle) + 1

@@ -8,7 +8,7 @@ import (
 )
 
 // combination plays one row of a table from the start, and reports whether the code got into the planned situation. It
-// panics with a *Failure if a promise is broken. The runner may call it again at any time.
+// calls [attempt.fail] if a promise is broken. The runner may call it again at any time.
 type combination func() (reached bool)
 
 // runner plays a table's combinations on one implementation, and collects the result.
@@ -26,9 +26,10 @@ type runner struct {
 type attempt struct {
 	newMachine func() raft.Machine
 	onStep     func(raft.ID) (done func())
-	isReplay   bool   // the combination has failed before
-	diary      *diary // nil unless the steps are recorded
-	events     int    // given to any server so far
+	isReplay   bool     // the combination has failed before
+	diary      *diary   // nil unless the steps are recorded
+	events     int      // given to any server so far
+	failure    *Failure // set by fail
 
 	// An event is optional if a run without it is legal too, such as a message, which the network could lose. optional
 	// counts these events, and omitted lists the numbers of those to leave out, starting at 1.
@@ -42,19 +43,11 @@ func (a *attempt) omitsNext() bool {
 	return slices.Contains(a.omitted, a.optional)
 }
 
-// catch runs play, and returns the Failure that ends it, if any. Other panics propagate.
-func catch(play func()) (f *Failure) {
-	defer func() {
-		switch cause := recover().(type) {
-		case nil:
-		case *Failure:
-			f = cause
-		default:
-			panic(cause)
-		}
-	}()
-	play()
-	return nil
+// fail ends the combination with f.
+func (a *attempt) fail(f *Failure) {
+	f.events = a.events
+	a.failure = f
+	panic(f)
 }
 
 // execute plays c once, with the options in a.
@@ -66,11 +59,13 @@ func (r *runner) execute(c combination, a attempt) (reached bool, f *Failure) {
 	a.onStep = r.hooks.OnStep
 	r.attempt = a
 
-	f = catch(func() { reached = c() })
-	if f != nil {
-		f.events = r.attempt.events
-	}
-	return reached, f
+	// Other panics pass through untouched, so that their stacks still begin in the machine.
+	defer func() {
+		if f = r.attempt.failure; f != nil {
+			_ = recover()
+		}
+	}()
+	return c(), nil
 }
 
 // try plays c, and reports whether the code got into the planned situation and passed.
@@ -80,7 +75,8 @@ func (r *runner) try(c combination) bool {
 	case f == nil:
 	case r.stopsEarly:
 		_, again := r.execute(c, attempt{isReplay: true})
-		panic(cmp.Or(again, f))
+		r.result.Failure = cmp.Or(again, f)
+		panic(r.result.Failure) // ends Table.First
 	case r.result.Failure == nil || f.isClearerThan(r.result.Failure):
 		r.result.Failure = f
 		r.failed = c

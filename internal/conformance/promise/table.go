@@ -29,9 +29,15 @@ type Result struct {
 }
 
 // First plays the table up to its first failure.
-func (t Table) First(code raft.Implementation, hooks Hooks) Result {
+func (t Table) First(code raft.Implementation, hooks Hooks) (result Result) {
 	r := &runner{code: code, hooks: hooks, stopsEarly: true}
-	r.result.Failure = catch(func() { t.play(r) })
+	defer func() {
+		if r.result.Failure != nil {
+			_ = recover()
+			result = r.result
+		}
+	}()
+	t.play(r)
 	return r.result
 }
 

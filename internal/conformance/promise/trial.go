@@ -310,7 +310,7 @@ func (t *trial) fail(f *Failure) {
 		}
 	}
 	f.server = self
-	panic(f)
+	t.attempt.fail(f)
 }
 
 // gap says which kind of situation S1 never got into, or returns "".
