@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"raftarium/internal/evidence"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -287,7 +288,14 @@ func (s *Search) isSame(w check.Violation) bool { return w.At == s.violation.At 
 
 func (s *Search) isSimilar(w check.Violation) bool {
 	v := s.violation
-	return w.Property == v.Property && w.Server == v.Server && w.Index == v.Index && w.Key == v.Key
+	samePlace := w.Server == v.Server && w.Index == v.Index && w.Key == v.Key
+	return w.Property == v.Property && samePlace && isDoubleVote(&w) == isDoubleVote(v)
+}
+
+// isDoubleVote tells a double vote from the other violations of election safety, which other rules prevent.
+func isDoubleVote(v *check.Violation) bool {
+	_, ok := v.Evidence().(evidence.DoubleVote)
+	return ok
 }
 
 func (s *Search) countSimilar(list []check.Violation) (n int) {
