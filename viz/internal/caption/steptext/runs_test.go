@@ -25,7 +25,7 @@ var settings = []struct {
 	name, header string
 	actions      []string
 }{
-	{"the paper's Raft", paper, []string{`note "hello"`, "expect safe", "when s%d leads note hello"}},
+	{"the paper's Raft", paper, []string{`note "hello"`, "when s%d leads note hello"}},
 	{"no no-op", "without leader-noop pre-vote leader-stickiness check-quorum\n", nil},
 	{"the extensions", "", []string{"transfer s%d", "transfer s%d; fire 3 x", "isolate s%d; transfer s%d"}},
 	{"a bad network", "loss 10%\nduplicate 20%\nreorder 20%\n", []string{
@@ -97,6 +97,7 @@ var rareRuns = map[string]string{
 	"a new leader counts a committed entry": "without leader-noop pre-vote leader-stickiness check-quorum\nat 1ms timeout s1\n" +
 		"at 60ms append c1 x A via s1\nat 300ms crash s2\nat 300ms restart s2\nat 300ms timeout s2\nat 400ms heal\n",
 	"a win with one vote":                   "without majority-to-win pre-vote\nat 1ms timeout s1\nat 100ms heal\n",
+	"an expectation":                        "at 1ms timeout s1\nat 100ms expect s1 leads\nat 200ms heal\n",
 	"a full backlog":                        "clients 5\nuncommitted 1\nat 1ms timeout s1\nat 100ms isolate s2\nat 100ms isolate s3\nat 100ms fire 5 x\nat 200ms heal\n",
 	"a renewed lease":                       "reads lease\nlatency 1ms\nat 1ms timeout s1\nat 100ms get c1 x\nat 600ms heal\n",
 	"a pre-vote's reply waits for the disk": "disk 400ms\nat 1ms timeout s1\nat 3s heal\n",

@@ -205,5 +205,5 @@ func TestWithoutTheStepDownALeaderIsSaidToStay(t *testing.T) {
 func TestAWinWithoutAMajorityIsNotBlamedOnTwoLeaders(t *testing.T) {
 	p := newPlayer(t, "without pre-vote leader-stickiness check-quorum majority-to-win\n")
 	p.do("partition s1 s2 | s3 s4 s5; timeout s1; 100ms")
-	p.expectSaid("“election safety”: a leader needs the votes of a majority.")
+	p.expectSaid("S1 acted as leader without being elected. A leader needs the votes of a majority.")
 }
