@@ -1,4 +1,4 @@
-package shell
+package decision
 
 import (
 	"slices"
@@ -10,9 +10,9 @@ import (
 	"raftarium/viz/internal/rule"
 )
 
-// blameSearch finds out which rules caused a run's first damage, if several were off. It works in the background, and
+// Blame finds out which rules caused a run's first damage, if several were off. It works in the background, and
 // remembers its last result. The zero value is ready to use.
-type blameSearch struct {
+type Blame struct {
 	// The question. The search starts over if either changes.
 	future *travel.Future
 	damage check.Violation
@@ -30,8 +30,8 @@ func firstDamage(v *cluster.View) (first check.Violation, exists bool) {
 	return v.Verdict.Violations[i], true
 }
 
-// rulesFor returns the rules that caused the first damage in v, a view of f. It's nil until the search has found them.
-func (b *blameSearch) rulesFor(f *travel.Future, v *cluster.View) []string {
+// RulesFor returns the rules that caused the first damage in v, a view of f. It's nil until the search has found them.
+func (b *Blame) RulesFor(f *travel.Future, v *cluster.View) []string {
 	if b.rules == nil || f != b.future {
 		return nil
 	}
@@ -41,14 +41,15 @@ func (b *blameSearch) rulesFor(f *travel.Future, v *cluster.View) []string {
 	return b.rules
 }
 
-func (b *blameSearch) isPending() bool { return b.search != nil }
+// IsPending reports whether [Blame.Work] has a search to finish.
+func (b *Blame) IsPending() bool { return b.search != nil }
 
-// work replays about the given number of events, and reports whether the result has just become ready. switches returns
+// Work replays about the given number of events, and reports whether the result has just become ready. switches returns
 // the state of the rules at run's playhead, whose view is v.
-func (b *blameSearch) work(run *travel.Run, v *cluster.View, switches func() rule.Switches, events int) (isNew bool) {
+func (b *Blame) Work(run *travel.Run, v *cluster.View, switches func() rule.Switches, events int) (isNew bool) {
 	first, isDamaged := firstDamage(v)
 	if !isDamaged {
-		*b = blameSearch{}
+		*b = Blame{}
 		return false
 	}
 	if run.Current() != b.future || first != b.damage {
@@ -64,8 +65,8 @@ func (b *blameSearch) work(run *travel.Run, v *cluster.View, switches func() rul
 }
 
 // start begins a search for the cause of first, unless it has just one suspect, or none that a card may name.
-func (b *blameSearch) start(run *travel.Run, first check.Violation, s rule.Switches) {
-	*b = blameSearch{future: run.Current(), damage: first}
+func (b *Blame) start(run *travel.Run, first check.Violation, s rule.Switches) {
+	*b = Blame{future: run.Current(), damage: first}
 	suspects := s.Suspects(first)
 	if len(suspects) < 2 || !slices.ContainsFunc(suspects, s.MayName) {
 		return
