@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/opener"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
@@ -204,10 +205,7 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		return refuse(m.openRecording(file.Text, file.Name))
 	}
 
-	sc, err := script.ParseFor(strings.NewReader(file.Text), file.Name, m.code.Known(), nil)
-	if err == nil {
-		err = sc.Check(m.code.Known())
-	}
+	sc, err := m.parseScenario(file)
 	if err != nil {
 		return refuse(err)
 	}
@@ -292,19 +290,29 @@ func (m *model) openFile(name string) {
 	}
 }
 
-// openUserFile opens a file that was dropped or chosen.
+// openUserFile opens a file that was dropped or chosen. It may hold a scenario, a recording, a history or a link.
 func (m *model) openUserFile(f File) {
 	if f.Err != nil {
 		m.showError(f.Name+" was not opened", f.Err.Error())
 		return
 	}
-	if address.IsHistory(f.Text) {
+	if link, ok := opener.AddressInFile(f.Text); ok {
+		m.openUserAddress(link)
+		return
+	}
+	if opener.IsHistory(f.Text) {
 		openWrittenHistory{text: f.Text}.apply(m)
 		return
 	}
+
+	replacesHistory := m.showsWrittenHistory()
 	if !m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
 		return
 	}
+	if replacesHistory { // the user didn't choose the Histories view
+		m.screen.ShowTab(m.firstTab())
+	}
+	m.origin.onDisk = address.NewDiskFile(f.Path, m.player.Base.Source.Text)
 
 	// Going to a lesson's first stop would leave the future in which the user saved it.
 	isSavedAttempt := m.guide.PausesAtStops() && m.player.Base.Current > 0 && m.failed == nil
@@ -327,8 +335,12 @@ func (m *model) openRecording(text, name string) error {
 // The functions below restart the open run, optionally with a different seed or settings. Each restart creates a new
 // run, and the toast's Undo restores the old one.
 
-// rewind restarts the run without the user's actions.
+// rewind restarts the run without the user's actions. If its file has been edited, it opens the new text instead.
 func (m *model) rewind() {
+	if m.reopenEditedFile() {
+		return
+	}
+
 	// restartWith replaces m.run, so save these two and restore them below.
 	reportWasOpen := m.showsBugReport
 	testFails := m.failed != nil && !m.failed.differs
