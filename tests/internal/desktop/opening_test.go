@@ -74,13 +74,13 @@ func TestARunSurvivesSharingAndClosing(t *testing.T) {
 	env := []string{"PATH=" + bin + string(os.PathListSeparator) + os.Getenv("PATH")}
 
 	w := launchIn(t, home, home, env, build(t, command), "--at", "1s")
-	w.leader()
+	shared := w.until("the run is paused at 1 s", func(s state) bool { return !s.Playing && s.Time == 1 })
 	w.key("equal")
 	w.showing("Copied the link")
 	w.key("n")
-	w.until("N starts a run with another seed", func(s state) bool { return s.Seed != 42 })
+	w.until("N starts a run with another seed", func(s state) bool { return s.Seed != shared.Seed })
 	w.key("ctrl+v")
-	w.until("the pasted link opens its run", func(s state) bool { return s.Seed == 42 && s.Time == 1 })
+	w.until("the pasted link opens its run", func(s state) bool { return s.Digest == shared.Digest })
 
 	w.key("2")
 	w.key("c")
