@@ -22,6 +22,7 @@ func (m *model) loadLastRun(plainLaunch bool) {
 		return
 	}
 	if last, ok := address.ParseLastRun(keeper.LoadRun()); ok {
+		last.Digest = "" // a student's code has often changed since, and they want to see their actions with the new code
 		m.shelf.Keep(last)
 		if plainLaunch {
 			m.offeredRun = &last
