@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"raftarium/internal/evidence"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -87,6 +88,18 @@ func (s *Search) Result() (d cluster.Difference, ok bool) {
 		}
 	}
 	return d, false
+}
+
+// Rules returns each rule that has a last chance, in the order in which [Search.Result] prefers them. Obeying any one of
+// them would have prevented the violation.
+func (s *Search) Rules() (names []string) {
+	latestFirst := func(a, b cluster.Difference) int { return cmp.Compare(b.Event, a.Event) }
+	for _, chances := range [][]cluster.Difference{s.prevent, s.delay} {
+		for _, chance := range slices.SortedStableFunc(slices.Values(chances), latestFirst) {
+			names = append(names, chance.Rule)
+		}
+	}
+	return names
 }
 
 // survey replays the run up to the violation, and collects the checkpoints and suspects.
@@ -275,7 +288,14 @@ func (s *Search) isSame(w check.Violation) bool { return w.At == s.violation.At 
 
 func (s *Search) isSimilar(w check.Violation) bool {
 	v := s.violation
-	return w.Property == v.Property && w.Server == v.Server && w.Index == v.Index && w.Key == v.Key
+	samePlace := w.Server == v.Server && w.Index == v.Index && w.Key == v.Key
+	return w.Property == v.Property && samePlace && isDoubleVote(&w) == isDoubleVote(v)
+}
+
+// isDoubleVote tells a double vote from the other violations of election safety, which other rules prevent.
+func isDoubleVote(v *check.Violation) bool {
+	_, ok := v.Evidence().(evidence.DoubleVote)
+	return ok
 }
 
 func (s *Search) countSimilar(list []check.Violation) (n int) {
