@@ -193,7 +193,7 @@ func votersRefusingLog(run *diagnosis.Run, s *cluster.ServerView) (ids []raft.ID
 		if !run.Connected(s, voter) || voter.Raft.Sticky || facts.CompareLogs(voter, s) <= 0 {
 			continue
 		}
-		hasVoteLeft := voter.Raft.Term == term && voter.Raft.Vote == raft.None
+		hasVoteLeft := facts.CoversField(run.View, "votedFor") && voter.Raft.Term == term && voter.Raft.Vote == raft.None
 		hasRefused := slices.ContainsFunc(run.InFlight, func(m cluster.MessageView) bool {
 			reply, ok := m.Payload.(*raft.RequestVoteReply)
 			return ok && reply.Term == term && m.From.Server == id && m.To.Server == s.ID
