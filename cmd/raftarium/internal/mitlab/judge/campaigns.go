@@ -13,6 +13,7 @@ import (
 // servers' events.
 type campaigns struct {
 	cluster *cluster
+	commits *commits
 
 	all       []*campaign // oldest first
 	byTerm    map[serverTerm]*campaign
@@ -48,8 +49,9 @@ func (c *campaign) asked(server int) bool {
 type voteRefusal struct {
 	reply     *tape.Event
 	campaign  *campaign
-	state     *tape.State // the voter's state, or nil
-	lastEntry logTail     // of the voter's log
+	state     *tape.State   // the voter's state, or nil
+	raise     *termIncrease // the voter's last one, or nil
+	lastEntry logTail       // of the voter's log
 }
 
 // logTail identifies the last entry of a log. An empty log ends with index 0 and term 0.
@@ -58,22 +60,13 @@ type logTail struct {
 	known bool
 }
 
-// endOf returns an unknown end if the log is unreadable, or if all its entries are in the snapshot.
-func endOf(s *server) logTail {
-	if !hasLog(s.upToDateState()) {
-		return logTail{}
-	}
-	entry, exists := s.log.At(s.log.Last())
-	return logTail{indexTerm{s.log.Last(), entry.Term}, s.log.Last() == 0 || (exists && isEntryTerm(entry.Term))}
-}
-
-// claimedEnd returns the last entry that a RequestVote names. Some Rafts use -1 for an empty log.
-func claimedEnd(m *tape.Message) logTail {
+// claimedTail returns the last entry that a RequestVote names. Some Rafts use -1 for an empty log.
+func claimedTail(m *tape.Message) logTail {
 	known := m.Index != tape.Unknown && m.IndexTerm != tape.Unknown
 	return logTail{indexTerm{max(m.Index, 0), max(m.IndexTerm, 0)}, known}
 }
 
-// String formats a known end, to follow the words "S1's log".
+// String formats a known tail, to follow the words "S1's log".
 func (l logTail) String() string {
 	if l.index == 0 {
 		return "is empty"
@@ -87,8 +80,8 @@ func (l logTail) isBehind(other logTail) bool {
 	return l.known && other.known && behind
 }
 
-func newCampaigns(c *cluster) *campaigns {
-	return &campaigns{cluster: c, byTerm: map[serverTerm]*campaign{}, voted: map[serverTerm]int{}, hadLeader: map[int]bool{}}
+func newCampaigns(c *cluster, commits *commits) *campaigns {
+	return &campaigns{cluster: c, commits: commits, byTerm: map[serverTerm]*campaign{}, voted: map[serverTerm]int{}, hadLeader: map[int]bool{}}
 }
 
 func (cs *campaigns) onEvent(e *tape.Event) {
@@ -129,7 +122,7 @@ func (cs *campaigns) onRequest(e *tape.Event) {
 	key := serverTerm{e.Server, e.Message.Term}
 	c := cs.byTerm[key]
 	if c == nil {
-		c = &campaign{lastEntry: endOf(&cs.cluster.servers[e.Server]), voters: serverSet(0).with(e.Server)}
+		c = &campaign{lastEntry: cs.tailOf(e.Server), voters: serverSet(0).with(e.Server)}
 		cs.byTerm[key] = c
 		cs.all = append(cs.all, c)
 	}
@@ -148,7 +141,8 @@ func (cs *campaigns) onReply(e *tape.Event) {
 	}
 	c.replied = c.replied.with(e.Server)
 	if !e.Message.OK {
-		refusal := &voteRefusal{reply: e, campaign: c, state: cs.cluster.stateAtSend(e), lastEntry: endOf(&cs.cluster.servers[e.Server])}
+		refusal := &voteRefusal{reply: e, campaign: c, state: cs.cluster.stateAtSend(e), lastEntry: cs.tailOf(e.Server)}
+		refusal.raise = cs.lastRaise[e.Server]
 		c.refusals = append(c.refusals, refusal)
 	}
 }
@@ -168,6 +162,20 @@ func (cs *campaigns) onDeliver(e *tape.Event) {
 	if c.decisive == nil && cs.cluster.isMajority(c.voters) {
 		c.decisive = e
 	}
+}
+
+// tailOf returns the last entry of a server's log, which may be in its snapshot.
+func (cs *campaigns) tailOf(server int) logTail {
+	s := &cs.cluster.servers[server]
+	if !hasLog(s.upToDateState()) {
+		return logTail{}
+	}
+	last := s.log.Last()
+	entry, inLog := s.log.At(last)
+	if !inLog {
+		entry.Term = cs.commits.committed[last].term
+	}
+	return logTail{indexTerm{last, entry.Term}, last == 0 || isEntryTerm(entry.Term)}
 }
 
 // voteOf returns the candidate that a server's messages show it to have voted for in a term, or tape.None.

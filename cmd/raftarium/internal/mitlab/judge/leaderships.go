@@ -110,6 +110,9 @@ func (ls *leaderships) onLeading(e *tape.Event, term int) *leadership {
 
 	s := &ls.cluster.servers[e.Server]
 	l := &leadership{leader: e.Server, term: term, start: e, state: s.state, log: s.log}
+	if !hasLog(s.state) {
+		l.log = tape.Log{Base: tape.Unknown}
+	}
 	for _, other := range ls.terms {
 		if other > term {
 			l.end = e

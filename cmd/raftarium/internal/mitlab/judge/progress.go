@@ -38,11 +38,11 @@ type progress struct {
 const shortestWait = 8 * time.Second
 
 // newProgress takes the failure that the probe reported, which may be nil.
-func newProgress(c *cluster, a *applies, reported *job.Finding) *progress {
+func newProgress(c *cluster, commits *commits, a *applies, reported *job.Finding) *progress {
 	p := &progress{cluster: c, applies: a}
 	if reported != nil && reported.Wait != nil {
 		p.wait = reported.Wait
-		p.campaigns = newCampaigns(c)
+		p.campaigns = newCampaigns(c, commits)
 		p.leaderships = &leaderships{cluster: c}
 		p.started = slices.Clone(p.wait.Started)
 	}
@@ -113,9 +113,10 @@ func (p *progress) firstWaiting() int {
 	return slices.Concat(serverSet(p.wait.Lagging).members(), serverSet(p.wait.Majority).members())[0]
 }
 
-// firstFailedStage returns nil if Raft seems to work, or if the tape shows too little.
+// firstFailedStage returns nil if Raft seems to work, or if the tape shows too little. On an unreliable network, a
+// correct Raft can fail at any stage for a while.
 func (p *progress) firstFailedStage(end time.Duration) *failedStage {
-	if p.wait == nil || end-p.wait.Since < shortestWait {
+	if p.wait == nil || p.wait.Unreliable || end-p.wait.Since < shortestWait {
 		return nil
 	}
 	length := ((end - p.wait.Since) / 2).Round(time.Second)

@@ -144,6 +144,7 @@ func failWithStuckOperation(op *operation) {
 	}
 	if majority := majorityPartition(); f.Rule == job.Progress && !thisJob.Single && majority != 0 {
 		f.Wait = newWait(max(now()-stuckAfter, servers.lastFault), majority)
+		f.Wait.Unreliable = slices.ContainsFunc(servers.networks, func(n *Network) bool { return n.lossPerMillion > 0 || n.latePercent > 0 })
 	}
 	f.Lines = append(held, listGoroutines(blockedGoroutines, server)...)
 	failNow(server, f)
