@@ -35,8 +35,8 @@ const (
 	Tracked = Base
 )
 
-// IsTracked reports whether the probe records where f is assigned. Next is tracked per peer.
-func (f Field) IsTracked() bool { return f < Tracked || f == Next }
+// IsTracked reports whether the probe records where f is assigned. Next and Match are tracked per peer.
+func (f Field) IsTracked() bool { return f < Tracked || f == Next || f == Match }
 
 // patterns matches each field's conventional names, lower-cased and without underscores.
 var patterns = sync.OnceValue(func() (list [Fields]*regexp.Regexp) {

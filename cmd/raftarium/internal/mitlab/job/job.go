@@ -150,6 +150,8 @@ const (
 	TermRemark = "term "
 	// NextRemark precedes a leader's request to server N. The payload is the site that last set nextIndex[N], if known.
 	NextRemark = "next "
+	// MatchRemark precedes a leader's Change. The payload is the site that last set matchIndex[N], if known.
+	MatchRemark = "match "
 	// SenderRemark says that index N is skipping ahead while several goroutines may be sending on applyCh. The payload
 	// is one sender's go statement.
 	SenderRemark = "sender "

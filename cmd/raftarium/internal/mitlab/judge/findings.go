@@ -79,15 +79,19 @@ func (f *findings) downgradeIfTolerated() {
 	}
 }
 
-// warn records a warning, unless it's nil or its rule already has one.
-func (f *findings) warn(warning *tape.Finding) {
-	if warning != nil && !hasWarning(f.warnings, warning.Rule) {
-		f.warnings = append(f.warnings, *warning)
+// warn records each warning, unless it's nil or its rule already has one.
+func (f *findings) warn(warnings ...*tape.Finding) {
+	for _, warning := range warnings {
+		if warning != nil && !hasWarning(f.warnings, warning.Rule) {
+			f.warnings = append(f.warnings, *warning)
+		}
 	}
 }
 
 // finalWarnings returns the warnings for the verdict. After a failure they're dropped, because its evidence already
-// covers the relevant ones. The exception is a falling commitIndex, which no evidence mentions.
+// covers the relevant ones. The exceptions are a falling commitIndex and the missteps, which no evidence mentions.
 func (f *findings) finalWarnings() []tape.Finding {
-	return filter(f.warnings, func(w tape.Finding) bool { return f.failure == nil || w.Rule == FallingCommit })
+	return filter(f.warnings, func(w tape.Finding) bool {
+		return f.failure == nil || w.Rule == FallingCommit || IsMisstep(w.Rule)
+	})
 }

@@ -48,7 +48,8 @@ type incarnation struct {
 	applySites    applySites        // used only in our Raft-only tests
 	lastSentIndex int               // the last index sent to the student's service on applyCh
 
-	nextIndexWrites  nextIndexWrites
+	nextIndexWrites  peerWrites
+	matchIndexWrites peerWrites
 	snapshotSenders  snapshotSenders   // used only in our Raft-only tests
 	highestOnApplyCh int               // the highest index offered on applyCh or restored by its service
 	lastInstall      *snapshotTransfer // the last InstallSnapshot it received, or nil
@@ -68,8 +69,9 @@ func newIncarnation(peers []*ClientEnd, me int, applyCh any) *incarnation {
 		peers:   peers,
 		applyCh: reflect.ValueOf(applyCh).UnsafePointer(),
 
-		nextIndexWrites: make([]nextIndexWrite, len(peers)),
-		snapshotSenders: newSnapshotSenders(),
+		nextIndexWrites:  newPeerWrites(job.Next, job.NextRemark, len(peers)),
+		matchIndexWrites: newPeerWrites(job.Match, job.MatchRemark, len(peers)),
+		snapshotSenders:  newSnapshotSenders(),
 	}
 	inc.owner.incarnation = inc
 	return inc

@@ -58,6 +58,10 @@ func (inc *incarnation) beforeWrite(w write) {
 		inc.nextIndexWrites.note(w, inc.reader.raft)
 		return
 	}
+	if w.meaning == job.Match {
+		inc.matchIndexWrites.note(w, inc.reader.raft)
+		return
+	}
 
 	switch {
 	case w.meaning == job.OK: // a reply's result isn't part of the state
@@ -110,6 +114,9 @@ func (inc *incarnation) recordState() {
 	}
 	inc.recordTermSite()
 	if state, changed := inc.readState(); changed {
+		for peer := range state.Match {
+			inc.matchIndexWrites.recordSite(&inc.reader, inc.globalID, peer)
+		}
 		inc.recordChange(state)
 	}
 }
