@@ -39,8 +39,7 @@ func (t target) runsService(test string) bool {
 	if t.withoutRaft() || isServiceTest(test) {
 		return true
 	}
-	isRaftTest := slices.Contains(Names(), test)
-	return t.kind != raftAlone && !isRaftTest // the random test and course tests follow the target
+	return t.kind != raftAlone && !isRaftTest(test) // the random test and course tests follow the target
 }
 
 // runsLock reports whether a test uses the lock on the single server.
@@ -51,7 +50,7 @@ func (t target) runsLock(test string) bool {
 // skips reports whether a test needs snapshots that the student has not written, or measures memory.
 func (t target) skips(tree *build.Tree, test string) bool {
 	switch test {
-	case snapshotTest:
+	case snapshotTest, emptyLogRun:
 		return !tree.Snapshots()
 	case restoreTest:
 		return !t.service.Snapshots

@@ -61,10 +61,17 @@ const (
 	AtAck      // the next server that acknowledges entries crashes and restarts
 	Stall      // N% of Raft locks and applyCh sends are delayed; in service tests, service locks instead
 	Hold       // holds back replies to the leader for the next N ms, until Release
-	Reelect    // lets the leader at the last Hold win another term
-	Release    // the held replies arrive
+	Reelect    // lets the leader at the last Hold, or the server of the last Mark, win a term
+	Release    // the held messages arrive
 	Stay       // the leader should keep its term for N ms
 	Trimmed    // up-to-date servers must have small logs
+
+	// The following operations are only for extra runs.
+
+	Mark      // chooses one of Servers for Reelect
+	HoldAcks  // waits until a follower acknowledges entries, and holds back that leader's replies from then until Release
+	SplitVote // holds back the servers' requests until each running server has sent one
+	Compact   // submits commands until a connected majority has a snapshot of its whole log
 
 	// The following operations are only for service tests. In those tests, Load gives the clerks random operations, and
 	// Agree waits for them and reads Key.
@@ -79,6 +86,7 @@ const (
 	Overtake    // if N is 1, handlers stall after Start until their entries are applied
 	Snapshotted // a server should have saved a snapshot
 	Stale       // clerk N writes Key with the wrong version, if the service has versions
+	HoldRequest // clerk N's next Call to Servers fails, and its request stays in the network until Release
 
 	// The following operations are only for the single server, where Started waits for the loss.
 

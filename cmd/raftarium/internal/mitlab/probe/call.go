@@ -70,6 +70,9 @@ func (c *call) send(at site, duplicate bool) {
 		c.failAfter(c.upTo(c.net.timeout))
 	case c.drawLoss() || c.net.replyHold.dropsRequestsOf(c.sender):
 		c.failAfter(extraLatency)
+	case c.net.requestHold.wants(c):
+		c.request.Latency = int(longestReplyHold.Microseconds()) // matters only if the run ends first
+		c.net.requestHold.add(c)
 	default:
 		latency := baseLatency + extraLatency
 		c.request.Latency = int(latency.Microseconds())

@@ -142,7 +142,15 @@ func (d *driver) perform(step job.Step) {
 	case job.Reelect:
 		d.cluster.reelect()
 	case job.Release:
-		d.cluster.releaseReplies()
+		d.cluster.releaseMessages()
+	case job.Mark:
+		d.cluster.mark(chosen)
+	case job.HoldAcks:
+		d.cluster.holdAcknowledgements()
+	case job.SplitVote:
+		d.cluster.splitVote()
+	case job.Compact:
+		d.expect.commitUntilSnapshot()
 	case job.AtVote:
 		d.cluster.crashAfter(tape.RequestVote)
 	case job.AtAck:

@@ -156,6 +156,26 @@ func newWait(since time.Duration, majority int) *job.FailedWait {
 	return &job.FailedWait{Since: since, Majority: majority, CutOff: activeServers() &^ majority, Handlers: servers.raftHandlers}
 }
 
+// commitUntilSnapshot commits one command after another until the connected majority's last entry is due for a
+// snapshot, which then empties its logs. It's just setup, and can't fail the run.
+func (x *expectations) commitUntilSnapshot() {
+	group := x.cluster.connectedMajority()
+	if group == nil {
+		return
+	}
+	for range 2 * snapshotEvery { // a new leader's no-op can make it miss one snapshot
+		if !x.awaitProgress(&progressWait{group: group, began: now(), oldCommand: commands.last}, leaderAndCommit) {
+			return
+		}
+		mu.Lock()
+		applied := group[0].applied
+		mu.Unlock()
+		if applied%snapshotEvery == 0 {
+			return
+		}
+	}
+}
+
 // expectStableLeader watches a fault-free cluster for the given time, and warns if it holds more than one election. The
 // course treats this as just a warning too.
 func (x *expectations) expectStableLeader(length time.Duration) {

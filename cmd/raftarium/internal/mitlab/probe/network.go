@@ -36,6 +36,8 @@ type Network struct {
 	timeout        time.Duration // maximum time for an undeliverable call to fail
 	replyHold      replyHold
 
+	requestHold requestHold
+
 	requests int    // number of requests so far
 	bytes    int64  // size of all requests and replies so far
 	endsMade uint64 // gives each end a different seed

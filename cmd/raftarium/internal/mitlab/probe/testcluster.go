@@ -345,10 +345,66 @@ func (tc *testCluster) holdReplies(window time.Duration) {
 	tc.net.replyHold = replyHold{leader: leader.incarnation, sentBefore: now() + window, releaseAt: now() + longestReplyHold}
 }
 
-func (tc *testCluster) releaseReplies() {
+// holdAcknowledgements waits up to progressBound for a follower to acknowledge entries. It holds back that reply, and
+// all later ones to the same leader.
+func (tc *testCluster) holdAcknowledgements() {
+	acknowledged := make(chan struct{})
+	mu.Lock()
+	tc.net.onAcceptedRequest = func(c *call, _ reflect.Type) {
+		if c.request.Count() == 0 {
+			return
+		}
+		tc.net.onAcceptedRequest = nil
+		end := now() + longestReplyHold
+		tc.net.replyHold = replyHold{leader: c.sender, sentBefore: end, releaseAt: end}
+		afterDelay(time.Microsecond, func() { close(acknowledged) })
+	}
+	mu.Unlock()
+
+	select {
+	case <-acknowledged:
+	case <-time.After(progressBound):
+		mu.Lock()
+		defer mu.Unlock()
+		tc.net.onAcceptedRequest = nil
+	}
+}
+
+// splitVote holds back the servers' requests until each running server has sent one, or reelectionTime passes. Without
+// a leader, each server has then voted for itself before it hears from another.
+func (tc *testCluster) splitVote() {
+	hold := &tc.net.requestHold
+	isSilent := func(n *node) bool { return n.active() && !inSet(hold.senders(), n.id) }
+
+	mu.Lock()
+	defer mu.Unlock()
+	hold.holdRaftRequests()
+	deadline := now() + reelectionTime
+	for now() < deadline && slices.ContainsFunc(tc.nodes, isSilent) {
+		mu.Unlock()
+		time.Sleep(10 * baseLatency) // short, so that the first candidate rarely times out again
+		mu.Lock()
+	}
+	hold.release()
+}
+
+// releaseMessages lets the held replies and requests arrive.
+func (tc *testCluster) releaseMessages() {
 	mu.Lock()
 	defer mu.Unlock()
 	tc.net.replyHold = replyHold{}
+	tc.net.requestHold.release()
+}
+
+// mark chooses a running server from the bitmask for reelect. It holds back no replies.
+func (tc *testCluster) mark(servers int) {
+	mu.Lock()
+	defer mu.Unlock()
+	for _, n := range tc.nodes {
+		if n != nil && inSet(servers, n.id) {
+			tc.net.replyHold = replyHold{leader: n.incarnation}
+		}
+	}
 }
 
 // reelect drops everyone else's requests until the hold's server leads again, or reelectionTime passes.

@@ -102,6 +102,11 @@ func (w *workload) performForService(step job.Step, chosen int) {
 		mu.Lock()
 		c.unreachable = ^chosen
 		mu.Unlock()
+	case job.HoldRequest:
+		c := w.client(step.N)
+		mu.Lock()
+		w.cluster.net.requestHold.holdClerkRequest(c.clerk, chosen)
+		mu.Unlock()
 	case job.Overtake:
 		mu.Lock()
 		clerks.delayHandlers = step.N == 1
