@@ -7,7 +7,7 @@
 //	# advice: Does a leader ignore the replies of older terms?
 //	# failure: at=7.2s event=5120 state=89abcdef server=5 index=30
 //
-// Versions that don't recognize the comment still open the same run.
+// Versions that don't recognize the comment still open the same run. [Excerpt] keeps a failure's message short.
 package failedtest
 
 import (

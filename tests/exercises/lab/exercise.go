@@ -157,6 +157,7 @@ func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed ui
 			}
 			if failed := e.play(t, code, seed, k > 0, &o, &effort); failed != nil {
 				res = *failed
+				res.shortenTexts()
 				break
 			}
 		}

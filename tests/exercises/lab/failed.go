@@ -342,7 +342,7 @@ func (f *failedTest) addRun(res *Result, code cluster.Code) {
 	d := f.describe()
 	res.report = f.runReport(res, d)
 
-	shown := failedtest.Failure{Test: res.Name, Message: d.text, Advice: d.hint, Server: d.place.Server, Index: d.place.Index}
+	shown := failedtest.Failure{Test: res.Name, Message: failedtest.Excerpt(d.text), Advice: failedtest.Excerpt(d.hint), Server: d.place.Server, Index: d.place.Index}
 	session, violations, err := f.openAtFailure(code)
 	if err != nil {
 		return

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failedtest"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
@@ -83,6 +84,22 @@ func (res *Result) RuleStep() (exercise, step int) {
 		return 0, 0
 	}
 	return res.report.RuleExercise, res.report.RuleStep
+}
+
+// shortenTexts cuts the texts that can quote the student's code, such as the message of a panic.
+func (res *Result) shortenTexts() {
+	texts := []*string{&res.Reason, &res.Small}
+	if d := res.report; d != nil {
+		texts = append(texts, &d.Text, &d.Conclusion, &d.Hint)
+		for _, facts := range append([]passage{d.Facts}, d.Passages...) {
+			for i := range facts {
+				texts = append(texts, &facts[i].Text)
+			}
+		}
+	}
+	for _, text := range texts {
+		*text = failedtest.Excerpt(*text)
+	}
 }
 
 // addFinding copies f's points, and its scenario if any, into res.

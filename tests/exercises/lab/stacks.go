@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"runtime"
 	"slices"
 	"strconv"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/tests/exercises/internal/worker"
 )
 
 // stackSamples is how many stack dumps to take when a test times out. A loop may spend most of its time in one callee,
@@ -131,6 +133,53 @@ func parseFrame(call, position string) (f frame, ok bool) {
 	number, _, _ := strings.Cut(rest, " ")
 	line, err := strconv.Atoi(number)
 	return frame{function: function, file: strings.TrimSpace(file), line: line}, err == nil
+}
+
+// firstTrace returns the first goroutine's trace in a crash report, which is the goroutine that crashed.
+func firstTrace(report string) string {
+	_, trace, _ := strings.Cut(report, "\ngoroutine ")
+	trace, _, _ = strings.Cut(trace, "\n\n")
+	return trace
+}
+
+// explainRecursion returns a sentence that names the recursive functions if output ends with a stack overflow or with
+// a deep stack at the memory limit. Otherwise it returns "".
+func explainRecursion(output string) string {
+	_, report, found := cutLast(output, strings.TrimSuffix(worker.DeepStackHeading, "\n"))
+	if !found {
+		_, report, found = cutLast(output, "fatal error: stack overflow")
+	}
+	frames := machineFrames(firstTrace(report))
+	if !found || len(frames) == 0 {
+		return ""
+	}
+
+	var places []string
+	for _, f := range repeatedFrames(frames) {
+		places = append(places, f.place())
+	}
+	switch len(places) {
+	case 0: // the recursion is inside a library
+		return "A call at " + frames[len(frames)-1].place() + ", recursed very deeply. Does it print or copy data that contains itself?"
+	case 1:
+		return "Your code recursed very deeply, probably without end, through the call at " + places[0]
+	}
+	return "Your code recursed very deeply, probably without end, through the calls at " + strings.Join(places, "; and ")
+}
+
+// repeatedFrames returns the first few calls that occur again and again in a stack. It sorts them by position, because
+// a cycle has no first call.
+func repeatedFrames(stack []frame) (repeated []frame) {
+	const minRepeats, maxCalls = 3, 5
+	count := map[frame]int{}
+	for _, f := range stack {
+		count[f]++
+		if count[f] == minRepeats {
+			repeated = append(repeated, f)
+		}
+	}
+	slices.SortFunc(repeated, func(a, b frame) int { return cmp.Or(cmp.Compare(a.file, b.file), cmp.Compare(a.line, b.line)) })
+	return repeated[:min(len(repeated), maxCalls)]
 }
 
 // innermostPlace returns the source location of the innermost machine frame in trace, or "".

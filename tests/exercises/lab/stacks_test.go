@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/tests/exercises/internal/worker"
 )
 
 // sampleOf returns the trace of a test in which a student's functions run. Each is "NAME:LINE", the outermost first.
@@ -53,5 +54,24 @@ func TestATimeLimitNamesNoFunctionOfTheHarness(t *testing.T) {
 	for _, folder := range []string{"netsim/cluster/hunt", "netsim/cluster/check", "tests/internal/driver", "tests/exercises/03-persistence/exam"} {
 		sample := sampleOf(module + "/" + folder + ".run:154")
 		expect.Contains(t, "the time limit's message for a stack in the harness package "+folder, tooSlow(1, []string{sample}).Dies, "None of your functions")
+	}
+}
+
+func TestARecursionIsNamedByItsRepeatedCalls(t *testing.T) {
+	const overflow = "runtime: goroutine stack exceeds 1000000000-byte limit\nfatal error: stack overflow\n"
+	for _, c := range []struct{ name, heading, stack, want string }{
+		{"one function", worker.DeepStackHeading, "Step:1 last:9 last:9 last:9", "the call at node.go:9, in last"},
+		{"a helper on top", worker.DeepStackHeading, "Step:1 send:9 send:9 send:9 send:8 termAt:3", "the call at node.go:9, in send"},
+		{"two functions", overflow, "pong:7 ping:5 pong:7 ping:5 pong:7 ping:5", "the calls at node.go:5, in ping; and node.go:7, in pong"},
+		{"inside a library", overflow, "Step:1 fmt.print:2 fmt.print:2 fmt.print:2", "A call at node.go:1, in Step, recursed"},
+		{"an ordinary panic", "panic: oh no\n", "Step:1 last:9 last:9 last:9", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			_, trace, _ := strings.Cut(sampleOf(c.stack), "\n\n")
+			got := explainRecursion("the student's output" + c.heading + trace)
+			if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+				t.Errorf("for the stack %q (function:line, outermost first), got %q, want a sentence with %q", c.stack, got, c.want)
+			}
+		})
 	}
 }

@@ -137,6 +137,7 @@ func (w *Worker) enforceLimits(r *reporter, total time.Duration, stop <-chan str
 		}
 		switch {
 		case w.Memory > 0 && gauge.Read() > w.Memory:
+			worker.PrintDeepStack()
 			die(r, reportLine{Dies: tooMuchMemory(w.Memory), Limit: memoryLimit})
 		case w.Patience > 0 && r.busy && used-runBegan > w.Patience:
 			die(r, tooSlow(w.Patience, sampleStacks()))

@@ -14,6 +14,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/internal/cpu"
+	"raftarium/internal/failedtest"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
@@ -172,7 +173,7 @@ func (b *builder) readLabReport(ctx context.Context, o Options, exercise string,
 			r.Seed = f.Seed
 			r.Replay = f.Open
 			r.At = f.At.String()
-			r.Reason = labReason(exercise, f)
+			r.Reason = failedtest.Excerpt(labReason(exercise, f))
 			if f.Section != "" {
 				r.Property = check.Property(f.Rule)
 			}

@@ -128,7 +128,7 @@ func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
 		{"never begins", "node.go", "type node struct {", "var _ = func() int { for {} }()\n\ntype node struct {", "did not reach its first test within"},
 		{"prints", "election.go", "import (", "import (\n\t\"fmt\"", "did not finish"},
 		{"eats", "election.go", stand, "var eaten [][]byte\n\n" + stand + "\tfor {\n\t\teaten = append(eaten, make([]byte, 1<<20))\n\t}\n", "more than 200 MB of memory"},
-		{"recurses", "election.go", stand, "func deep(n int) int { return deep(n+1) + 1 }\n\n" + stand + "\t_ = deep(0)\n", "more than 200 MB of memory"},
+		{"recurses", "election.go", stand, "func deep(n int) int { return deep(n+1) + 1 }\n\n" + stand + "\t_ = deep(0)\n", "more than 200 MB of memory. Your code recursed very deeply, probably without end, through the call at election.go:"},
 		{"exits at once", "node.go", "type node struct {", "func init() { panic(\"not even begun\") }\n\ntype node struct {", "not even begun"},
 	})
 }

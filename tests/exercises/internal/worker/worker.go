@@ -63,12 +63,14 @@ func Begin() time.Duration {
 	return limits.Tests
 }
 
-// watchMemory must not allocate, so it reports only by its exit status. Above the limit, each allocation
-// waits for the garbage collector, and meanwhile a runaway append can triple the memory.
+// watchMemory must not allocate, so it reports by its exit status. Above the limit, each allocation waits for the
+// garbage collector, and meanwhile a runaway append can triple the memory.
 func watchMemory(gauge MemoryGauge) {
 	for gauge.Read() <= limits.Memory {
+		watchStacks()
 		time.Sleep(Interval)
 	}
+	PrintDeepStack()
 	os.Exit(StatusMemory)
 }
 
