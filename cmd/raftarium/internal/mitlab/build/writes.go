@@ -11,9 +11,9 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// Reports cite the line that changed a server's term, vote, role, log, commitIndex or nextIndex, so this file inserts a
-// hook before each assignment that might. The name alone isn't enough: page.Log = rf.Log only reads the log. The hook
-// therefore passes the field's address, which the probe compares with the server's own field.
+// Reports cite the line that changed a server's term, vote, role, log, commitIndex, nextIndex or matchIndex, so this
+// file inserts a hook before each assignment that might. The name alone isn't enough: page.Log = rf.Log only reads the
+// log. The hook therefore passes the field's address, which the probe compares with the server's own field.
 //
 // A few changes get no hook, such as those made through a pointer, after a label, or in a loop's post statement. The
 // probe then reports no line.

@@ -35,6 +35,14 @@
 //	progress         the first stage at which a cluster is stuck, and its last states
 //	reportedFailure  the evidence and position of a failure that the probe found
 //
+// Five more checks only warn. Each finds a misstep, a step that Raft forbids but that rarely does harm (missteps.go):
+//
+//	committedTerms  a server keeps its committed entries
+//	outdatedVotes   a vote goes only to a log that is at least as up to date
+//	snapshotTerms   a request has the right term for the snapshot's last entry
+//	matchIndexes    matchIndex covers only entries that the follower has received
+//	leaderCommits   a follower obeys leaderCommit
+//
 // To add a rule, declare a constant in verdict.go, list it in Tolerable, and call the rule from judge's handler for the
 // event.
 //

@@ -7,7 +7,7 @@ import (
 // A leader must ignore replies to requests from its earlier terms. Testing this needs a reply to stay in flight while
 // its receiver loses and regains leadership, which random delays almost never achieve. Our tests arrange it explicitly:
 // job.Hold holds back the replies, other steps depose the leader, job.Reelect lets it win a later term, and job.Release
-// delivers the stale replies.
+// delivers the stale replies. job.Mark chooses a server for job.Reelect without holding back any replies.
 
 const (
 	// longestReplyHold is the time after which a hold expires on its own. This frees a server that waits for a reply
