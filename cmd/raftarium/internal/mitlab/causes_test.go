@@ -79,7 +79,8 @@ func TestAVoteIsBlamedOnlyIfItWasCounted(t *testing.T) {
 			expectMention(t, evidence, "must not count", false)
 
 			t.Setenv("BUG", "stale-replies")
-			expectMention(t, evidenceBySeed(t, r, "election", 8, judge.VoteMajority), "must not count", true)
+			evidence = evidenceBySeed(t, r, "election", 8, judge.VoteMajority) // in some runs, a timely vote decides
+			expect.Contains(t, "the evidence of all seeds", fmt.Sprint(evidence), "must not count")
 		})
 	}
 }
