@@ -13,9 +13,9 @@ import (
 
 // stageEdits plants mistakes in the small lab without adding lines. BUG selects one.
 var stageEdits = []string{
-	`case bug != "no-election":`, `case bug != "no-election" && (bug != "one-try" || r.role != roleCandidate):`,
+	`case bug != "no-election":`, `case bug != "no-election" && (bug != "one-try" || r.Term == 0):`,
 	"dice.Intn(300)", `map[bool]int{false: dice.Intn(300), true: 100}[bug == "fixed-timeout"]`,
-	"b.LastIndex >= r.last() || bug == \"any-log\"", `b.LastIndex >= r.last() && bug != "refuses-equal-log" || bug == "any-log"`,
+	"b.LastIndex >= r.last() || bug == \"any-log\"", `b.LastIndex >= r.last() && bug != "refuses-equal-log" && bug != "one-try" || bug == "any-log"`,
 	"2*r.votes > len(r.ends) {", `2*r.votes > len(r.ends) && bug != "never-wins" {`,
 	"r.votes = r.Term+1, r.self, roleCandidate, 1", `r.votes = r.Term+1, r.self, roleCandidate, map[bool]int{false: 1, true: r.votes}[bug == "keeps-count" && r.role == roleCandidate]`,
 	"go r.ask(peer, Ballot{", `if bug == "serial-votes" { b := Ballot{r.Term, r.self, r.last(), r.termAt(r.last())}; r.Unlock(); r.ask(peer, b); r.Lock(); continue }; go r.ask(peer, Ballot{`,
@@ -68,7 +68,7 @@ func (l stageLab) testStages(t *testing.T) {
 		want      []string
 	}{
 		{"no-election", "election", []string{"Nobody campaigned: none of them has ever sent a RequestVote"}},
-		{"one-try", "backup", []string{"Nobody campaigned: none of them asked for votes in a new term", "starts the last election so far"}},
+		{"one-try", "election", []string{"Nobody campaigned: none of them asked for votes in a new term", "starts the last election so far"}},
 		{"refuses-equal-log", "election", []string{"refused without a valid reason", "log is empty, just like S", "(Vote)"}},
 		{"fixed-timeout", "persistence", []string{"and rightly so", "started no election", "rightly refuses", "all began 0.40s apart"}},
 		{"never-wins", "election", []string{"got 5 of 5 votes", "but it didn't become leader"}},
