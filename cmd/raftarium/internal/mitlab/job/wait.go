@@ -9,10 +9,11 @@ import (
 // FailedWait describes a period in which a connected majority should have made progress, but didn't. It holds the facts that
 // only the probe knows. Sets of servers are bitmasks.
 type FailedWait struct {
-	Since      time.Duration // the period ends with the failure
-	Majority   int           // these servers could reach each other throughout
-	CutOff     int           // these are neither down nor paused, but aren't part of the majority
-	Unreliable bool          // the network loses or delays messages, as it may in a course test
+	Since         time.Duration // the period ends with the failure
+	Majority      int           // these servers could reach each other throughout
+	CutOff        int           // these are neither down nor paused, but aren't part of the majority
+	Unreliable    bool          // the network loses or delays messages, as it may in a course test
+	EntriesUnread bool          // the probe has found no field for the entries in any AppendEntries
 
 	// The next three fields are set only if the driver waited for Raft, rather than for a clerk.
 

@@ -94,6 +94,9 @@ func (cs *campaigns) onEvent(e *tape.Event) {
 		if before := cs.states[e.Server]; hasTerm(before) && e.State.Term > before.Term {
 			cs.lastRaise[e.Server] = &termIncrease{change: e, before: before, site: cs.termSite[e.Server]}
 		}
+		if e.State.Role == tape.Leader {
+			cs.hadLeader[e.State.Term] = true
+		}
 		cs.states[e.Server] = e.State
 		cs.termSite[e.Server] = ""
 	case tape.Send:

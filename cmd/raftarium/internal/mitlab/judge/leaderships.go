@@ -25,7 +25,7 @@ type leadership struct {
 	leader, term int
 	start        *tape.Event // the Change to leader, or the first request if that came first
 	// end is the first sign that the leader has left its role, or that a server of the majority has a later term. It's
-	// nil while the leadership lasts.
+	// nil while the leadership lasts, and equals start if a server had a later term all along.
 	end *tape.Event
 
 	// The leader's last state and log before the end. state may be nil.
@@ -66,7 +66,7 @@ const manyRepeats = 4
 
 // lastingPast returns the leaderships that lasted until the given time or later.
 func (ls *leaderships) lastingPast(at time.Duration) []*leadership {
-	return filter(ls.all, func(l *leadership) bool { return l.end == nil || (l.end.At >= at && l.end != l.start) })
+	return filter(ls.all, func(l *leadership) bool { return l.end == nil || l.end.At >= at })
 }
 
 func (ls *leaderships) onEvent(e *tape.Event) {

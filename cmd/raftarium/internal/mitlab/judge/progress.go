@@ -79,15 +79,15 @@ func (p *progress) explain(f *job.Finding, end time.Duration) {
 	suspect := tape.None
 	if stage := p.firstFailedStage(end); stage != nil {
 		sortFacts(stage.facts)
-		evidence = append(stage.facts, stage.notes...)
+		evidence = stage.facts
 		suspect = stage.culprit
-		f.NamesServer = true
 		if f.Stuck == nil {
 			f.Text = joinSentences(f.Text, stage.text, stage.rule)
 			f.Culprit = &stage.culprit
 		} else { // the service may be at fault, and then explainWait removes the lines about Raft
-			evidence = append(evidence, job.Line{Text: stage.text})
+			evidence = append(evidence, note("", "%s", stage.text))
 		}
+		evidence = append(evidence, stage.notes...)
 	}
 	evidence = append(evidence, p.lastStates()...)
 

@@ -31,6 +31,7 @@ type commandTable struct {
 	last int // the latest command; only the driver writes it, and may read it without mu
 	// highestSent is an upper bound on the commands that requests have carried.
 	highestSent int
+	sawEntries  bool                // some AppendEntries had a readable field for its entries
 	unapplied   map[int]startResult // commands accepted by a leader but not yet applied anywhere
 }
 
@@ -43,6 +44,7 @@ var commands = commandTable{last: firstCommand - 1, unapplied: map[int]startResu
 // noteRequest updates highestSent for a Raft request. m is the decoded form of args. The caller holds mu.
 func (c *commandTable) noteRequest(m *tape.Message, args reflect.Value) {
 	hasReadableEntries := m.RPC == tape.AppendEntries && layoutOf(pointee(args.Type())).has(job.Log)
+	c.sawEntries = c.sawEntries || hasReadableEntries
 	if m.RPC == tape.RequestVote || (hasReadableEntries && m.Count() == 0) {
 		return
 	}

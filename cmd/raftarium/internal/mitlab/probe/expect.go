@@ -153,7 +153,13 @@ func (w *progressWait) fail() {
 // newWait describes a wait in which majority, a bitmask, has been connected since the given time. It assumes a single
 // Raft group. The caller holds mu.
 func newWait(since time.Duration, majority int) *job.FailedWait {
-	return &job.FailedWait{Since: since, Majority: majority, CutOff: activeServers() &^ majority, Handlers: servers.raftHandlers}
+	return &job.FailedWait{
+		Since:         since,
+		Majority:      majority,
+		CutOff:        activeServers() &^ majority,
+		EntriesUnread: !commands.sawEntries,
+		Handlers:      servers.raftHandlers,
+	}
 }
 
 // commitUntilSnapshot commits one command after another until the connected majority's last entry is due for a
