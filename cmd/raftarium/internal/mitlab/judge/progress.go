@@ -38,11 +38,11 @@ type progress struct {
 const shortestWait = 8 * time.Second
 
 // newProgress takes the failure that the probe reported, which may be nil.
-func newProgress(c *cluster, a *applies, reported *job.Finding) *progress {
+func newProgress(c *cluster, commits *commits, a *applies, reported *job.Finding) *progress {
 	p := &progress{cluster: c, applies: a}
 	if reported != nil && reported.Wait != nil {
 		p.wait = reported.Wait
-		p.campaigns = newCampaigns(c)
+		p.campaigns = newCampaigns(c, commits)
 		p.leaderships = &leaderships{cluster: c}
 		p.started = slices.Clone(p.wait.Started)
 	}
@@ -79,15 +79,15 @@ func (p *progress) explain(f *job.Finding, end time.Duration) {
 	suspect := tape.None
 	if stage := p.firstFailedStage(end); stage != nil {
 		sortFacts(stage.facts)
-		evidence = append(stage.facts, stage.notes...)
+		evidence = stage.facts
 		suspect = stage.culprit
-		f.NamesServer = true
 		if f.Stuck == nil {
 			f.Text = joinSentences(f.Text, stage.text, stage.rule)
 			f.Culprit = &stage.culprit
 		} else { // the service may be at fault, and then explainWait removes the lines about Raft
-			evidence = append(evidence, job.Line{Text: stage.text})
+			evidence = append(evidence, note("", "%s", stage.text))
 		}
+		evidence = append(evidence, stage.notes...)
 	}
 	evidence = append(evidence, p.lastStates()...)
 
@@ -113,9 +113,10 @@ func (p *progress) firstWaiting() int {
 	return slices.Concat(serverSet(p.wait.Lagging).members(), serverSet(p.wait.Majority).members())[0]
 }
 
-// firstFailedStage returns nil if Raft seems to work, or if the tape shows too little.
+// firstFailedStage returns nil if Raft seems to work, or if the tape shows too little. On an unreliable network, a
+// correct Raft can fail at any stage for a while.
 func (p *progress) firstFailedStage(end time.Duration) *failedStage {
-	if p.wait == nil || end-p.wait.Since < shortestWait {
+	if p.wait == nil || p.wait.Unreliable || end-p.wait.Since < shortestWait {
 		return nil
 	}
 	length := ((end - p.wait.Since) / 2).Round(time.Second)

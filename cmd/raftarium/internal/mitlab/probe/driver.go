@@ -31,6 +31,7 @@ type commandTable struct {
 	last int // the latest command; only the driver writes it, and may read it without mu
 	// highestSent is an upper bound on the commands that requests have carried.
 	highestSent int
+	sawEntries  bool                // some AppendEntries had a readable field for its entries
 	unapplied   map[int]startResult // commands accepted by a leader but not yet applied anywhere
 }
 
@@ -43,6 +44,7 @@ var commands = commandTable{last: firstCommand - 1, unapplied: map[int]startResu
 // noteRequest updates highestSent for a Raft request. m is the decoded form of args. The caller holds mu.
 func (c *commandTable) noteRequest(m *tape.Message, args reflect.Value) {
 	hasReadableEntries := m.RPC == tape.AppendEntries && layoutOf(pointee(args.Type())).has(job.Log)
+	c.sawEntries = c.sawEntries || hasReadableEntries
 	if m.RPC == tape.RequestVote || (hasReadableEntries && m.Count() == 0) {
 		return
 	}
@@ -142,7 +144,15 @@ func (d *driver) perform(step job.Step) {
 	case job.Reelect:
 		d.cluster.reelect()
 	case job.Release:
-		d.cluster.releaseReplies()
+		d.cluster.releaseMessages()
+	case job.Mark:
+		d.cluster.mark(chosen)
+	case job.HoldAcks:
+		d.cluster.holdAcknowledgements()
+	case job.SplitVote:
+		d.cluster.splitVote()
+	case job.Compact:
+		d.expect.commitUntilSnapshot()
 	case job.AtVote:
 		d.cluster.crashAfter(tape.RequestVote)
 	case job.AtAck:

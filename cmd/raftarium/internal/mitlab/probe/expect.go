@@ -153,7 +153,33 @@ func (w *progressWait) fail() {
 // newWait describes a wait in which majority, a bitmask, has been connected since the given time. It assumes a single
 // Raft group. The caller holds mu.
 func newWait(since time.Duration, majority int) *job.FailedWait {
-	return &job.FailedWait{Since: since, Majority: majority, CutOff: activeServers() &^ majority, Handlers: servers.raftHandlers}
+	return &job.FailedWait{
+		Since:         since,
+		Majority:      majority,
+		CutOff:        activeServers() &^ majority,
+		EntriesUnread: !commands.sawEntries,
+		Handlers:      servers.raftHandlers,
+	}
+}
+
+// commitUntilSnapshot commits one command after another until the connected majority's last entry is due for a
+// snapshot, which then empties its logs. It's just setup, and can't fail the run.
+func (x *expectations) commitUntilSnapshot() {
+	group := x.cluster.connectedMajority()
+	if group == nil {
+		return
+	}
+	for range 2 * snapshotEvery { // a new leader's no-op can make it miss one snapshot
+		if !x.awaitProgress(&progressWait{group: group, began: now(), oldCommand: commands.last}, leaderAndCommit) {
+			return
+		}
+		mu.Lock()
+		applied := group[0].applied
+		mu.Unlock()
+		if applied%snapshotEvery == 0 {
+			return
+		}
+	}
 }
 
 // expectStableLeader watches a fault-free cluster for the given time, and warns if it holds more than one election. The
