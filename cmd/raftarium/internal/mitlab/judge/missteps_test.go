@@ -229,6 +229,17 @@ func TestOnlyARealFieldWithTheWrongSnapshotTermIsAMisstep(t *testing.T) {
 		{"an unreadable term", false, send(tape.InstallSnapshot, 0, tape.Unknown)},
 		{"term 0 before an entry", true, send(tape.AppendEntries, 1, 0)},
 		{"a heartbeat with a dummy term", false, send(tape.AppendEntries, 0, 0)},
+		{"the right term, after a deposed leader has installed the snapshot without adopting the term", false, func(r *playedRun) {
+			r.follow(2, 2, 1, 1, 2, 2)
+			r.update(2, func(s *tape.State) { s.Base = 3 })
+			r.lead(2, 2, 1, 1, 2, 2)
+			r.post(2, r.appendEntries(2, 1, 3, 1))
+			snapshot := r.appendEntries(2, 0, 3, 0)
+			snapshot.RPC = tape.InstallSnapshot
+			r.deliver(2, snapshot)
+			r.update(0, func(s *tape.State) { s.Base = 3 })
+			r.post(2, snapshot)
+		}},
 	})
 }
 
