@@ -86,6 +86,7 @@ func TestMistakesThatPassEveryTest(t *testing.T) {
 		{"heartbeat-ignores-commit", judge.IgnoredCommit, "", at("replication.go", "a.OK = true")},
 		{"old-match", judge.HighMatch, "", at("replication.go", "r.match[peer], r.next[peer] =")},
 		{"unsaved-snapshot-term", judge.SnapshotTerm, "", "restarts from its Persister"},
+		{"current-snapshot-term", judge.SnapshotTerm, "", at("variants.go", "blame: current-snapshot-term")},
 		{"empty-log-has-term-0", judge.OutdatedVote, "", at("election.go", "a.OK = b.From, true")},
 		{"empty-log-has-term-0", judge.LeaderCompleteness, emptyLogRun, at("election.go", "a.OK = b.From, true")},
 		{"no-second-election", job.Progress, "split-vote", "term 1"},

@@ -110,7 +110,7 @@ func (r *runner) job(s runSpec, memory uint64) job.Job {
 	return job.Job{
 		Test: s.test, Course: s.course, Seed: s.config.Seed, Servers: s.config.Servers, Steps: s.plannedSteps(),
 		Service: s.service, Sharded: s.sharded, Single: r.target.withoutRaft(), Lock: r.target.runsLock(s.test),
-		Snapshots: s.test == snapshotTest || s.test == emptyLogRun || serviceSnapshots,
+		Snapshots: needsRaftSnapshots(s.test) || serviceSnapshots,
 		Time:      r.Time, Memory: memory,
 		Tree: jobTree(r.Tree), Fields: slices.Concat(r.Fields, s.inferred), ChangedHandlers: r.changedHandlers,
 	}

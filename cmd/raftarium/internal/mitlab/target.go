@@ -49,10 +49,10 @@ func (t target) runsLock(test string) bool {
 
 // skips reports whether a test needs snapshots that the student has not written, or measures memory.
 func (t target) skips(tree *build.Tree, test string) bool {
-	switch test {
-	case snapshotTest, emptyLogRun:
+	switch {
+	case needsRaftSnapshots(test):
 		return !tree.Snapshots()
-	case restoreTest:
+	case test == restoreTest:
 		return !t.service.Snapshots
 	}
 	return t.withoutRaft() && strings.HasPrefix(test, memoryTestPrefix)
