@@ -56,7 +56,7 @@ var (
 	}
 	votesForCompleteLogs = &promise{
 		mistake:  "a server voted for a candidate whose log is less up to date than its own",
-		rule:     "This candidate could overwrite a committed entry. So a server must compare the candidate's log with its own before every vote.",
+		rule:     "This candidate could overwrite a committed entry. So a server must compare the candidate's log with its own before every vote: first the last entries' terms, and if those are equal, their indexes.",
 		exercise: 2, step: 11,
 	}
 	claimsOwnLog = &promise{
