@@ -25,7 +25,7 @@ const headingOffset = 0.6
 
 // footnote follows the last command, and takes footnoteRows rows.
 const (
-	footnote     = "1\u20139 select a server. Ctrl+Z undoes, Ctrl+S saves. Tab reaches the panels; then use the arrows and Space."
+	footnote     = "1\u20139 select a server. Ctrl+Z undoes, Ctrl+S saves, Ctrl+V opens a link. Tab reaches the panels; then use the arrows and Space."
 	footnoteRows = 2
 )
 
