@@ -13,7 +13,7 @@ import (
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == "child" {
 		if os.Args[2] == "recurse" {
-			recurse(0)
+			os.Exit(recurse(0))
 		}
 		if limits != (Limits{}) {
 			time.Sleep(time.Hour)
