@@ -108,9 +108,9 @@ func tellEntries(s *serverStep, m *raft.AppendEntries, passes bool) {
 			s.addOutcome(and, "deletes "+rangeNoun(s.firstDeleted, s.was.last))
 		}
 	case kept != nil && kept.Term == ownTerm:
-		s.addOutcome(yetIt, "keeps a conflicting entry")
 		s.state("%s", reason)
-		if passes {
+		if passes { // a refusal would have kept the entry too
+			s.addOutcome(yetIt, "keeps a conflicting entry")
 			s.forbid(keptConflict)
 		}
 		s.markCells(conflict.Index, conflict.Index)

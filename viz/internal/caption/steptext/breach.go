@@ -7,7 +7,8 @@ import (
 
 // breach is a way to break one of Raft's requirements in a single step. See [serverStep.forbid].
 type breach struct {
-	// deed is a predicate for the bold line, or "" if that line already says what is forbidden.
+	// deed is a predicate for the bold line that names the forbidden act. It's "" if that line's latest outcome already
+	// does. Any later outcomes then count as parts of that act.
 	deed string
 	// Raft requires either a noun, such as "a majority", or the server to do a duty, such as "step down".
 	noun, duty string
@@ -35,7 +36,7 @@ func (b breach) objection(v *cluster.View, server string) string {
 // Breaches in elections.
 var (
 	keptRole      = breach{deed: "keeps its role", duty: "step down", rules: []string{rule.StepDown}}
-	outdatedVote  = breach{noun: "a vote from the current term", rules: []string{rule.VotesCountForTheirTerm}}
+	outdatedVote  = breach{deed: "counts an outdated vote", noun: "a vote from the current term", rules: []string{rule.VotesCountForTheirTerm}}
 	forgottenVote = breach{deed: "forgets its vote", duty: "keep its vote", rules: []string{rule.KeepVoteWithinTerm}, needsSwitch: true}
 	lonelyWin     = breach{deed: "wins alone", noun: "a majority", rules: []string{rule.MajorityToWin}, needsSwitch: true}
 )
@@ -43,7 +44,7 @@ var (
 // Breaches in replication.
 var (
 	keptConflict   = breach{noun: "a deletion here", rules: []string{rule.TruncateOnConflict}}
-	outdatedReply  = breach{noun: "a reply from the current term", rules: []string{rule.IgnoreStaleReplies}}
+	outdatedReply  = breach{deed: "counts an outdated reply", noun: "a reply from the current term", rules: []string{rule.IgnoreStaleReplies}}
 	oldEntryCommit = breach{noun: "an entry from the current term", rules: []string{rule.CurrentTermCommit}}
 
 	needlessDeletion = breach{

@@ -1,6 +1,7 @@
 package steptext_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/caption/entrytext"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
 )
 
@@ -86,6 +88,23 @@ var breaches = map[string]claim{
 	`ME to skip a duplicate`: func(w *witness, _ []string) bool { return len(w.appliedWhere((*cluster.Execution).Doubled)) > 0 },
 }
 
+// deeds maps the predicates that only a forbidden step has to the requirements that they break.
+var deeds = map[string]string{
+	`keeps its role`:           `ME to step down`,
+	`forgets its vote`:         `ME to keep its vote`,
+	`wins alone`:               `(?:a majority|both majorities)`,
+	`counts an outdated vote`:  `a (?:vote|reply) from the current term`,
+	`counts an outdated reply`: `a (?:vote|reply) from the current term`,
+	`deletes too much`:         `ME to keep its entries`,
+	`sends an unsaved vote`:    `ME to save its vote first`,
+	`confirms unsaved entries`: `ME to save the entries first`,
+	`uses an unsaved term`:     `ME to save its term first`,
+	`answers too early`:        `ME to commit the entry first`,
+	`answers on its own`:       `ME to hear from a majority first`,
+	`confirms a lost command`:  `ME to check whose entry it has applied`,
+	`repeats a write`:          `ME to skip a duplicate`,
+}
+
 // forbiddenClaims returns the claims about forbidden steps. A rule that such a sentence names must be off.
 func forbiddenClaims() map[string]claim {
 	all := map[string]claim{
@@ -108,19 +127,7 @@ func forbiddenClaims() map[string]claim {
 			return now.Match == index(m[0])
 		},
 	}
-	for deed, requirement := range map[string]string{
-		`keeps its role`:           `ME to step down`,
-		`forgets its vote`:         `ME to keep its vote`,
-		`wins alone`:               `(?:a majority|both majorities)`,
-		`deletes too much`:         `ME to keep its entries`,
-		`sends an unsaved vote`:    `ME to save its vote first`,
-		`confirms unsaved entries`: `ME to save the entries first`,
-		`uses an unsaved term`:     `ME to save its term first`,
-		`answers too early`:        `ME to commit the entry first`,
-		`answers on its own`:       `ME to hear from a majority first`,
-		`confirms a lost command`:  `ME to check whose entry it has applied`,
-		`repeats a write`:          `ME to skip a duplicate`,
-	} {
+	for deed, requirement := range deeds {
 		all[deed] = breaches[requirement]
 	}
 	for requirement, isBroken := range breaches {
@@ -153,6 +160,45 @@ func (w *witness) checkForbiddenMark(isMarked bool) {
 	if (wrongAnswer && !c.Forbidden) || (c.Forbidden && !objects) {
 		w.fail("the comparison is %q, want it marked exactly if its answer is forbidden", c)
 	}
+}
+
+// nextPredicate matches the words between two predicates of a bold line, but not the "and" in "entries 4 and 5".
+var nextPredicate = regexp.MustCompile(`(?:,? and|, yet it|,) ([a-z]+s )`)
+
+// checkAccusations checks that Raft forbids each act that the bold line names after "Forbidden:".
+func (w *witness) checkAccusations() {
+	w.t.Helper()
+	_, sentence, isMarked := strings.Cut(w.card.Verdict, "Forbidden: ")
+	if !isMarked {
+		return
+	}
+	predicates := strings.TrimPrefix(strings.TrimSuffix(sentence, "."), names.Endpoint(w.me)+" ")
+	for act := range strings.SplitSeq(nextPredicate.ReplaceAllString(predicates, "\n$1"), "\n") {
+		if !w.isForbidden(act) {
+			w.fail("%q follows “Forbidden:”, want only acts that Raft forbids there", act)
+		}
+	}
+}
+
+// isForbidden reports whether Raft forbids an act of the subject. The act's own claim checks that it happened.
+func (w *witness) isForbidden(act string) bool {
+	if deeds[act] != "" || act == "commits too far" || act == "counts too much" {
+		return true
+	}
+	lacksMajority := breaches[`(?:a majority|both majorities)`]
+	switch verb, _, _ := strings.Cut(act, " "); verb {
+	case "grants", "accepts", "deletes":
+		return w.mustRefuse()
+	case "installs":
+		return breaches[`ME to ignore an outdated snapshot`](w, nil)
+	case "keeps":
+		return breaches[`a deletion here`](w, nil)
+	case "wins":
+		return lacksMajority(w, nil)
+	case "commits":
+		return lacksMajority(w, nil) || breaches[`an entry from the current term`](w, nil)
+	}
+	return false
 }
 
 // mustRefuse reports whether Raft requires a refusal of the event's request.

@@ -569,6 +569,7 @@ var leaderClaims = map[string]claim{
 		first, last := w.was.Raft.Commit+1, w.now.Raft.Commit
 		if m[0] == "" {
 			stored, _, _ := strings.Cut(w.card.Verdict, ", and commits")
+			stored, _, _ = strings.Cut(stored, ". Forbidden: ")
 			return slices.ContainsFunc([]string{"has stored ", "stores "}, func(verb string) bool {
 				_, noun, found := strings.Cut(stored, verb)
 				return found && w.namesOwn(noun, first, last)

@@ -96,6 +96,8 @@ var rareRuns = map[string]string{
 	"a lost AppendEntries": paper + "at 1ms timeout s1\nat 100ms cut s1 s3\nat 100ms append c1 x A via s1\nat 140ms heal\nat 300ms heal\n",
 	"a new leader counts a committed entry": "without leader-noop pre-vote leader-stickiness check-quorum\nat 1ms timeout s1\n" +
 		"at 60ms append c1 x A via s1\nat 300ms crash s2\nat 300ms restart s2\nat 300ms timeout s2\nat 400ms heal\n",
+	"a leader votes for an outdated log": "without election-restriction pre-vote leader-stickiness\nat 1ms timeout s1\n" +
+		"at 50ms isolate s3\nat 50ms append c1 x A via s1\nat 120ms heal\nat 120ms timeout s3\nat 200ms heal\n",
 	"a win with one vote":                   "without majority-to-win pre-vote\nat 1ms timeout s1\nat 100ms heal\n",
 	"an expectation":                        "at 1ms timeout s1\nat 100ms expect s1 leads\nat 200ms heal\n",
 	"a full backlog":                        "clients 5\nuncommitted 1\nat 1ms timeout s1\nat 100ms isolate s2\nat 100ms isolate s3\nat 100ms fire 5 x\nat 200ms heal\n",

@@ -1,6 +1,7 @@
 package steptext
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -71,9 +72,9 @@ type serverStep struct {
 	notInFigure2 string
 	// routine means that the event is no news, unless it changes the server's state.
 	routine bool
-	// forbidden means that the line has an Objection. deed is the first breach's, for the bold line.
+	// forbidden means that the line has an Objection. deeds names the forbidden acts, for the bold line.
 	forbidden bool
-	deed      string
+	deeds     []string
 
 	comparison *entrytext.Comparison
 	compared   int // the index of the clause that explains the comparison
@@ -208,18 +209,32 @@ func (s *serverStep) forbid(b breach) {
 	}
 	s.forbidden = true
 	s.stateAs(Objection, "%s", b.objection(s.view, s.name))
-	if s.deed == "" {
-		s.deed = b.deed
-	}
+	latestOutcome := s.bold.clauses[len(s.bold.clauses)-1].Text
+	s.deeds = append(s.deeds, cmp.Or(b.deed, latestOutcome))
 }
 
-// boldLine returns the finished bold line. Call it after endLine.
+// boldLine returns the finished bold line. Call it after endLine. The forbidden acts get a sentence of their own, after
+// the legal ones: "S4 steps down. Forbidden: S4 grants S1's RequestVote."
 func (s *serverStep) boldLine() string {
-	if s.deed != "" {
-		beginsWithServer := s.Kind == netsim.Delivery || len(s.bold.clauses) > 1 // and not with its disk or timer
-		s.addOutcome(joint(", and "+either(beginsWithServer, "", s.name+" ")), s.deed)
+	if !s.forbidden {
+		return s.bold.String()
 	}
-	return either(s.forbidden, "Forbidden: ", "") + s.bold.String()
+
+	legal := s.bold.clauses
+	var acts []string
+	isDeed := func(c Clause) bool { return slices.Contains(s.deeds, c.Text) }
+	if first := slices.IndexFunc(legal, isDeed); first >= 0 {
+		for _, c := range legal[first:] {
+			acts = append(acts, c.Text)
+		}
+		legal = legal[:first]
+	}
+	for _, deed := range s.deeds {
+		if !slices.Contains(acts, deed) {
+			acts = append(acts, deed)
+		}
+	}
+	return strings.TrimSpace(fmt.Sprintf("%s Forbidden: %s %s.", Write(s.name, legal), s.name, joinPredicates(acts)))
 }
 
 // compare adds a comparison, which may be nil, and marks its cells.

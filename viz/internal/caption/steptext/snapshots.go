@@ -38,7 +38,8 @@ func tellInstallation(s *serverStep, m *raft.InstallSnapshot) {
 	if s.spellsOut { // the other account may have the arrival alone
 		s.addOutcome(and, "installs the snapshot")
 	} else {
-		s.setBold("%s installs %s's snapshot", s.name, s.peer)
+		s.bold = line{subject: s.name}
+		s.bold.does("installs " + s.peer + "'s snapshot")
 	}
 	s.does(fmt.Sprintf("takes its state up to entry %d from the snapshot", m.LastIndex))
 
