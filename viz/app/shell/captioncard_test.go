@@ -67,7 +67,15 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 // checkCardTextFits checks that the card draws its whole text inside itself, and clear of the labels of its buttons.
 func (r *rig) checkCardTextFits(id string) {
 	r.t.Helper()
-	card, want := r.node(id).Rect, r.node(id+"/text").Label
+	if got, want := r.drawnCardText(id), r.node(id+"/text").Label; !strings.Contains(got, want) {
+		r.t.Errorf("%s: the card draws %q, want %q", r.where(), got, want)
+	}
+}
+
+// drawnCardText returns the words that a card draws, including its buttons. It checks that none overlap or stick out.
+func (r *rig) drawnCardText(id string) string {
+	r.t.Helper()
+	card := r.node(id).Rect
 	isCard := func(c draw.Cmd) bool { return c.Op == draw.OpRect && c.Rect == card }
 	first := slices.IndexFunc(r.list.Cmds, isCard)
 	if first < 0 {
@@ -93,9 +101,7 @@ func (r *rig) checkCardTextFits(id string) {
 		taken = append(taken, box)
 		runs = append(runs, c.Text)
 	}
-	if got := strings.Join(runs, " "); !strings.Contains(got, want) {
-		r.t.Errorf("%s: the card draws %q, want %q", r.where(), got, want)
-	}
+	return strings.Join(runs, " ")
 }
 
 // afterPartition returns the first visit after its partition, in which the old leader has F at index 7.

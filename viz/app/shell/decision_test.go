@@ -46,7 +46,7 @@ var breakages = []breakage{
 	{"session-table", "lose reply; fire 5 x", "took effect twice"},
 	{"step-down-on-higher-term", "timeout F", "two leaders"},
 	{"reads-through-log", leaderInMinority + "; 1s; append c2 x Q; 1s; get c1 x via L", "outdated value"},
-	{"truncate-on-conflict", leaderInMinority + "; append c1 x Q via L; 1s; fire 5 x; 500ms; heal", "disagree about the value"},
+	{"truncate-on-conflict", leaderInMinority + "; append c1 x Q via L; 1s; fire 5 x; 500ms; heal", "different entries were applied"},
 }
 
 func breakageOf(rule string) breakage {

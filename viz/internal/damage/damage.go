@@ -325,3 +325,19 @@ func (r Report) Describe(v *check.Violation) string {
 	}
 	return describeFacts(r.view, v, facts.ViolatedKey(r.view, v))
 }
+
+// Plainest returns the index of the violation that a card should state for the one with the given index. One event can
+// violate several properties, and the checkers' first may have no facts to draw. For example, a follower that keeps a
+// wrong entry breaks log matching at a later index, and applies that entry in the same event.
+func (r Report) Plainest(index int) int {
+	all := r.violations()
+	if index >= len(all) || r.view.Playback != nil || r.Describe(&all[index]) != "" {
+		return index
+	}
+	for i := index + 1; i < len(all) && all[i].Event == all[index].Event; i++ {
+		if r.Describe(&all[i]) != "" {
+			return i
+		}
+	}
+	return index
+}
