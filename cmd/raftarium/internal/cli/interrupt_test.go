@@ -90,6 +90,7 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 // If the output fails, the results of further runs are useless.
 func TestAHuntThatCannotBeWrittenStopsEarly(t *testing.T) {
 	slow.Test(t, "runs two hunts")
+	setConformanceLimit(t, 0) // the counter makes our Raft look like a user's, whose tests would create many nodes
 	p := program()
 	var made atomic.Int64
 	fresh := p.Code.Raft.New

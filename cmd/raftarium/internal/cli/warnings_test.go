@@ -58,8 +58,10 @@ func asExercise(code cluster.Code) cluster.Code {
 // costlyFeatures have conformance tests of their own.
 var costlyFeatures = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership}
 
-func liftConformanceLimit(t *testing.T) {
-	conformanceLimit = time.Hour
+func liftConformanceLimit(t *testing.T) { setConformanceLimit(t, time.Hour) }
+
+func setConformanceLimit(t *testing.T, limit time.Duration) {
+	conformanceLimit = limit
 	t.Cleanup(func() { conformanceLimit = conformance.HuntLimit })
 }
 
