@@ -12,24 +12,46 @@ import (
 	"raftarium/viz/app/shell"
 )
 
-// We have no native file dialog on desktops, so the shell lets the user pick from a list of one folder's scenario
-// files.
+// We have no native file dialog on desktops, so the shell lets the user pick from a list of the scenario files in
+// a few folders.
 
 const maxListedFiles = 200
 
 // listedExtensions are those of scenarios, recordings, tables of logs or operations, and saved links.
 var listedExtensions = []string{".txt", ".raft", ".csv", ".url"}
 
-// Scenarios lists the working folder's files that the shell can open, newest first, up to maxListedFiles. If Save has to
-// use another folder, the list includes that folder's files too, by their full paths.
+// foldersNamedIn returns the folders of the file and the course that the window starts with.
+func foldersNamedIn(o *Options) (folders []string) {
+	if o.Path != "" {
+		folders = append(folders, filepath.Dir(absolute(o.Path)))
+	}
+	for _, path := range o.CoursePaths {
+		folders = append(folders, filepath.Dir(absolute(path)))
+	}
+	return folders
+}
+
+// otherListedFolders returns the folders besides the working one that have files of interest: those that the window
+// was started with, and the one that Save falls back to. Each is returned once.
+func (h *desktopHost) otherListedFolders(working string) []string {
+	folders := slices.Clone(h.startDirs)
+	candidates := h.saveFolders()
+	if i := slices.IndexFunc(candidates, isWritable); i > 0 {
+		folders = append(folders, candidates[i])
+	}
+	slices.Sort(folders)
+	return slices.DeleteFunc(slices.Compact(folders), func(folder string) bool { return folder == working })
+}
+
+// Scenarios lists the files that the shell can open, newest first, up to maxListedFiles. A file outside the working
+// folder is listed by its full path.
 func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
-	folders := h.saveFolders()
-	folder = absolute(folders[0])
+	folder = absolute(h.saveFolders()[0])
 	files, err := listFiles(folder)
-	if i := slices.IndexFunc(folders, isWritable); i > 0 {
-		saved, _ := listFiles(folders[i])
-		for _, f := range saved {
-			files = append(files, listedFile{filepath.Join(folders[i], f.name), f.modified})
+	for _, other := range h.otherListedFolders(folder) {
+		more, _ := listFiles(other) // an unreadable folder mustn't hide the others
+		for _, f := range more {
+			files = append(files, listedFile{filepath.Join(other, f.name), f.modified})
 		}
 	}
 	if err != nil && len(files) == 0 {

@@ -58,6 +58,36 @@ func TestScenarioFilesAreListedNewestFirstAndCanBeRead(t *testing.T) {
 	}
 }
 
+func TestTheFileListIncludesTheFoldersThatTheWindowStartedWith(t *testing.T) {
+	working := t.TempDir()
+	t.Chdir(working)
+	course := filepath.Join(working, "course")
+	if err := os.Mkdir(course, 0o700); err != nil {
+		t.Fatalf("creating the course's folder: %v", err)
+	}
+	for _, path := range []string{"here.txt", "course/a.txt", "course/b.txt"} {
+		if err := os.WriteFile(path, []byte("seed 7\n"), 0o600); err != nil {
+			t.Fatalf("creating a file to list: %v", err)
+		}
+	}
+
+	a, b := filepath.Join(course, "a.txt"), filepath.Join(course, "b.txt")
+	for start, c := range map[string]struct {
+		options Options
+		want    []string
+	}{
+		"nothing":                      {Options{}, []string{"here.txt"}},
+		"a file in the working folder": {Options{Path: "here.txt"}, []string{"here.txt"}},
+		"a file in another folder":     {Options{Path: "course/a.txt"}, []string{a, b, "here.txt"}},
+		"a course":                     {Options{Path: a, CoursePaths: map[string]string{"a": a, "b": b}}, []string{a, b, "here.txt"}},
+	} {
+		h := &desktopHost{startDirs: foldersNamedIn(&c.options)}
+		_, names, _ := h.Scenarios()
+		slices.Sort(names)
+		expect.DeepEqual(t, "the file list after starting with "+start, names, c.want)
+	}
+}
+
 func TestTwoWindowsShareTheSettingsFile(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "settings.json")
 	a, b := &desktopHost{settingsPath: file}, &desktopHost{settingsPath: file}

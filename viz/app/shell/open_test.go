@@ -3,6 +3,7 @@ package shell
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -89,6 +90,14 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 			expect.Equal(t, when+": the seed", r.view.Seed, 7)
 		})
 	}
+}
+
+func TestAListedFileFromAnotherFolderShowsItsNameFirst(t *testing.T) {
+	r := openOnHost(t, wide, &folder{memory: new(memory), names: []string{"a.txt", "/home/me/week/b.txt", "/srv/c.txt"}})
+	r.click(r.more("button/open"))
+	expect.Equal(t, "a file in the working folder", r.node("file/0").Label, "a.txt")
+	expect.Equal(t, "a file in a subfolder", r.node("file/1").Label, "b.txt  ·  week")
+	expect.Equal(t, "a file elsewhere", r.node("file/2").Label, "c.txt  ·  "+filepath.FromSlash("/srv"))
 }
 
 func TestAFolderThatCannotBeReadSaysSo(t *testing.T) {

@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"path/filepath"
 	"slices"
 	"strconv"
 
@@ -19,7 +20,7 @@ const (
 // dialog opened.
 type FileList struct {
 	Folder string
-	Names  []string
+	Names  []string // a file in another folder has its full path
 }
 
 // Draw draws the dialog.
@@ -40,8 +41,20 @@ func (p *FileList) Draw(c widget.Surface, d *widget.Dialog) {
 	heights := slices.Repeat([]float32{rowHeight}, len(p.Names))
 	d.List(c, r, "files", "Scenario files", heights, func(i int, r draw.Rect) {
 		r.H -= filesRowGap
-		c.Button(r, ui.Button{ID: c.On("file/"+strconv.Itoa(i), OpenFile{p.Names[i]}), Label: p.Names[i]})
+		c.Button(r, ui.Button{ID: c.On("file/"+strconv.Itoa(i), OpenFile{p.Names[i]}), Label: p.label(p.Names[i])})
 	})
+}
+
+// label returns the text of a file's button. Any folder comes last, so that a long path can't push the name out of view.
+func (p *FileList) label(name string) string {
+	folder, file := filepath.Split(name)
+	if folder == "" {
+		return file
+	}
+	if relative, err := filepath.Rel(p.Folder, folder); err == nil && filepath.IsLocal(relative) {
+		folder = relative
+	}
+	return file + "  ·  " + filepath.Clean(folder)
 }
 
 func (p *FileList) help() string {
@@ -49,5 +62,5 @@ func (p *FileList) help() string {
 	if len(p.Names) == 0 {
 		return "There is no scenario file in " + p.Folder + ". Press Save to create one." + drop
 	}
-	return "Scenario files in " + p.Folder + "." + drop
+	return "The newest files come first. The working folder is " + p.Folder + "." + drop
 }
