@@ -89,6 +89,23 @@ func TestASharedLinkCanBePasted(t *testing.T) {
 	reader.wantActions("crash s4")
 }
 
+func TestAnIframeFromThisComputerSaysThatOthersCannotPlayIt(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply((*model).copyEmbedCode)
+	expect.Contains(t, "the iframe", r.host.copied, "127.0.0.1")
+	expect.Contains(t, "the toast", r.screen.Toast().Text, "others can't play it")
+}
+
+func TestOnlyTheWindowsKeyListMentionsCtrlO(t *testing.T) {
+	window, page := new(desktopHost).launch(t, Options{}), open(t, laptop)
+	page.desktop = false
+	for r, want := range map[*rig]bool{window: true, page: false} {
+		r.Apply(showDialog{onscreen.DialogKeys})
+		r.tick(1)
+		expect.Equal(t, "the list mentions Ctrl+O", strings.Contains(r.node("keys/footnote").Label, "Ctrl+O"), want)
+	}
+}
+
 func TestALinkWithAMistakeKeepsTheRun(t *testing.T) {
 	for _, fragment := range []string{"", "#top", "#at=soon", "#digest=0123abcd", "#s=servers%200", "#no-such-lesson", "#history=c1%200"} {
 		r := open(t, laptop)
@@ -104,6 +121,7 @@ func TestAFileAfterAHistoryOpensInItsOwnView(t *testing.T) {
 	r.Apply(Paste{"c1 0 4 put x 1\n"})
 	r.Apply(Paste{"servers 3\n"})
 	expect.Equal(t, "the view", r.screen.Tab(), onscreen.TabCluster)
+	expect.Equal(t, "the toast", r.screen.Toast().Text, "Opened the pasted scenario.")
 }
 
 func TestTheWindowShowsProgressUntilTheBookOpens(t *testing.T) {

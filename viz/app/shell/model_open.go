@@ -210,7 +210,11 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		return refuse(err)
 	}
 
-	err = m.open(openRequest{scenario: sc, name: titleOf(file.Name, sc), from: from, toast: popup.Toast{Text: "Opened " + file.Name + "."}})
+	toast := popup.Toast{Text: "Opened " + file.Name + "."}
+	if file.Name == pastedName {
+		toast.Text = "Opened the pasted scenario."
+	}
+	err = m.open(openRequest{scenario: sc, name: titleOf(file.Name, sc), from: from, toast: toast})
 	if err != nil {
 		m.sayError(err)
 		m.screen.CloseDialog() // it would cover the toast

@@ -23,11 +23,17 @@ const (
 // headingOffset is a heading's vertical position, as a fraction of the row height.
 const headingOffset = 0.6
 
-// footnote follows the last command, and takes footnoteRows rows.
-const (
-	footnote     = "1\u20139 select a server. Ctrl+Z undoes, Ctrl+S saves, Ctrl+V opens a link. Tab reaches the panels; then use the arrows and Space."
-	footnoteRows = 2
-)
+// footnoteRows is the height of the footnote, which follows the last command.
+const footnoteRows = 2
+
+// footnote describes the keys that belong to no command. In a browser, Ctrl+O is the browser's.
+func footnote(desktop bool) string {
+	opens := "Ctrl+V opens a link."
+	if desktop {
+		opens = "Ctrl+O opens a file, and Ctrl+V a link."
+	}
+	return "1\u20139 select a server. Ctrl+Z undoes, Ctrl+S saves, " + opens + " Tab reaches the panels; then use the arrows and Space."
+}
 
 // minGroupRows is how many rows must be left in the first column for a group to start there.
 const minGroupRows = 3
@@ -36,15 +42,23 @@ const minGroupRows = 3
 type keyList struct {
 	c             widget.Surface
 	commands      []widget.CommandInfo
+	footnote      string
 	columns       int
 	rowsPerColumn int
 	rowHeight     float32
 }
 
-// DrawKeys draws the shortcut list. Clicking a row runs its command. narrow selects the phone layout.
-func DrawKeys(c widget.Surface, d *widget.Dialog, commands []widget.CommandInfo, narrow bool) {
-	l := keyList{c: c, commands: commands, columns: 2}
-	if narrow {
+// Keys is the shortcut list.
+type Keys struct {
+	Commands []widget.CommandInfo
+	Narrow   bool // use the phone layout
+	Desktop  bool
+}
+
+// Draw draws the dialog. Clicking a row runs its command.
+func (k Keys) Draw(c widget.Surface, d *widget.Dialog) {
+	l := keyList{c: c, commands: k.Commands, footnote: footnote(k.Desktop), columns: 2}
+	if k.Narrow {
 		l.columns = 1
 	}
 	l.rowsPerColumn = l.countRows()
@@ -108,7 +122,9 @@ func (l *keyList) draw(r draw.Rect, top float32) {
 	}
 
 	below := draw.Rect{X: row.X + rowPadding, Y: row.Y + widget.ParagraphGap, W: width - rowPadding}
-	c.Paragraph(below, footnote, draw.Sans, ui.SizeSmall, c.Theme.Dim)
+	c.Paragraph(below, l.footnote, draw.Sans, ui.SizeSmall, c.Theme.Dim)
+	below.H = c.ParagraphHeight(below.W, l.footnote, draw.Sans, ui.SizeSmall)
+	c.Add(ui.Node{ID: "keys/footnote", Role: ui.RoleText, Label: l.footnote, Rect: below})
 }
 
 // isFull reports whether the next command needs a new column, given how many rows are used.
