@@ -1,52 +1,60 @@
 package shell
 
 import (
-	"raftarium/netsim/cluster/travel"
+	"cmp"
+
+	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/address"
 	"raftarium/viz/internal/widget"
 )
 
-// Closing a desktop window loses nothing, so it asks nothing. The host keeps the run that the user last acted in, and
-// the next launch offers it again. A window in which the user hasn't acted leaves the kept run alone.
+// Closing a desktop window loses nothing, so it asks nothing. The host keeps the last few runs that the user acted in.
+// The next launch offers the newest one as a link, and lists them all in the library. Keeping only one wouldn't do,
+// because a single click in a new window would replace an hour's work.
 
-// keptWork identifies the state of the run that this window last gave to its [RunKeeper].
-type keptWork struct {
-	run     *travel.Run
-	changes int
+// keptVersion is the version of a run that the [RunKeeper] holds. It's zero until the run is first stored.
+type keptVersion struct {
+	id      address.RunID
+	changes int // see run.userChanges
 }
 
-// loadLastRun puts the host's kept run on the shelf. If the launch was plain, the first run also offers it as a link.
-func (m *model) loadLastRun(plainLaunch bool) {
+// loadKeptRuns puts the host's kept runs on the shelf. If the launch was plain, the first run also offers the newest
+// one as a link.
+func (m *model) loadKeptRuns(plainLaunch bool) {
 	keeper, ok := m.host.(RunKeeper)
 	if !ok {
 		return
 	}
-	if last, ok := address.ParseLastRun(keeper.LoadRun()); ok {
-		last.Digest = "" // a student's code has often changed since, and they want to see their actions with the new code
-		m.shelf.Keep(last)
-		if plainLaunch {
-			m.offeredRun = &last
-		}
+	kept := address.LoadKeptRuns(keeper)
+	m.shelf = kept.Shelf()
+	for i := range m.shelf {
+		m.shelf[i].Digest = "" // a student's code has often changed since, and they want to see their actions with the new code
+	}
+	if plainLaunch && len(m.shelf) > 0 {
+		m.offeredRun = new(m.shelf[0])
 	}
 }
 
-// keepWork gives the open run to the host if the user has changed it. It withdraws a puzzle once that is solved.
+// keepWork gives the open run to the host if the user has changed it, in place of its previous version. It withdraws a
+// puzzle once that is solved.
 func (m *model) keepWork() {
 	keeper, ok := m.host.(RunKeeper)
 	if !ok || m.userChanges == 0 {
 		return
 	}
+	runs := address.LoadKeptRuns(keeper) // another window may have added its own
+	runs.Remove(m.kept.id)
+	*m.kept = keptVersion{changes: m.userChanges}
 	if work, ok := m.unfinishedWork(); ok {
-		keeper.StoreRun(address.EncodeLastRun(work))
-	} else if m.kept.run == m.travel {
-		keeper.StoreRun("")
+		runs.Add(work)
+		m.kept.id = work.ID()
 	}
-	m.kept = keptWork{m.travel, m.userChanges}
+	runs.Store(keeper)
 }
 
 // keepNewWork calls keepWork if the user has acted since its last call, so that even a crash loses no action.
 func (m *model) keepNewWork() {
-	if m.kept != (keptWork{m.travel, m.userChanges}) && !m.player.Seeking() {
+	if m.kept.changes != m.userChanges && !m.player.Seeking() {
 		m.keepWork()
 	}
 }
@@ -59,10 +67,20 @@ func (m *model) continueLink() widget.Item {
 	case !keepsRuns || m.userChanges > 0:
 		return widget.Item{}
 	case m.offeredRun != nil:
-		return widget.Item{Label: "Continue your last run", Intent: shelved(*m.offeredRun)}
+		return widget.Item{Label: continueLabel(m.offeredRun, m.isPhone), Intent: shelved(*m.offeredRun)}
 	}
 	if stop := m.savedStopAhead(); stop > 0 {
 		return widget.Item{Label: "Continue where you left off", Intent: func() { m.guide.JumpTo(stop) }}
 	}
 	return widget.Item{}
+}
+
+// continueLabel names the offered run if there's room, because the user may have watched another since they acted in it.
+func continueLabel(r *address.Shelved, narrow bool) string {
+	const label, maxNameBytes = "Continue your last run", 32
+	name := names.Printable(cmp.Or(r.Name, freePlay), maxFieldBytes)
+	if narrow || len(name) > maxNameBytes {
+		return label
+	}
+	return label + ": " + name
 }

@@ -140,6 +140,7 @@ func (m *model) newRun(played *playback.Run, name string) run {
 		view:          &played.View,
 		guide:         guide.New(m.player, owner{m}),
 		name:          name,
+		kept:          new(keptVersion),
 		watched:       watched{},
 		aboutProgress: scene.AboutProgress(played.Base),
 		aboutSessions: scene.AboutSessions(played.Base),
