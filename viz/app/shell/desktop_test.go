@@ -2,9 +2,11 @@ package shell
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -87,6 +89,77 @@ func TestASharedLinkCanBePasted(t *testing.T) {
 	expect.Equal(t, "the digest after pasting", reader.view.Digest, author.view.Digest)
 	reader.click(undoID)
 	reader.wantActions("crash s4")
+}
+
+const votesLesson = "# Votes\n# topic: Course\nservers 3\nat 10ms note One.\nat 20ms note Two.\nat 30ms note Three.\n"
+
+// launchWithCourse opens a window with a course whose only file is /course/votes.txt.
+func (h *desktopHost) launchWithCourse(t *testing.T) *rig {
+	t.Helper()
+	h.files = map[string]string{"/course/votes.txt": votesLesson}
+	course := []scenarios.Scenario{scenarios.New("votes", votesLesson)}
+	return h.launch(t, Options{Library: course, Course: "week", CoursePaths: map[string]string{"votes": "/course/votes.txt"}})
+}
+
+func TestALinkIntoACourseOpensWithoutTheCourse(t *testing.T) {
+	for step, note := range []string{"One.", "Two.", "Three."} {
+		h := new(desktopHost)
+		teacher := h.launchWithCourse(t)
+		teacher.Apply(Paste{"#votes&step=" + strconv.Itoa(step+1)})
+		teacher.settle()
+		teacher.click("button/link")
+
+		student := new(desktopHost).launch(t, Options{})
+		student.Apply(Paste{h.copied})
+		student.settle()
+		expect.Equal(t, "the student's note", student.guide.Caption().Text, note)
+		expect.Equal(t, "the student's number of stops at "+note, len(student.guide.Stops()), 3)
+		expect.Equal(t, "the student's title at "+note, student.name, "Votes")
+	}
+}
+
+func TestACoursesLessonThatIsTooLongForALinkIsOfferedAsAFile(t *testing.T) {
+	h := new(desktopHost)
+	r := h.launchWithCourse(t)
+	for i := range 300 {
+		h.files["/course/votes.txt"] += fmt.Sprintf("at %dms note %x\n", 40+i, nextSeed(uint64(i)))
+	}
+	r.Apply(openFromLibrary{Scenario: &r.library.Lessons[0], step: 2})
+	r.settle()
+	r.click("button/link")
+	expect.Contains(t, "the dialog", r.message.Text, "Send the run as a file", fmt.Sprintf("#%d.", r.view.Events))
+}
+
+func TestALocalPagesLinkIntoACourseSaysThatItNeedsTheCourse(t *testing.T) {
+	r := open(t, wide).quizAt(0)
+	r.click("button/link")
+	expect.Contains(t, "the toast", r.screen.Toast().Text, "others need that course")
+}
+
+func TestOpeningACoursesLessonReadsItsFileAgain(t *testing.T) {
+	h := new(desktopHost)
+	r := h.launchWithCourse(t)
+	openAfterEdit := func(text string) {
+		h.files["/course/votes.txt"] = text
+		r.Apply(openFromLibrary{Scenario: &r.library.Lessons[0]})
+		r.settle()
+	}
+	for _, note := range []string{"First edit.", "Second edit."} {
+		openAfterEdit(strings.Replace(votesLesson, "One.", note, 1))
+		expect.Equal(t, "the note", r.guide.Caption().Text, note)
+		expect.Equal(t, "the lesson's number after the "+note, r.lessonNumber(), 1)
+	}
+
+	before := r.travel
+	openAfterEdit(votesLesson + "at 1s crsh s1\n")
+	expect.Contains(t, "the error", r.node("dialog/text").Label, "votes.txt:7:", "crash")
+	expect.Equal(t, "the run is the same after a mistake", r.travel == before, true)
+}
+
+func TestALinkInsideAMessageGetsAdviceAboutLinks(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Paste{"look at this: http://127.0.0.1:8777/#lesson-1 cool, no?"})
+	expect.Contains(t, "the toast", r.screen.Toast().Text, "copy only the link")
 }
 
 func TestAnIframeFromThisComputerSaysThatOthersCannotPlayIt(t *testing.T) {
@@ -182,6 +255,70 @@ func TestTheNextPlainLaunchContinuesTheLastRun(t *testing.T) {
 	expect.Equal(t, "the continued run offers itself", next.offersToContinue(), false)
 	next.ctrl("Z")
 	next.wantActions("crash s2")
+}
+
+// shelvedActions reopens each run that the library lists, and returns its actions.
+func (h *desktopHost) shelvedActions(t *testing.T) (runs []string) {
+	t.Helper()
+	for _, run := range h.launch(t, plainLaunch).shelf {
+		r := new(desktopHost).launch(t, Options{})
+		r.Apply(shelved(run))
+		r.settle()
+		runs = append(runs, strings.Join(r.lines(), ", "))
+	}
+	return runs
+}
+
+func TestActingInANewWindowKeepsTheEarlierRuns(t *testing.T) {
+	h := new(desktopHost)
+	act := func(r *rig, line string) {
+		r.mustDo(line)
+		r.tick(TicksPerSecond)
+	}
+	a, b := h.launch(t, plainLaunch), h.launch(t, plainLaunch)
+	act(a, "crash s1")
+	act(b, "crash s2")
+	act(a, "crash s3")
+	b.Close()
+	a.Close()
+	expect.DeepEqual(t, "the runs after two windows", h.shelvedActions(t), []string{"crash s1, crash s3", "crash s2"})
+
+	continued := h.launch(t, plainLaunch)
+	continued.click("continue")
+	continued.settle()
+	act(continued, "crash s4")
+	continued.Close()
+	expect.DeepEqual(t, "the runs after continuing one", h.shelvedActions(t), []string{"crash s1, crash s3, crash s4", "crash s2"})
+
+	for _, line := range []string{"pause s1", "pause s2", "pause s3", "pause s4"} {
+		act(h.launch(t, plainLaunch), line)
+	}
+	want := []string{"pause s4", "pause s3", "pause s2", "pause s1", "crash s1, crash s3, crash s4"}
+	expect.DeepEqual(t, "the runs after four more windows", h.shelvedActions(t), want)
+}
+
+func TestTheContinueLinkNamesItsRun(t *testing.T) {
+	h := new(desktopHost)
+	first := h.launchWithFile(t, "/home/me/"+strings.Repeat("W", 28)+".txt", "servers 3\n")
+	first.mustDo("crash s2")
+	first.Close()
+
+	next := h.launch(t, plainLaunch)
+	expect.Contains(t, "the link", next.node("continue").Label, "Continue your last run: WWW")
+	for width := float32(320); width < laptop.X; width += 40 {
+		next.size = draw.Point{X: width, Y: laptop.Y}
+		next.tick(2)
+		checkLayout(t, next)
+	}
+}
+
+func TestTheSampleOfSeveralRunsOpens(t *testing.T) {
+	sample, err := os.ReadFile("testdata/last-runs.json")
+	if err != nil {
+		t.Fatalf("reading the sample: %v", err)
+	}
+	h := &desktopHost{lastRun: string(sample)}
+	expect.DeepEqual(t, "the sample's runs", h.shelvedActions(t), []string{"crash s1, crash s3", "crash s2"})
 }
 
 func TestWorkIsKeptEvenIfTheWindowNeverCloses(t *testing.T) {

@@ -10,7 +10,8 @@ import (
 )
 
 // On a desktop, a run stays connected to its file. Save derives a name from it, and "Start again" picks up the changes
-// that a teacher has made in an editor. The file is either the user's own or part of a course's folder.
+// that a teacher has made in an editor. The file is either the user's own or part of a course's folder, in which case
+// opening it from the library picks up the changes too.
 
 // diskFile returns the open run's file, and reports whether it belongs to the course.
 func (m *model) diskFile() (file address.DiskFile, inCourse bool) {
@@ -20,34 +21,50 @@ func (m *model) diskFile() (file address.DiskFile, inCourse bool) {
 	return m.origin.onDisk, false
 }
 
-// reopenEditedFile reads the run's file again, and reports whether it has changed. If so, it opens the new text, or
-// shows its mistake and keeps the run. A file that can no longer be read counts as unchanged, so that the run can still
-// start again.
-func (m *model) reopenEditedFile() (changed bool) {
-	old, inCourse := m.diskFile()
+// readIfEdited reads a file again, and returns its decoded text if that differs from old. It also returns the file if
+// it has a mistake. A file that can no longer be read counts as unchanged, so that its run still opens.
+func (m *model) readIfEdited(old address.DiskFile) (edited *File, mistake error) {
 	host, ok := m.host.(Folder)
-	if !ok || old.Path == "" || m.player.Recording != nil {
-		return false
+	if !ok || old.Path == "" {
+		return nil, nil
 	}
 	f := host.ReadScenario(old.Path)
 	if f.Err != nil {
-		return false
+		return nil, nil
 	}
 
 	sc, err := m.parseScenario(Open{Name: f.Name, Text: f.Text})
 	if err != nil {
+		return &f, err
+	}
+	f.Text = sc.Source.Text
+	if address.NewDiskFile(old.Path, f.Text) == old {
+		return nil, nil
+	}
+	return &f, nil
+}
+
+// reopenEditedFile reads the run's file again, and reports whether it has changed. If so, it opens the new text, or
+// shows its mistake and keeps the run.
+func (m *model) reopenEditedFile() (changed bool) {
+	if m.player.Recording != nil {
+		return false
+	}
+	old, inCourse := m.diskFile()
+	f, err := m.readIfEdited(old)
+	if f == nil {
+		return false
+	}
+	if err != nil {
 		m.showError(f.Name+" has a mistake", err.Error()+"\n\nThe run is unchanged. Correct the file, and start again.")
 		return true
-	}
-	if address.NewDiskFile(old.Path, sc.Source.Text) == old {
-		return false
 	}
 
 	before := m.travel
 	if inCourse {
-		m.reopenInCourse(scenarios.New(m.origin.file.Name, sc.Source.Text), old)
+		openFromLibrary{Scenario: m.updateCourse(m.origin.file.Name, f.Text)}.apply(m)
 	} else {
-		m.openUserFile(f)
+		m.openUserFile(*f)
 	}
 	if toast := m.screen.Toast(); m.travel != before && !toast.Bad {
 		m.screen.ShowToast(popup.Toast{Text: "Started again with the changes in " + f.Name + ".", Restore: toast.Restore})
@@ -55,15 +72,35 @@ func (m *model) reopenEditedFile() (changed bool) {
 	return true
 }
 
-// reopenInCourse replaces the open run's file in the teacher's library, and opens it. old is the file's earlier version.
-func (m *model) reopenInCourse(file scenarios.Scenario, old address.DiskFile) {
-	// Undo may bring back the open run, whose text is then in no library.
-	m.origin.inLibrary = false
-	m.origin.onDisk = old
+// rereadCourseFile returns the latest version of a library file, which can only differ if it's part of a course's
+// folder. If that version has a mistake, it shows the mistake and returns nil.
+func (m *model) rereadCourseFile(file *scenarios.Scenario) *scenarios.Scenario {
+	if course := m.addressLibrary(); !course.Custom || !course.Has(file) {
+		return file
+	}
+	f, err := m.readIfEdited(address.NewDiskFile(m.coursePaths[file.Name], file.Text))
+	switch {
+	case f == nil:
+		return file
+	case err != nil:
+		m.showError(f.Name+" has a mistake", err.Error()+"\n\nCorrect the file, and open it again.")
+		return nil
+	}
+	return m.updateCourse(file.Name, f.Text)
+}
 
+// updateCourse replaces the text of the named file in the teacher's library, and returns the new version.
+func (m *model) updateCourse(name, text string) *scenarios.Scenario {
+	// Undo may bring back the open run, whose text is then in no library.
+	if old, inCourse := m.diskFile(); inCourse && m.origin.file.Name == name {
+		m.origin.inLibrary = false
+		m.origin.onDisk = old
+	}
+
+	file := scenarios.New(name, text)
 	course := m.addressLibrary()
 	*course = course.With(file)
-	openFromLibrary{Scenario: &file}.apply(m)
+	return &file
 }
 
 // parseScenario parses a scenario file, and checks that the implementation can play it.

@@ -60,6 +60,9 @@ const (
 )
 
 func (i openFromLibrary) apply(m *model) {
+	if i.Scenario = m.rereadCourseFile(i.Scenario); i.Scenario == nil {
+		return
+	}
 	replacesActions := m.userChanges > 0 // read this before the new run resets it
 	if !m.openInNewEntry(Open{Name: i.File(), Text: i.Text}, onscreen.FromLibrary) {
 		return
@@ -354,7 +357,7 @@ type sharePuzzle struct{ host Linker }
 
 func (i sharePuzzle) apply(m *model) {
 	l := link.Start{Open: m.origin.file.Name}
-	if !m.hasAddressName() {
+	if !m.addressRun().IsKnownByName() {
 		text, err := m.addressRun().Annotated(m.guide.WithoutAttempts(*m.player.Base), false)
 		if err != nil {
 			m.sayProblem("The puzzle cannot be shared: " + err.Error())
