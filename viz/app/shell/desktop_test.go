@@ -118,6 +118,42 @@ func TestALinkIntoACourseOpensWithoutTheCourse(t *testing.T) {
 	}
 }
 
+func TestACoursesLessonIsNotTakenForTheBuiltInOneOfItsName(t *testing.T) {
+	const path = "/course/lesson-2.txt"
+	course := Options{
+		Library:     []scenarios.Scenario{scenarios.New("lesson-2", votesLesson)},
+		Course:      "week",
+		CoursePaths: map[string]string{"lesson-2": path},
+	}
+	h := &desktopHost{files: map[string]string{path: votesLesson}}
+	teacher := h.launch(t, course)
+	teacher.Apply(Paste{"#lesson-2&step=3"})
+	teacher.settle()
+	teacher.click("button/link")
+	untouched := h.copied
+	teacher.mustDo("crash s2")
+	teacher.click("button/link")
+	teacher.Close()
+
+	for route, open := range map[string]func(r *rig){
+		"a link":                 func(r *rig) { r.Apply(Paste{untouched}) },
+		"a link after an action": func(r *rig) { r.Apply(Paste{h.copied}) },
+		"the last run":           func(r *rig) { r.click("continue") },
+	} {
+		r := (&desktopHost{lastRun: h.lastRun}).launch(t, plainLaunch)
+		open(r)
+		r.settle()
+		r.Close()
+		expect.Equal(t, "the title after opening "+route, r.name, "Votes")
+		expect.Equal(t, "the number of built-in lessons begun by "+route, len(r.progress.Lessons), 0)
+	}
+
+	again := h.launch(t, course)
+	again.Apply(shelved(again.shelf[0]))
+	again.settle()
+	expect.Equal(t, "the last run's number in its own course", again.lessonNumber(), 1)
+}
+
 func TestACoursesLessonThatIsTooLongForALinkIsOfferedAsAFile(t *testing.T) {
 	h := new(desktopHost)
 	r := h.launchWithCourse(t)
@@ -160,6 +196,11 @@ func TestALinkInsideAMessageGetsAdviceAboutLinks(t *testing.T) {
 	r := open(t, laptop)
 	r.Apply(Paste{"look at this: http://127.0.0.1:8777/#lesson-1 cool, no?"})
 	expect.Contains(t, "the toast", r.screen.Toast().Text, "copy only the link")
+
+	for _, fragment := range []string{"lesson-2", "open=lesson-2&step=3", "at=1s&s=servers%203"} {
+		r.Apply(Paste{"http://127.0.0.1:8777/#" + fragment + " thanks, Ann"})
+		expect.Contains(t, "the dialog for words after #"+fragment, r.message.Text, "copy only the link")
+	}
 }
 
 func TestAnIframeFromThisComputerSaysThatOthersCannotPlayIt(t *testing.T) {

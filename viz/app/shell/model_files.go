@@ -21,6 +21,15 @@ func (m *model) diskFile() (file address.DiskFile, inCourse bool) {
 	return m.origin.onDisk, false
 }
 
+// isLibraryFile reports whether the library's scenario of the given name is that file, or a copy of it.
+func (m *model) isLibraryFile(name string, file address.DiskFile) bool {
+	if m.coursePaths[name] == file.Path {
+		return true
+	}
+	found, err := m.addressLibrary().Find(name)
+	return err == nil && address.NewDiskFile(file.Path, found.Text) == file
+}
+
 // readIfEdited reads a file again, and returns its decoded text if that differs from old. It also returns the file if
 // it has a mistake. A file that can no longer be read counts as unchanged, so that its run still opens.
 func (m *model) readIfEdited(old address.DiskFile) (edited *File, mistake error) {
