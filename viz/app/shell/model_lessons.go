@@ -255,3 +255,11 @@ func (i showRule) apply(m *model) {
 	showDialog{onscreen.DialogRules}.apply(m)
 	m.ruleList.Show(i.name)
 }
+
+// offersChoices reports whether a question's choices are on the screen, with nothing in front of them.
+func (m *model) offersChoices() bool {
+	if m.screen.Modal() || m.showsExamAnswer() {
+		return false
+	}
+	return m.guide.Case.Choosing() || (m.player.AtQuestion() && m.guide.Questions.ChoicesShown())
+}
