@@ -63,10 +63,14 @@
   const keepMillis = 400;
   let lastUsed = -Infinity;
 
+  // isMagnified reports whether a pinch has enlarged the page. Pinching back may leave the scale slightly above 1.
+  const isMagnified = () => window.visualViewport?.scale > 1.01;
+
   addEventListener('wheel', (event) => {
     if (event === converted || event.target !== canvas()) return;
     event.stopImmediatePropagation();
     if (event.ctrlKey) return; // browser zoom
+    if (isMagnified()) return; // the user needs the wheel to reach the rest of the page
     const { deltaMode } = event; // Firefox uses lines if this is read before the deltas
     const notches = (delta, wheelDelta) => {
       if (deltaMode === WheelEvent.DOM_DELTA_LINE) return delta / 3;
