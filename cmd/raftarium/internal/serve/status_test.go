@@ -3,9 +3,13 @@
 package serve
 
 import (
+	"fmt"
+	"io"
 	"log/slog"
+	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/kv/live"
@@ -61,4 +65,56 @@ func TestStatusDoesNotCallAnotherClustersServerUnreachable(t *testing.T) {
 
 	expect.Contains(t, "the table", table.String(), " leader ", " other-cluster ", "belongs to cluster")
 	expect.Contains(t, "the JSON", object.String(), `"role":"unreachable"`, `"other_cluster":true`)
+}
+
+func TestAFirstStartNamesTheMissingServer(t *testing.T) {
+	cluster := freeCluster(t)
+	addresses := strings.Split(cluster, ",")
+	members := map[raft.ID]string{1: addresses[0], 2: addresses[1], 3: addresses[2]}
+	start := func(id raft.ID) {
+		config := live.ServerConfig{ID: id, Cluster: members, Data: t.TempDir(), Logger: slog.New(slog.DiscardHandler)}
+		stopped := make(chan error)
+		go func() { stopped <- live.Serve(t.Context(), config) }()
+		t.Cleanup(func() { expect.Equal(t, "the error from serving", <-stopped, nil) })
+	}
+	// awaitHealth polls S1 until its reply contains want.
+	awaitHealth := func(want string) {
+		t.Helper()
+		var body []byte
+		for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
+			if response, err := http.Get("http://" + addresses[0] + "/healthz"); err == nil {
+				body, _ = io.ReadAll(response.Body) // an incomplete reply is tried again
+				response.Body.Close()
+			}
+			if strings.Contains(string(body), want) {
+				return
+			}
+		}
+		t.Fatalf("S1's /healthz says %q, want %q in it", body, want)
+	}
+
+	start(1)
+	start(2)
+	missing := "the first start needs all servers, and s3 at " + addresses[2] + " is missing"
+	awaitHealth(missing)
+
+	var waiting strings.Builder
+	expect.Equal(t, "the exit status without S3", execute(t.Context(), []string{"kv", "status", "--cluster", cluster}, &waiting, &waiting), 1)
+	expect.Contains(t, "the status without S3", waiting.String(), missing, "still waiting to form or join a cluster")
+	if strings.Contains(waiting.String(), "start a cluster") {
+		t.Errorf("the status without S3 advises starting a cluster, although two servers are running:\n%s", &waiting)
+	}
+
+	start(3)
+	awaitHealth("ok\n")
+}
+
+func TestStatusAdvisesStartingAClusterOnlyIfNoServerReplies(t *testing.T) {
+	unreachable := live.ServerStatus{Role: "unreachable", Error: "refused"}
+	waiting := live.ServerStatus{Role: "waiting", Error: "not joined"}
+	member := live.ServerStatus{Role: "follower"}
+
+	expect.Contains(t, "the error without replies", fmt.Sprint(statusError([]live.ServerStatus{unreachable})), "start a cluster")
+	expect.Contains(t, "the error with a waiting server", fmt.Sprint(statusError([]live.ServerStatus{unreachable, waiting})), "still waiting")
+	expect.Equal(t, "the error with a member", statusError([]live.ServerStatus{unreachable, waiting, member}), nil)
 }

@@ -37,6 +37,8 @@ type health struct {
 	removed         atomic.Bool // see watchRemoval
 
 	versionMismatch atomic.Pointer[error] // the last version mismatch; cleared when a connection succeeds
+
+	joinWait atomic.Pointer[string] // why the last attempt to join a cluster failed; cleared when one succeeds
 }
 
 // followerHealth monitors whether this follower is keeping up with its leader. It is owned by the loop, and publishes

@@ -38,6 +38,7 @@ type message struct {
 
 // join polls the other servers until this server belongs to a cluster.
 func (s *server) join() error {
+	defer s.health.joinWait.Store(nil)
 	for begun := time.Now(); s.identity.Load().Cluster == ""; {
 		peers := map[raft.ID]*identity.Identity{}
 		report := time.Since(begun) > warnAfter
@@ -65,6 +66,7 @@ func (s *server) join() error {
 		case report:
 			s.warn("waiting", wait)
 		}
+		s.health.joinWait.Store(&wait)
 		if !waitToRedial(s.ctx) {
 			return s.ctx.Err()
 		}

@@ -192,11 +192,11 @@ func (s *server) run(contents *disk.Contents, listener net.Listener) error {
 	s.status.Store(&wire.Status{ID: s.ID, Disk: me.Disk, Cluster: me.Cluster, Role: "waiting"})
 	httpServer := s.serveHTTP(listener)
 	defer httpServer.Close()
-	s.running.Go(s.watchHealth)
 
 	if err := s.join(); err != nil {
 		return err
 	}
+	s.running.Go(s.watchHealth) // join logs its own problems
 
 	gateway, err := remote.New(s.identity.Load().Cluster, []string{address}, s.Security)
 	if err != nil {
@@ -286,6 +286,9 @@ func (s *server) startSnapshot(clone kv.Server, done chan<- raft.Compact) {
 
 // problem says why the server is unhealthy, or returns "" if it isn't.
 func (s *server) problem() string {
+	if wait := s.health.joinWait.Load(); wait != nil {
+		return *wait
+	}
 	switch h := &s.health; {
 	case h.write.expired(), h.snapshot.expired():
 		return fmt.Sprintf("a write to the data folder hangs for more than %v", s.stallLimit)

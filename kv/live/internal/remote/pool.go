@@ -162,6 +162,8 @@ func (p *pool) dial(ctx context.Context, address string) (conn *wire.Conn, statu
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
+	case status.Cluster == "" && status.Problem != "":
+		err = fmt.Errorf("the server at %s has not joined a cluster yet: %s", address, status.Problem)
 	case status.Cluster == "":
 		err = fmt.Errorf("the server at %s has not joined a cluster yet", address)
 	case p.cluster != "" && p.cluster != status.Cluster:
