@@ -2,14 +2,18 @@
 
 // Readme prints the README for a release, for .ci/tag and .ci/release:
 //
-//	go run .ci/readme.go VERSION ADDRESS
+//	go run .ci/readme.go [-tag] VERSION ADDRESS
 //
 // It replaces the marked sections of README.md, which assume a checkout. The licence is the only linked file that an
 // archive includes, so other relative links are rewritten as GitHub-style URLs of the tagged files at ADDRESS. If
 // ADDRESS is empty, they become plain text.
+//
+// With -tag, links and pictures stay relative. The tag has all the files, and its README becomes a page of an installed
+// program's manual, which shows no pictures from other sites.
 package main
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"regexp"
@@ -19,10 +23,12 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 3 {
-		fail("usage: go run .ci/readme.go VERSION ADDRESS")
+	forTag := flag.Bool("tag", false, "write the tag's README instead of an archive's")
+	flag.Parse()
+	if flag.NArg() != 2 {
+		fail("usage: go run .ci/readme.go [-tag] VERSION ADDRESS")
 	}
-	r := release{version: os.Args[1], module: os.Args[2]}
+	r := release{version: flag.Arg(0), module: flag.Arg(1)}
 	r.repository, _, _ = module.SplitPathVersion(r.module)
 	data, err := os.ReadFile("README.md")
 	if err != nil {
@@ -36,7 +42,10 @@ func main() {
 	if r.module != "" {
 		text = strings.ReplaceAll(text, `import "raftarium/`, `import "`+r.module+"/")
 	}
-	_, err = fmt.Print(link.ReplaceAllStringFunc(text, r.resolve))
+	if !*forTag {
+		text = link.ReplaceAllStringFunc(text, r.resolve)
+	}
+	_, err = fmt.Print(text)
 	if err != nil {
 		fail(err)
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -70,6 +71,19 @@ func TestTheReadmesStepsForAnotherModuleWork(t *testing.T) {
 	}
 	r.run(0, mine, "go", "test", "-vet=off", "-tags=headless")
 	expect.Contains(t, "the output of the other module's run command", r.run(0, mine, "go", "run", "-tags=headless", ".", "run", "--for", "1s"), "digest")
+}
+
+// An installed program builds its manual from the tag's README, and can't show a picture from another site.
+func TestTheReadmeOfATagKeepsItsOwnPictures(t *testing.T) {
+	slow.Test(t, "builds the program that writes the README")
+	r := newRig(t)
+	original, err := os.ReadFile(filepath.Join(top, "README.md"))
+	r.ok("reading the README", err)
+	tagged := r.run(0, top, "go", "run", ".ci/readme.go", "-tag", "v1.2.0", "github.com/fish/aquarium")
+
+	picture := regexp.MustCompile(`!\[.*\]\(.*\)`)
+	expect.DeepEqual(t, "the pictures in the tag's README", picture.FindAllString(tagged, -1), picture.FindAllString(string(original), -1))
+	expect.Contains(t, "the tag's README", tagged, "](docs/pictures/", "go install github.com/fish/aquarium/")
 }
 
 func TestTheReadmeOfAReleaseNeedsNoCheckout(t *testing.T) {

@@ -40,7 +40,9 @@ func fileURL(name string) string {
 func (r *rig) site() {
 	r.t.Helper()
 	dir := r.path("site")
-	r.raftarium(0, "web", "--out", dir, "--url", "https://example.org/raft")
+	if out := r.raftarium(0, "web", "--out", dir, "--url", "https://example.org/raft"); strings.Contains(out, "omits the image") {
+		r.t.Errorf("web --out prints %q, want a manual with all its pictures", out)
+	}
 	if _, err := os.Stat(filepath.Join(dir, "manual", "tutorial.html")); err != nil {
 		r.t.Errorf("the site lacks the manual: %v", err)
 	}
