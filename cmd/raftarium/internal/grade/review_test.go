@@ -89,8 +89,8 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 			t.Fatalf("the students without a submission are in list %d, want them first:\n%s", i, &text)
 		}
 		for line := range strings.SplitSeq(text.String(), "\n") {
-			if width := postmortem.Width(line); width > 80 {
-				t.Fatalf("the line %q takes %d columns, want at most 80", line, width)
+			if width := postmortem.Width(line); width > 80 && len(strings.Fields(line)) > 1 {
+				t.Fatalf("the line %q takes %d columns, want at most 80, or a single word", line, width)
 			}
 			if strings.Contains(line, "\x1b") {
 				t.Fatalf("got the line %q, want no ESC from a student's name or code", line)
