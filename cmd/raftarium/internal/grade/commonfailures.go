@@ -6,6 +6,7 @@ import "slices"
 type mistake struct {
 	Exercise string
 	Step     string // as in `step 3, “Ask for votes”`; "" if unknown
+	Caveat   string // see [firstFailure.caveat]
 	Test     feedbackTest
 	IsListed bool // the list of the student's failures begins with Test
 }
@@ -26,6 +27,7 @@ func mistakesIn(e *Exercise, tests []Test, first *firstFailure) (mistakes []mist
 	m := mistake{Exercise: e.Name, Test: test.forTeacher(), IsListed: first.isListed}
 	if e.undone != nil { // otherwise the student's `next` command says that all steps are done
 		m.Step = first.stepName()
+		m.Caveat = first.caveat()
 	}
 	return []mistake{m}
 }

@@ -34,6 +34,14 @@ func (f *firstFailure) stepName() string {
 	return fmt.Sprintf("step %d, “%s”", f.Step, f.StepTitle)
 }
 
+// caveat returns the sentence that follows the step's name if the mistake may be in another step, or "".
+func (f *firstFailure) caveat() string {
+	if f.Direct || f.symptom != "" { // the test names the mistake
+		return ""
+	}
+	return "The test only shows where a mistake appears, so the cause may be in another step."
+}
+
 // indexIn finds the graded test that shows this failure, or returns -1. Some of the checks that `next` runs are parts of
 // graded tests, which then fail with the same reason.
 func (f *firstFailure) indexIn(tests []Test) int {

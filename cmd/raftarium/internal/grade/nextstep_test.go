@@ -2,6 +2,7 @@ package grade
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -66,6 +67,15 @@ func TestOnlyADirectFailureBlamesItsStep(t *testing.T) {
 				want, unwanted = unwanted, want
 			}
 			expectParts(t, "the feedback page", page, []string{"belongs to step 4 ", want}, []string{unwanted})
+
+			var terminal, class strings.Builder
+			WriteText(&terminal, []Submission{*s})
+			expect.Equal(t, "the terminal says that "+otherStep, strings.Contains(terminal.String(), otherStep), !c.blames)
+			if err := writeClassReport(&class, review{all: []Submission{*s}}); err != nil {
+				t.Fatalf("writing the class report: %v", err)
+			}
+			namesStep := c.undone != nil
+			expect.Equal(t, "the class report says that "+otherStep, strings.Contains(class.String(), otherStep), namesStep && !c.blames)
 		})
 	}
 }
