@@ -104,7 +104,10 @@ func (c repairCase) check(p *Probe, m Mismatch, step func()) {
 			continue
 		}
 		if reply.Index > shared {
-			m.Mistake = "a follower acknowledged entries that it does not have"
+			m.Mistake = "a follower acknowledged entries that differ from the leader's"
+			if reply.Index > memory.last() {
+				m.Mistake = "a follower acknowledged entries that it does not have"
+			}
 			m.Rule = "A follower may acknowledge an entry only if the request proves that its log matches the leader's up to that entry. Otherwise the leader counts copies that don't exist."
 			m.Require(false, fmt.Sprintf("an Index of at most %d", shared), fmt.Sprintf("Success with Index %d", reply.Index))
 		}
