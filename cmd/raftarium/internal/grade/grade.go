@@ -293,12 +293,16 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	}
 	defer os.Remove(program)
 	sources, err := lab.BuiltFiles(filepath.Join(dir, e.Name))
+	var files [][]byte
 	if err == nil {
-		t.code, err = readFingerprint(sources)
+		files, err = readFiles(sources)
 	}
 	if err != nil { // unexpected, since the files were just compiled
 		return e.Unplayed(err.Error()), nil
 	}
+	t.code = fingerprintOf(files)
+	t.hasPlainServer = containsPlainServer(b.root, files)
+
 	// Run the program in a scratch folder, where any files it writes are harmless.
 	work, err := os.MkdirTemp(b.temp, "work")
 	if err != nil {
