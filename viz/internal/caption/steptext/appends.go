@@ -22,6 +22,9 @@ func tellAppend(s *serverStep, m *raft.AppendEntries) {
 
 	passes := !s.tellOldTerm(&d) && tellCheck(s, &d)
 	if !d.Yes {
+		if d.Term < d.OwnTerm { // the current leader's request restarts the timer even if the check fails
+			s.pointOutRestartedTimer(restartForOldLeader)
+		}
 		return
 	}
 	tellEntries(s, m, passes)

@@ -41,6 +41,17 @@ var (
 	lonelyWin     = breach{deed: "wins alone", noun: "a majority", rules: []string{rule.MajorityToWin}, needsSwitch: true}
 )
 
+// Breaches of the election timer's rules.
+var (
+	abandonedElection = breach{deed: "doesn't try again", duty: "start another election", rules: []string{rule.RetryElection}, needsSwitch: true}
+	restartOnRefusal  = breach{duty: "leave its timer alone", rules: []string{rule.ResetTimerOnlyOnGrant}, needsSwitch: true}
+	// Without refuse-stale-appends, a server follows the old leader even if the consistency check then fails.
+	restartForOldLeader = breach{
+		duty: "leave its timer alone", needsSwitch: true,
+		rules: []string{rule.RefuseStaleAppends, rule.StaleAppendsKeepTimer},
+	}
+)
+
 // Breaches in replication.
 var (
 	keptConflict   = breach{noun: "a deletion here", rules: []string{rule.TruncateOnConflict}}
@@ -62,7 +73,11 @@ var (
 var (
 	unsavedVote = breach{
 		deed: "sends an unsaved vote", duty: "save its vote first",
-		rules: []string{rule.PersistentVote, rule.PersistentTerm, rule.SaveBeforeSend},
+		rules: []string{rule.PersistentVote, rule.SaveBeforeSend, rule.PersistentTerm},
+	}
+	voteInUnsavedTerm = breach{
+		deed: "votes in an unsaved term", duty: "save its term first",
+		rules: []string{rule.PersistentTerm, rule.SaveBeforeSend},
 	}
 	unsavedEntries = breach{
 		deed: "confirms unsaved entries", duty: "save the entries first", needsSwitch: true,

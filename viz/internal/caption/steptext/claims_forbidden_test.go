@@ -7,7 +7,9 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
@@ -60,15 +62,17 @@ var breaches = map[string]claim{
 		})
 	},
 	`ME to save its vote first`: func(w *witness, _ []string) bool {
-		disk := w.onDisk(w.run).Raft
 		return slices.ContainsFunc(w.sent, func(m *cluster.MessageView) bool {
 			reply, ok := m.Payload.(*raft.RequestVoteReply)
-			return ok && reply.Granted && (disk.Term != reply.Term || disk.Vote != m.To.Server)
+			return ok && reply.Granted && w.onDisk(w.run).Raft.Vote != m.To.Server
 		})
 	},
 	`ME to save its term first`: func(w *witness, _ []string) bool {
-		return w.sends(that(func(r *raft.RequestVote) bool { return w.onDisk(w.run).Raft.Term < r.Term }))
+		asks := w.sends(that(func(r *raft.RequestVote) bool { return w.onDisk(w.run).Raft.Term < r.Term }))
+		return asks || w.votesInUnsavedTerm()
 	},
+	`ME to leave its timer alone`:  func(w *witness, _ []string) bool { return w.restartsTimerOnRefusal() },
+	`ME to start another election`: func(w *witness, _ []string) bool { return w.abandonsElection() },
 	`ME to save the entries first`: func(w *witness, _ []string) bool {
 		return w.sends(that(func(r *raft.AppendEntriesReply) bool { return r.Success && w.onDisk(w.run).Raft.Last() < r.Index }))
 	},
@@ -99,6 +103,8 @@ var deeds = map[string]string{
 	`sends an unsaved vote`:    `ME to save its vote first`,
 	`confirms unsaved entries`: `ME to save the entries first`,
 	`uses an unsaved term`:     `ME to save its term first`,
+	`votes in an unsaved term`: `ME to save its term first`,
+	`doesn't try again`:        `ME to start another election`,
 	`answers too early`:        `ME to commit the entry first`,
 	`answers on its own`:       `ME to hear from a majority first`,
 	`confirms a lost command`:  `ME to check whose entry it has applied`,
@@ -152,6 +158,11 @@ func (w *witness) checkForbiddenMark(isMarked bool) {
 		w.fail("the card accuses a correct Raft, want no objection")
 	}
 
+	releasesUnsaved := w.event.Kind == netsim.Written && strings.Contains(w.card.Verdict, "unsaved")
+	if releasesUnsaved && strings.Contains(w.card.Reason, ", so "+names.Endpoint(w.me)+" sends") {
+		w.fail("the card gives the write as the reason for a forbidden message, want no reason")
+	}
+
 	c := w.card.Comparison
 	if c == nil {
 		return
@@ -191,6 +202,8 @@ func (w *witness) isForbidden(act string) bool {
 		return w.mustRefuse()
 	case "installs":
 		return breaches[`ME to ignore an outdated snapshot`](w, nil)
+	case "restarts":
+		return w.restartsTimerOnRefusal()
 	case "keeps":
 		return breaches[`a deletion here`](w, nil)
 	case "wins":
@@ -219,6 +232,29 @@ func (w *witness) mustRefuse() bool {
 
 func (w *witness) forgetsVote() bool {
 	return w.was.Raft.Vote != raft.None && w.now.Raft.Vote == raft.None && w.now.Raft.Term == w.was.Raft.Term
+}
+
+func (w *witness) votesInUnsavedTerm() bool {
+	return w.sends(that(func(r *raft.RequestVoteReply) bool { return r.Granted && w.onDisk(w.run).Raft.Term < r.Term }))
+}
+
+// restartsTimerOnRefusal reports whether the subject restarts its election timer for a request that gives it no reason
+// to. A leader that steps down has one.
+func (w *witness) restartsTimerOnRefusal() bool {
+	isOldAppend := is[*raft.AppendEntries](w, nil) && w.term() < w.was.Raft.Term
+	if !isOldAppend && !is[*raft.RequestVote](w, nil) {
+		return false
+	}
+	was, now := w.was.Election, w.now.Election
+	restarts := now.Running && now.Left == now.Total && w.after.Now.Add(now.Left) != w.before.Now.Add(was.Left)
+	return restarts && w.was.Raft.Role != raft.Leader && !w.saysYes()
+}
+
+// abandonsElection reports whether the subject is a candidate that times out, and does nothing although it's a voter.
+func (w *witness) abandonsElection() bool {
+	isCandidate := w.was.Raft.Role == raft.Candidate && w.was.Raft.Config.IsVoter(w.me.Server)
+	startsPreVote := len(w.now.Raft.PreVotes) > 0 && !slices.Equal(w.now.Raft.PreVotes, w.was.Raft.PreVotes)
+	return w.isTimer(raft.TimerElection) && isCandidate && w.isIdle() && !startsPreVote
 }
 
 // sends reports whether any of the subject's new messages fits.
@@ -268,7 +304,7 @@ func TestADemonstrationsDecisiveStepIsMarkedAndNamesItsRule(t *testing.T) {
 		"leader-counts-own-disk", "commit-up-to-last-new-entry", "persistent-term", "persistent-vote", "persistent-log",
 		"save-before-send", "confirm-before-read", "refuse-older-snapshot", "snapshot-keeps-later-entries", "compacted-prefix-matches",
 		"both-majorities", "session-table", "dedup-at-apply", "answer-after-commit", "reads-through-log", "check-applied-entry",
-		"sessions-in-snapshot",
+		"sessions-in-snapshot", "reset-timer-only-on-grant", "stale-appends-keep-timer", "retry-election",
 	} {
 		t.Run(name, func(t *testing.T) {
 			scenario, _ := lesson.For(name)
@@ -283,4 +319,46 @@ func TestACardDoesNotJustifyACommitBeyondTheRequest(t *testing.T) {
 	card := firstForbiddenCard(t, faulty{lacks: name}.code(), strings.ReplaceAll(scenario, " "+name, " batching"))
 	expect.Contains(t, "the card", card, "The request only reaches index 1, yet S1 raises its commitIndex to 2", "at most 1.")
 	expect.Equal(t, "the card gives leaderCommit as the reason", strings.Contains(card, "leaderCommit"), false)
+}
+
+// The witness checks that each accusation is true. This test adds the converse: no such step goes without its mark.
+func TestEachStepThatBreaksARuleOfTimersOrTermsIsMarked(t *testing.T) {
+	lateAppends := []string{"isolate leader; timeout s%d", "resend s1 -> s%d", "resend s2 -> s%d"}
+	splitVotes := []string{"timeout all", "isolate s%d; timeout s%d"}
+	for _, c := range []struct {
+		rule    string
+		actions []string
+		breaks  func(*witness) bool
+		want    string
+	}{
+		{"reset-timer-only-on-grant", splitVotes, (*witness).restartsTimerOnRefusal, "restarts its election timer"},
+		{"stale-appends-keep-timer", lateAppends, (*witness).restartsTimerOnRefusal, "restarts its election timer"},
+		{"retry-election", splitVotes, (*witness).abandonsElection, "doesn't try again"},
+		{"persistent-term", splitVotes, (*witness).votesInUnsavedTerm, "votes in an unsaved term"},
+	} {
+		t.Run(c.rule, func(t *testing.T) {
+			found := 0
+			for seed := range uint64(slow.Count(2, 12)) {
+				others := []string{" pre-vote leader-stickiness check-quorum", ""}[seed%2]
+				w := newWitness(t, builtin.Code(), randomHeader(seed)+"without "+c.rule+others+"\n", map[string]int{})
+				w.onCard = func() {
+					if w.now == nil || !w.now.Up || w.event.Kind == netsim.Lost || !c.breaks(w) {
+						return
+					}
+					found++
+					_, accusation, _ := strings.Cut(w.card.Verdict, "Forbidden: ")
+					if !strings.Contains(accusation, c.want) || !strings.Contains(w.card.Reason, "but "+c.rule+" is off") {
+						w.fail("want %q after “Forbidden:”, and the rule's name", c.want)
+					}
+					if strings.Count(w.card.String(), c.want) > 1 {
+						w.fail("the card repeats %q, want it once", c.want)
+					}
+				}
+				actRandomly(w, c.actions, seed)
+			}
+			if found == 0 {
+				t.Error("no step breaks the rule, want at least one to check")
+			}
+		})
+	}
 }

@@ -33,7 +33,9 @@ func tellWrite(s *serverStep) {
 
 	durable := s.now.Durable
 	countsOwnCopy := s.was.role == raft.Leader && s.now.Raft.Role == raft.Leader && durable > s.was.durable
-	releasesTooMuch := slices.ContainsFunc(s.sent, s.isUnsavedVote) || slices.ContainsFunc(s.sent, s.isUnsavedConfirmation)
+	releasesTooMuch := slices.ContainsFunc(s.sent, func(m *cluster.MessageView) bool {
+		return s.isUnsavedVote(m) || s.isUnsavedConfirmation(m) || s.isUnsavedCandidacy(m)
+	})
 	switch {
 	case commits && s.was.role == raft.Leader:
 		tellCommit(s)

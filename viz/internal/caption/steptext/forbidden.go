@@ -21,7 +21,8 @@ func tellForbiddenEffects(s *serverStep) {
 		fits bool
 		breach
 	}{
-		{sends(s.isUnsavedVote), unsavedVote},
+		{sends(s.lacksSavedVote), unsavedVote},
+		{sends(s.lacksOnlySavedTerm), voteInUnsavedTerm},
 		{sends(s.isUnsavedConfirmation), unsavedEntries},
 		{sends(s.isUnsavedCandidacy), unsavedTerm},
 		{s.forgetsVote(), forgottenVote},
@@ -43,6 +44,16 @@ func (d *difference) isUnsavedVote(m *cluster.MessageView) bool {
 	}
 	saved := d.now.Saved
 	return saved.Term < reply.Term || (saved.Term == reply.Term && saved.Vote != m.To.Server)
+}
+
+// lacksSavedVote reports whether m is an unsaved vote, and the disk doesn't hold a vote for that candidate.
+func (d *difference) lacksSavedVote(m *cluster.MessageView) bool {
+	return d.isUnsavedVote(m) && d.now.Saved.Vote != m.To.Server
+}
+
+// lacksOnlySavedTerm reports whether the disk holds the vote that m grants, but with an earlier term.
+func (d *difference) lacksOnlySavedTerm(m *cluster.MessageView) bool {
+	return d.isUnsavedVote(m) && d.now.Saved.Vote == m.To.Server
 }
 
 // isUnsavedConfirmation reports whether m confirms entries that the server could lose in a crash.

@@ -51,7 +51,15 @@ var commonActions = []string{
 
 // playRandomly performs random actions, both common and further ones, and checks the card of every event.
 func playRandomly(t *testing.T, code cluster.Code, header string, further []string, seed uint64, counts map[string]int) {
-	w := newWitness(t, code, fmt.Sprintf("clients 3\nworkload none\nlatency 4ms..16ms\nseed %d\n%s", seed, header), counts)
+	actRandomly(newWitness(t, code, randomHeader(seed)+header, counts), further, seed)
+}
+
+func randomHeader(seed uint64) string {
+	return fmt.Sprintf("clients 3\nworkload none\nlatency 4ms..16ms\nseed %d\n", seed)
+}
+
+// actRandomly is like playRandomly, for a run that w has already opened.
+func actRandomly(w *witness, further []string, seed uint64) {
 	pass := func(d time.Duration) {
 		until := w.run.Now().Add(d)
 		for w.watch(func() bool { return w.run.World.Step(until) }) {
@@ -98,6 +106,9 @@ var rareRuns = map[string]string{
 		"at 60ms append c1 x A via s1\nat 300ms crash s2\nat 300ms restart s2\nat 300ms timeout s2\nat 400ms heal\n",
 	"a leader votes for an outdated log": "without election-restriction pre-vote leader-stickiness\nat 1ms timeout s1\n" +
 		"at 50ms isolate s3\nat 50ms append c1 x A via s1\nat 120ms heal\nat 120ms timeout s3\nat 200ms heal\n",
+	"a split vote is never retried":         "without retry-election pre-vote\nat 1ms timeout all\nat 400ms heal\n",
+	"a refused vote restarts the timer":     "without reset-timer-only-on-grant pre-vote\nat 1ms timeout s1 s2\nat 100ms heal\n",
+	"a vote in an unsaved term":             "without persistent-term pre-vote\nat 1ms timeout s1\nat 100ms heal\n",
 	"a win with one vote":                   "without majority-to-win pre-vote\nat 1ms timeout s1\nat 100ms heal\n",
 	"an expectation":                        "at 1ms timeout s1\nat 100ms expect s1 leads\nat 200ms heal\n",
 	"a full backlog":                        "clients 5\nuncommitted 1\nat 1ms timeout s1\nat 100ms isolate s2\nat 100ms isolate s3\nat 100ms fire 5 x\nat 200ms heal\n",

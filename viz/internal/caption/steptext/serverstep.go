@@ -201,6 +201,18 @@ func (s *serverStep) pointOutMissingRefusal(d *cluster.RequestDecision, rules ..
 	}
 }
 
+// restartsTimer is the predicate for a restart of the election timer.
+const restartsTimer = "restarts its election timer"
+
+// pointOutRestartedTimer follows the reason for a refusal that must leave the election timer alone, and objects if the
+// server restarted that timer. A leader that steps down has to start it.
+func (s *serverStep) pointOutRestartedTimer(b breach) {
+	if s.was.role != raft.Leader && s.restartsElectionTimer() && b.isForbiddenIn(s.view) {
+		s.addOutcome(yetIt, restartsTimer)
+		s.forbid(b)
+	}
+}
+
 // forbid marks a step that fits b as forbidden, and says what Raft requires instead. That keeps the reader from taking
 // the bug for the rule.
 func (s *serverStep) forbid(b breach) {
@@ -266,8 +278,9 @@ func (s *serverStep) markCells(first, last raft.Index) {
 // reader would conclude that the timer kept running.
 func (s *serverStep) tellTimerAndReply() {
 	var predicates []string
-	if s.restartsElectionTimer() && !s.startsTimerAsFollower() && (s.reply != "" || s.startsElection()) {
-		predicates = append(predicates, "restarts its election timer")
+	isTold := s.startsTimerAsFollower() || slices.Contains(s.deeds, restartsTimer)
+	if s.restartsElectionTimer() && !isTold && (s.reply != "" || s.startsElection()) {
+		predicates = append(predicates, restartsTimer)
 	}
 	if withReply := append(predicates, s.reply); s.reply != "" && (s.spellsOut || s.hasRoomFor(withReply)) {
 		predicates = withReply

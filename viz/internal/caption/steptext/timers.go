@@ -53,6 +53,10 @@ func tellElectionTimer(s *serverStep) {
 	case start == nil && isNoVoter && s.isIdle:
 		s.becauseIt("isn't a voter", "starts no election")
 		s.routine = true
+	case start == nil && s.isIdle && s.was.role == raft.Candidate && abandonedElection.isForbiddenIn(s.view):
+		s.does(fmt.Sprintf("hasn't won term %d", s.was.term))
+		s.add(Finding, yetIt, "starts no election")
+		s.forbid(abandonedElection)
 	case start == nil && s.isIdle:
 		s.does("starts no election")
 	case start == nil:

@@ -34,6 +34,9 @@ func tellVoteRequest(s *serverStep, term raft.Term) {
 	case d.Yes:
 		s.does(freeVote(s, &d) + ", and " + s.peer + "'s log is at least as up-to-date as its own")
 	}
+	if !d.Yes {
+		s.pointOutRestartedTimer(restartOnRefusal)
+	}
 }
 
 // freeVote says why the server's vote was available for the candidate.
