@@ -8,6 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/raft"
 )
 
 // timedOutOperations returns a request of each operation that a timeout has made its client send again. It
@@ -43,16 +44,31 @@ func nounsOf(list string) []string {
 	return strings.Split(strings.ReplaceAll(list, " and ", ", "), ", ")
 }
 
-// hasExecutedAll reports whether no client waits for the execution of an operation in a list of nouns.
-func (p *player) hasExecutedAll(nouns string) bool {
-	for _, noun := range nounsOf(nouns) {
-		for _, c := range p.view.Clients {
-			if p.isWaiting(c.ID, noun) && c.TimedOut && p.view.Service.Find(c.ID, c.Seq) == nil {
-				return false
-			}
+// committedByLeader returns the commands that a server has committed in its latest term as the leader, and that no
+// earlier leader had committed.
+func (p *player) committedByLeader(id raft.ID) (all []*cluster.Execution) {
+	for _, e := range p.view.Service.Executions {
+		event := p.committedBy[logPlace{id, e.Index}]
+		if event == p.committedIn[e.Index] && event >= p.lastLeadership(id).won.ID {
+			all = append(all, e)
 		}
 	}
-	return true
+	return all
+}
+
+// hasCommittedRetries reports whether a leader has committed each operation in a list of nouns, and whether their
+// clients have retried them. If the list is empty, it must have committed count such operations.
+func (p *player) hasCommittedRetries(leader raft.ID, nouns string, count int) bool {
+	retried := slices.DeleteFunc(p.committedByLeader(leader), func(e *cluster.Execution) bool {
+		isRetry := func(r *kv.Request) bool { return r.Client == e.Client && r.Seq == e.Seq && r.Try > 1 }
+		return delivered(p, 0, 0, isRetry).ID == 0
+	})
+	if nouns == "" {
+		return len(retried) >= count
+	}
+	return !slices.ContainsFunc(nounsOf(nouns), func(noun string) bool {
+		return !slices.ContainsFunc(retried, func(e *cluster.Execution) bool { return names(noun, e.Client, e.Op) })
+	})
 }
 
 // othersWroteOnce checks the list after "as do": each operation in it has taken effect once, and its client has sent it
@@ -95,7 +111,7 @@ var operationClaims = []claim{
 			})
 			return p.isRecent(timer) && replied.ID == 0
 		}},
-	{name: "retries at the leader", pattern: `(?:COUNT requests|(.+)) timed out and were retried. S# has begun to commit them`,
+	{name: "retries at the leader", pattern: `(?:COUNT requests|(.+)) timed out and were retried. S# committed NOUN at index #`,
 		happened: func(p *player, m match) bool {
 			retried := p.timedOutOperations()
 			for _, noun := range nounsOf(m[2]) {
@@ -104,23 +120,19 @@ var operationClaims = []claim{
 					return false
 				}
 			}
-			return len(retried) >= m.number(1) && p.view.Now.Sub(p.lastCommit) <= newsAge
+			isListed := m[2] == "" || slices.Contains(nounsOf(m[2]), m[4])
+			isCommitted := slices.ContainsFunc(p.committedByLeader(m.server(3)), func(e *cluster.Execution) bool {
+				return e.Index == m.index(5) && names(m[4], e.Client, e.Op)
+			})
+			return len(retried) >= m.number(1) && isListed && isCommitted && p.view.Now.Sub(p.lastCommit) <= newsAge
 		},
 		holds: func(p *player, m match) bool {
 			l := p.server(m.server(3))
-			isExecuted := func(noun string) bool { return p.lastExecution(noun) != nil }
-			isHalfDone := slices.ContainsFunc(nounsOf(m[2]), isExecuted) && !p.hasExecutedAll(m[2])
-			return runsAndLeads(l) && p.hasQuorum(l) && (m[2] == "" || isHalfDone)
+			return runsAndLeads(l) && p.hasQuorum(l)
 		}},
 	{name: "committed retries", pattern: `(?:COUNT requests|(.+)) timed out and (?:was|were) retried. S# committed (?:it|them)`,
-		happened: func(p *player, m match) bool {
-			isWrong := func(noun string) bool {
-				retry := delivered(p, 0, 0, func(r *kv.Request) bool { return r.Try > 1 && names(noun, r.Client, r.Op) })
-				return retry.ID == 0 || p.lastExecution(noun) == nil
-			}
-			return m[2] == "" || !slices.ContainsFunc(nounsOf(m[2]), isWrong)
-		},
-		holds: func(p *player, m match) bool { return runsAndLeads(p.server(m.server(3))) }},
+		happened: func(p *player, m match) bool { return p.hasCommittedRetries(m.server(3), m[2], m.number(1)) },
+		holds:    func(p *player, m match) bool { return runsAndLeads(p.server(m.server(3))) }},
 	{name: "given up", pattern: `C# gets no result for NOUN from S#, and does not retry`,
 		happened: func(p *player, m match) bool {
 			op := p.sentence.Subject.Operation

@@ -124,10 +124,31 @@ func TestOneCaptionReportsAllRetriesOfABurst(t *testing.T) {
 			p.play(time.Second, 0)
 			p.expectSaid(want)
 			if got := p.used["retries at the leader"]; got > 1 {
-				p.fail("%d captions say that the leader has begun to commit the retries, want at most 1", got)
+				p.fail("%d captions say that the leader has committed one of the retries, want at most 1", got)
 			}
 			expect.Equal(t, "the number of captions about committed retries", p.used["committed retries"], 1)
 			expect.Equal(t, "the number of captions about single commits", p.used["commit"], 0)
+		})
+	}
+}
+
+// The claims check that the leader itself has committed each operation that the caption credits it with.
+func TestALeaderIsCreditedOnlyWithTheRetriesThatItHasCommitted(t *testing.T) {
+	for name, steps := range map[string]string{
+		"one retry has yet to arrive":   "partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5; 400ms; fire 5 x from F; 150ms; heal",
+		"the old leader committed some": "cut s4 -> c1; fire 1 x from F; 80ms; crash s4; partition c1 | s1 s2 s3 s4 s5 c2 c3 c4 c5; fire 5 x from G; 300ms; heal",
+	} {
+		t.Run(name, func(t *testing.T) {
+			captions := 0
+			for seed := range slow.Count(8, 30) {
+				p := newPlayer(t, fmt.Sprintf("seed %d\nclients 5\nlatency 8ms..16ms\n%s", seed, figure2))
+				p.do("timeout s4; 200ms; fire 5 x from A; 200ms; " + steps)
+				p.play(time.Second, 0)
+				captions += p.used["retries at the leader"] + p.used["committed retries"]
+			}
+			if captions == 0 {
+				t.Error("no caption is about retries, want at least one to check")
+			}
 		})
 	}
 }
