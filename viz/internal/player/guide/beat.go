@@ -56,8 +56,8 @@ var (
 	overwrite = pace{hop: decisive.hop, trips: decisive.trips, lastHop: decisive.lastHop, pause: 1.5 * second}
 	// checked replaces decisive if the lesson draws the event as a decision, which has its own pause.
 	checked = pace{hop: decisive.hop, trips: decisive.trips, lastHop: decisive.lastHop, pause: steady.pause}
-	// still leaves time to read the caption, and then to find its subjects in the picture.
-	still = pace{hop: quick.hop, trips: quick.trips, pause: 3 * second}
+	// still is for a step of a proof. It leaves time to read the caption, and then to check it against the picture.
+	still = pace{hop: quick.hop, trips: quick.trips, pause: 7 * second}
 	// wholeLog is for a single message that fills an empty log.
 	wholeLog = pace{hop: 1.2 * second, trips: decisive.trips, pause: 0.4 * second}
 	// afterLastBeat is for the rest of the stretch.

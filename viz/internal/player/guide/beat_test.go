@@ -317,8 +317,8 @@ func checkShowing(t *testing.T, s showing, b guide.Beat) {
 	const second = playback.TicksPerSecond
 	readingTicks := len(strings.Fields(s.text)) * second / 5
 	if b.Still {
-		if want := readingTicks + second; s.ticks < want {
-			t.Errorf("%q is shown for %d ticks, want at least %d to read it and look at the picture", s.text, s.ticks, want)
+		if want := readingTicks + 5*second; s.ticks < want {
+			t.Errorf("%q is shown for %d ticks, want at least %d to read it and check it against the picture", s.text, s.ticks, want)
 		}
 		return
 	}
