@@ -112,6 +112,7 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 				t.Errorf("got the broken rule %q, want %q (empty for a pass); the report: %s", rule, c.rule, text)
 			}
 			expect.Contains(t, "the report", text, c.text)
+			expect.Equal(t, "a warning about an unused majority", s.report.hasWarning(judge.UnusedMajority), false)
 			if c.text == "" {
 				expect.Len(t, "warnings", s.report.Warnings, 0)
 				expect.Equal(t, fmt.Sprintf("number of reasons not to judge %q", s.report.Reasons), len(s.report.Reasons), 0)

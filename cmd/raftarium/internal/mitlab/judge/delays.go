@@ -53,6 +53,11 @@ func (d *delays) onCrash(e *tape.Event) {
 	d.openStalls = slices.DeleteFunc(d.openStalls, func(open stall) bool { return open.start.Server == e.Server })
 }
 
+// isStalled reports whether one of a server's goroutines is in a stall.
+func (d *delays) isStalled(server int) bool {
+	return slices.ContainsFunc(d.openStalls, func(open stall) bool { return open.start.Server == server })
+}
+
 func (d *delays) onReply(e *tape.Event) {
 	d.answered[e.Server] = append(d.answered[e.Server], e.Message.Request)
 }

@@ -43,6 +43,8 @@
 //	matchIndexes    matchIndex covers only entries that the follower has received
 //	leaderCommits   a follower obeys leaderCommit
 //
+// majorities warns too, about a candidate that doesn't use its votes. That is no misstep, because it only costs time.
+//
 // To add a rule, declare a constant in verdict.go, list it in Tolerable, and call the rule from judge's handler for the
 // event.
 //

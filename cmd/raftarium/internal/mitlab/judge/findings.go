@@ -89,9 +89,13 @@ func (f *findings) warn(warnings ...*tape.Finding) {
 }
 
 // finalWarnings returns the warnings for the verdict. After a failure they're dropped, because its evidence already
-// covers the relevant ones. The exceptions are a falling commitIndex and the missteps, which no evidence mentions.
+// covers the relevant ones. The exceptions are a falling commitIndex and the missteps, which no evidence mentions, and
+// an unused majority if a course test has failed, because that test may have waited for the leader.
 func (f *findings) finalWarnings() []tape.Finding {
 	return filter(f.warnings, func(w tape.Finding) bool {
-		return f.failure == nil || w.Rule == FallingCommit || IsMisstep(w.Rule)
+		if f.failure == nil || w.Rule == FallingCommit || IsMisstep(w.Rule) {
+			return true
+		}
+		return w.Rule == UnusedMajority && f.failure.Rule == job.CourseTest
 	})
 }
