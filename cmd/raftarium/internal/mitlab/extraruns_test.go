@@ -19,7 +19,20 @@ func TestALateRequestExposesADuplicateTableThatKnowsOnlyTheLastOperation(t *test
 
 	w := requireSeriousWarning(t, report, judge.ExactlyOnce)
 	expect.Contains(t, "the warning", w.Text, `returned "[1][2][3][2]", not "[1][2][3]"`)
+	expect.Contains(t, "the warning", w.Text, `". C1 had already moved on`, "Every earlier sequence number is a duplicate too")
+	expect.Contains(t, "the evidence", strings.Join(w.Lines, "\n"), `C1's Append("k", "[3]") returns`)
 	expectReplayFails(t, r, w, lateRequestRun)
+}
+
+func TestARetryOfTheLatestOperationGetsNoAdviceAboutEarlierNumbers(t *testing.T) {
+	r := smallService(t, "kvraft", "handler-only", replaySeeds)
+	r.Tests = []string{"retry"}
+
+	text := requireFailure(t, r, judge.ExactlyOnce).Failure.Finding.Text
+
+	if strings.Contains(text, "moved on") {
+		t.Errorf("got the finding %q, want no claim that the clerk had moved on", text)
+	}
 }
 
 func TestCorrectServicesIgnoreALateRequest(t *testing.T) {
