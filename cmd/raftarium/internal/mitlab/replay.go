@@ -2,6 +2,8 @@ package mitlab
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -88,6 +90,27 @@ func (c commandPrinter) courseCommand() string {
 		return ""
 	}
 	return c.command([]string{"--run", everyTest}, c.Time, c.Warn)
+}
+
+// ourCommand returns the command that runs all our tests on a package.
+func (c commandPrinter) ourCommand(pkg string) string {
+	o := *c.Options
+	o.Race = false // it would switch off the checks that can name a cause
+	if pkg != o.Tree.Given {
+		o.Dir = fromWorkingFolder(filepath.Join(o.Tree.Root, filepath.FromSlash(pkg)))
+	}
+	return commandPrinter{Options: &o}.command(nil, o.Time, o.Warn)
+}
+
+// fromWorkingFolder makes an absolute path relative if it can, so that a shared report doesn't reveal an account name.
+func fromWorkingFolder(path string) string {
+	// The system resolves ".." after following links. After an error, Rel fails too.
+	working, _ := os.Getwd()
+	working, _ = filepath.EvalSymlinks(working)
+	if relative, err := filepath.Rel(working, path); err == nil {
+		return relative
+	}
+	return path
 }
 
 // command builds a command line from the selection flags and the user's settings.

@@ -34,6 +34,15 @@ const (
 
 func (t target) withoutRaft() bool { return t.kind == singleServer || t.kind == lockOnServer }
 
+// testedByUs returns the package that our tests can check in place of a course test: the target itself or, if we have
+// no tests for it, the Raft under it.
+func (t target) testedByUs(tree *build.Tree) string {
+	if t.kind == raftAlone || t.kind == shardedService {
+		return tree.Raft
+	}
+	return t.pkg
+}
+
 // runsService reports whether a test runs a key-value service, and observes its clerks.
 func (t target) runsService(test string) bool {
 	if t.withoutRaft() || isServiceTest(test) {

@@ -62,9 +62,7 @@ func TestThePrintedCommandsGoPastAFindingAndOnToMoreSeeds(t *testing.T) {
 	expect.Equal(t, "the status with --warn", namedStatus(status), 0)
 	expect.Contains(t, "the report with --warn", out, "warning: acknowledged entries", "only because of --warn")
 	const more = " --test agreement --servers 3 --seed 2 --seeds 20 --warn acknowledged-entries,leader-completeness,state-machine-safety\n"
-	if !strings.HasSuffix(out, more) {
-		t.Errorf("want the command for more seeds, %q, at the end of:\n%v", more, out)
-	}
+	expect.Contains(t, "the report, in which only the serious warning follows the command for more seeds", out, more+"\nwarning: "+judge.RemovedCommit)
 	if strings.Contains(out, "no violation found: ") {
 		t.Errorf("want no \"no violation found\" in a report that passes only because of --warn:\n%s", out)
 	}

@@ -1,0 +1,69 @@
+package mitlab
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+func TestSeriousWarningsEndAPassingReport(t *testing.T) {
+	for serious := range 4 {
+		r := &Report{Layers: []string{judge.RaftLayer}, Tests: []TestReport{{Name: "election", Result: Passed}}, MoreSeeds: "lab --seeds 20"}
+		for i := range 4 {
+			finding := tape.Finding{Rule: fmt.Sprint("rule ", i), Text: "text"}
+			r.Warnings = append(r.Warnings, Warning{Finding: finding, Serious: i == serious})
+		}
+
+		text := plainText(t, r)
+
+		want := fmt.Sprintf("lab --seeds 20\n\nwarning: rule %d\n  text\n\nthis isn't a clean pass: see the warning \"rule %[1]d\" above\n", serious)
+		if !strings.HasSuffix(text, want) {
+			t.Fatalf("want %q at the end of:\n%s", want, text)
+		}
+		expect.Equal(t, "the number of printed warnings", strings.Count(text, "\nwarning: "), 4)
+	}
+}
+
+func TestOnlyACourseTestThatFailsWithoutAFindingLeadsToOurTests(t *testing.T) {
+	for bug, status := range map[string]int{"": cli.StatusCourseTest, "minority": cli.StatusUnsafe} {
+		r := small(t, bug, 1, "TestMessages5B")
+		r.CoursePackage = "counter"
+
+		text := plainText(t, expectReport(t, r, status))
+
+		advised := strings.HasSuffix(text, "run raftarium's tests on it next:\n  raftarium lab\n")
+		expect.Equal(t, "the advice ends the report\n"+text, advised, status == cli.StatusCourseTest)
+	}
+}
+
+func TestTheCommandAfterACourseTestSelectsOurTestsForThatLayer(t *testing.T) {
+	root := labWithAllServices()
+	layers := map[string][]string{
+		"raft": Names(), "counter": Names(), "shardkv": Names(), "kvraft": NamesOf(ServiceSuite()),
+		"kvsrv1": NamesOf(singleSuite()), lockPackage: NamesOf(lockSuite()),
+	}
+	for working := range layers {
+		t.Run(working, func(t *testing.T) {
+			t.Chdir(filepath.Join(root, working))
+			for pkg, want := range layers {
+				o := &Options{Tree: must(build.Find(".")), CoursePackage: pkg, Race: true, Program: "raftarium", Time: defaultTime, Memory: defaultMemory}
+
+				line := commandPrinter{Options: o}.ourCommand(o.findTarget().testedByUs(o.Tree))
+
+				dir := strings.Trim(strings.TrimPrefix(line, "raftarium lab"), ` '"`)
+				expect.Equal(t, line+": the folder is absolute", filepath.IsAbs(dir), false)
+				next := &flags{Options: Options{Tree: must(build.Find(filepath.Clean(dir)))}}
+				next.selectCourseTests()
+				expect.Equal(t, line+": the pattern for course tests", next.run, "")
+				expect.DeepEqual(t, "after a test of "+pkg+", the tests of "+line, next.defaultTests(), want)
+			}
+		})
+	}
+}
