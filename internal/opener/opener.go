@@ -8,6 +8,8 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/recording"
@@ -34,25 +36,66 @@ func AddressInFile(text string) (address string, ok bool) {
 }
 
 // Address returns the link that text consists of. That may be a whole URL, just its fragment, or an Internet shortcut
-// (a .url file). Address removes the quotes, angle brackets and line breaks that terminals and email programs add.
+// (a .url file). Address removes the quotes, brackets and line breaks that terminals and email programs add.
 func Address(text string) (address string, ok bool) {
 	text = strings.TrimSpace(plain.Text([]byte(text)))
 	if strings.Contains(text, "[InternetShortcut]") {
 		_, rest, _ := strings.Cut(text, "\nURL=")
 		text, _, _ = strings.Cut(rest, "\n")
 	}
-	text = strings.Trim(text, "\"'`<> \t\r\n")
+	text = unwrap(text)
 
 	lines := strings.Split(text, "\n")
-	if !hasScheme(text) {
-		return text, len(lines) == 1 && isFragment(text)
+	if hasScheme(text) && isWrapped(lines) {
+		for i := range lines {
+			lines[i] = strings.TrimSpace(lines[i])
+		}
+		return strings.Join(lines, ""), true
 	}
-	for i := range lines {
-		lines[i] = strings.TrimSpace(lines[i])
+	if hasRunKey(lines[0]) {
+		isComment := !strings.HasPrefix(text, "#") && isScenario(text) // as in "servers 3 #at=1s"
+		return text, !isComment
 	}
-	// Later lines with spaces are prose or a scenario's steps, and not the rest of a wrapped link.
-	isWrapped := !slices.ContainsFunc(lines[1:], hasSpace)
-	return strings.Join(lines, ""), isWrapped
+	return text, len(lines) == 1 && isFragment(text)
+}
+
+// closers maps the characters that may precede a link to those that then follow it.
+var closers = map[rune]string{'"': `"`, '\'': "'", '`': "`", '<': ">", '(': ")", '[': "]", '*': "*", '“': "”", '‘': "’", '>': ""}
+
+// unwrap removes the quotes or brackets around text, and any punctuation after them. A closing one without an opening
+// one stays, because it may be part of a handwritten scenario.
+func unwrap(text string) string {
+	for {
+		text = strings.TrimSpace(text)
+		first, size := utf8.DecodeRuneInString(text)
+		closer, ok := closers[first]
+		if !ok {
+			return text
+		}
+		text = text[size:]
+		if end := strings.LastIndex(text, closer); end >= 0 && !strings.ContainsFunc(text[end:], isLetterOrDigit) {
+			text = text[:end]
+		}
+	}
+}
+
+func isLetterOrDigit(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// isWrapped reports whether the line breaks in a URL were added by a program. Later lines with spaces are prose or a
+// scenario's steps instead, and a handwritten scenario or history without any escapes needs its line breaks.
+func isWrapped(lines []string) bool {
+	isProse := func(line string) bool { return hasSpace(strings.TrimSpace(line)) }
+	if slices.ContainsFunc(lines[1:], isProse) {
+		return false
+	}
+	if len(lines) == 1 || !hasRunKey(lines[0]) {
+		return true
+	}
+	whole := strings.Join(lines, "\n")
+	start, _ := link.Parse(Fragment(whole))
+	text := start.Scenario + start.History
+	isVerbatim := strings.Contains(text, "\n") && strings.Contains(whole, text)
+	return !isVerbatim
 }
 
 func hasSpace(text string) bool { return strings.ContainsAny(text, " \t") }
@@ -62,19 +105,46 @@ func hasScheme(text string) bool {
 	return found && slices.Contains([]string{"http", "https", "file"}, strings.ToLower(scheme))
 }
 
-// firstKeys lists the keys that identify a link without a scheme.
-var firstKeys = []string{"s", "at", "digest", "event", "open", "history"}
+// runKeys lists the keys that identify a link without a scheme.
+var runKeys = []string{"s", "at", "digest", "event", "open", "history"}
 
-// isFragment reports whether line is a link without its scheme, such as "#lesson-1", "open=lesson-1" or
-// "example.org/raft/#at=1s".
-func isFragment(line string) bool {
-	page, fragment, hasPage := strings.Cut(line, "#")
-	if !hasPage {
-		key, _, hasValue := strings.Cut(line, "=")
-		return hasValue && slices.Contains(firstKeys, key)
+// hasRunKey reports whether line's fragment consists of keys and values, and has one of the runKeys. Examples are
+// "open=lesson-1" and "/my site/index.html#at=1s".
+func hasRunKey(line string) bool {
+	firstKey, _, _ := strings.Cut(Fragment(line), "=")
+	if !strings.Contains(line, "#") {
+		return strings.Contains(line, "=") && slices.Contains(runKeys, firstKey)
 	}
+	hasKey := func(key string) bool { return strings.Contains("&"+Fragment(line), "&"+key+"=") }
+	return !hasSpace(firstKey) && slices.ContainsFunc(runKeys, hasKey)
+}
+
+// isFragment reports whether line is a link without its scheme, such as "#lesson-1" or "example.org/raft/#view=keys".
+func isFragment(line string) bool {
+	page, fragment, _ := strings.Cut(line, "#")
 	firstWord, _, _ := strings.Cut(fragment, "=")
 	return firstWord != "" && !hasSpace(page) && !hasSpace(firstWord)
+}
+
+// Name returns the scenario's name that a link's Open stands for. That's open itself if such a scenario exists, or if
+// none fits. Otherwise it lacks Markdown's backslashes and some of the punctuation at the end, as in "lesson-3).".
+func Name(open string, exists func(name string) bool) string {
+	if open == "" || exists(open) {
+		return open
+	}
+	const mostTrimmed = 16 // each try may search a library
+	name := strings.ReplaceAll(open, `\`, "")
+	for range mostTrimmed {
+		if exists(name) {
+			return name
+		}
+		last, size := utf8.DecodeLastRuneInString(name)
+		if isLetterOrDigit(last) {
+			break
+		}
+		name = name[:len(name)-size]
+	}
+	return open
 }
 
 // Fragment returns the part of address after its "#", or all of it if there is no "#".

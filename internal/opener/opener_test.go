@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -42,6 +43,7 @@ func TestOtherTextIsNotALink(t *testing.T) {
 	texts := []string{
 		"", "#", "# a comment", "servers 3 #three", "S1: 1 2 #leader", "/etc/passwd", "my.txt", `C:\runs\my.txt`, "x=1",
 		"C1: |-Wx1-|", "https://example.org/\nservers 3\n", "#first\n#second",
+		"servers 3 #at=1s", "# see https://example.org/#at=1s&open=lesson-1\nservers 3\n", "https://example.org/#lesson-1\nthanks, Ann",
 	}
 	for _, file := range scenarios.All() {
 		texts = append(texts, file.Text)
@@ -62,5 +64,52 @@ func TestALinkWithoutContentsHasNoRun(t *testing.T) {
 		if _, err := Parse(address); !errors.Is(err, ErrNoRun) {
 			t.Errorf("Parse(%q) returns the error %v, want %q", address, err, ErrNoRun)
 		}
+	}
+}
+
+func TestEveryWayToWriteALinkIsRecognised(t *testing.T) {
+	lesson := link.Start{Open: "lesson-3"}
+	for text, want := range map[string]link.Start{
+		"example.org/#lesson-3":                     lesson,
+		"<https://example.org/#lesson-3>":           lesson,
+		"(https://example.org/#lesson-3).":          lesson,
+		"**https://example.org/#lesson-3**":         lesson,
+		"“https://example.org/#lesson-3”":           lesson,
+		"> https://example.org/#lesson-3":           lesson,
+		"/a b/index.html#open=lesson-3":             lesson,
+		`C:\My Site\index.html#s=servers%203`:       {Scenario: "servers 3"},
+		"https://example.org/#s=S1:1,2\nS2:1":       {Scenario: "S1:1,2\nS2:1"},
+		"https://example.org/#s=servers\n%203":      {Scenario: "servers 3"},
+		"#s=servers 3\nat 1s crash s1":              {Scenario: "servers 3\nat 1s crash s1"},
+		`https://example.org/#s=at 1s put c1 x "a"`: {Scenario: `at 1s put c1 x "a"`},
+		"(https://example.org/#s=put c1 x (hi!))":   {Scenario: "put c1 x (hi!)"},
+		"#history=C1:|--Wx1-->":                     {History: "C1:|--Wx1-->"},
+	} {
+		address, ok := Address(text)
+		got, err := Parse(address)
+		if !ok || err != nil || got != want {
+			t.Errorf("%q: recognised %t as %+v with the error %v, want %+v", text, ok, got, err, want)
+		}
+	}
+}
+
+func TestALinkMayBeWrappedAnywhere(t *testing.T) {
+	const page = "https://example.org/#"
+	want := link.Start{Scenario: scenarios.Library()[0].Text, At: time.Second}
+	url := page + want.Encode()
+	for at := len(page); at < len(page)+100; at++ {
+		address, _ := Address(url[:at] + "\n" + url[at:])
+		expect.Equal(t, fmt.Sprintf("the link that was wrapped after %d characters", at), address, url)
+	}
+}
+
+func TestANameIsTriedUntrimmedFirst(t *testing.T) {
+	library := []string{"lesson-3", "why", "why?", "week (1)", "my_run"}
+	for open, want := range map[string]string{
+		"lesson-3).": "lesson-3", "lesson-3”": "lesson-3", "why?": "why?", "why?.": "why?", "why!": "why",
+		"week (1)).": "week (1)", `my\_run`: "my_run", "lesson-33.": "lesson-33.", "...": "...",
+	} {
+		got := Name(open, func(name string) bool { return slices.Contains(library, name) })
+		expect.Equal(t, "the name for "+open, got, want)
 	}
 }

@@ -73,7 +73,7 @@ func explainListenError(addr, free string, err error) error {
 	}
 	switch {
 	case slices.ContainsFunc(inUseErrors, is):
-		return fmt.Errorf("the address %s is in use, perhaps by another raftarium web: stop that program, or %s", addr, remedy)
+		return fmt.Errorf("the address %s is in use, perhaps by another raftarium web, or by a raftarium window that has opened the book or the manual: stop that program, or %s", addr, remedy)
 	case slices.ContainsFunc(reservedErrors, is):
 		return fmt.Errorf("the system reserves the port of %s: %s", addr, remedy)
 	case slices.ContainsFunc(notLocalErrors, is):

@@ -116,7 +116,8 @@ func TestMomentLinkRoundTripsAndDetectsTruncation(t *testing.T) {
 		if rest := strings.Trim(text, alphabet+"=&.:/"); rest != "" {
 			t.Errorf("the link contains %q, want only characters that are safe in a shell", rest)
 		}
-		for n := len("digest=0"); n < len(text); n++ {
+		linked := strings.TrimRight(text, "_") // Markdown drops the last underscores, so Parse restores them
+		for n := len("digest=0"); n < len(linked); n++ {
 			if _, err := Parse(text[:n]); err == nil || !strings.Contains(err.Error(), "cut off") {
 				t.Fatalf("a link cut to %d of %d bytes gives the error %v, want \"cut off\" in it; the link: %q", n, len(text), err, text[:n])
 			}

@@ -161,7 +161,7 @@
   host.hash = () => (hasPlayedOn() ? position.later : shown()) || start || '';
   host.address = () => location.href.split('#')[0];
   host.manual = (page = 'index.html') => (manual ? manual + page : '');
-  host.presenting = () => /(^|&)present(=1)?(&|$)/.test(pending === null ? host.hash() : pending);
+  host.presenting = () => /(^|&)(amp;)*present(=1)?(&|[^\w=]*$)/.test(pending === null ? host.hash() : pending);
 
   // popstate fires immediately, before the program can overwrite the URL.
   addEventListener('popstate', (event) => {

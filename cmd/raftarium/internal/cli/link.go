@@ -18,7 +18,7 @@ func checkLink(ctx context.Context, p Program, arg string, s Streams) (differs b
 	if !isLink(arg) {
 		return false, nil
 	}
-	l, err := parseLink(arg)
+	l, err := parseLink(&p, arg)
 	if err != nil || l.Digest == "" {
 		return false, err
 	}

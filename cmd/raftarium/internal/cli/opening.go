@@ -4,7 +4,6 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"time"
 
@@ -20,22 +19,30 @@ import (
 // atUsage is the --at help text for commands that open the visualizer.
 const atUsage = "open the run at this `time`, like 1.5s; \"violation\" is one event before the first violation"
 
-// isLink reports whether arg is a link or just its fragment (the part after "#"). An existing file with that name takes
-// precedence.
+// isLink reports whether arg is a link or just its fragment (the part after "#"). An existing file that arg names or
+// matches takes precedence.
 func isLink(arg string) bool {
-	const linkStart = `^\s*(https?://|#)`
-	const firstParameter = `(^|#)(s|at|digest|event|open|history)=` // as in "open=lesson-1" or "index.html#s=..."
-	// ContainsAny avoids compiling the regexp for most arguments.
-	if !strings.ContainsAny(arg, "#=:") || !regexp.MustCompile(linkStart+"|"+firstParameter).MatchString(arg) {
+	if _, ok := opener.Address(arg); !ok {
 		return false
 	}
-	_, err := os.Lstat(arg)
-	return err != nil
+	_, err := os.Lstat(nameOnDisk(arg))
+	matches, _ := filepath.Glob(arg) // an invalid pattern matches nothing
+	return err != nil && len(matches) == 0
+}
+
+// addressIn returns the link in an argument that isLink accepts.
+func addressIn(arg string) string {
+	address, _ := opener.Address(arg)
+	return address
 }
 
 // parseLink parses an argument that isLink accepts. It doesn't contact the link's host.
-func parseLink(arg string) (link.Start, error) {
-	start, err := link.Parse(opener.Fragment(arg))
+func parseLink(p *Program, arg string) (link.Start, error) {
+	start, err := link.Parse(opener.Fragment(addressIn(arg)))
+	start.Open = opener.Name(start.Open, func(name string) bool {
+		_, ok := findBuiltIn(p, name)
+		return ok
+	})
 	if err != nil {
 		return start, usageError{err}
 	}
@@ -46,6 +53,23 @@ func parseLink(arg string) (link.Start, error) {
 		return start, errNoRunInLink
 	}
 	return start, nil
+}
+
+// linkedScenario returns the scenario that the link in arg contains or names. source identifies it in error messages.
+func linkedScenario(p *Program, arg string) (text, source string, err error) {
+	start, err := parseLink(p, arg)
+	if err != nil || start.Scenario != "" {
+		return start.Scenario, linkSourceName, err
+	}
+	if built, ok := findBuiltIn(p, start.Open); ok {
+		return built.Text, built.File(), nil
+	}
+
+	isMissingFile := strings.ContainsAny(start.Open, `./\`) && !strings.Contains(arg, "://") // such as "C#/run.txt"
+	if isMissingFile {
+		return "", "", noScenario(p, arg)
+	}
+	return "", "", noScenario(p, start.Open)
 }
 
 var errNoRunInLink = usageErrorf(`the address contains no run: copy all of it, and put it in double quotes, like "%s#s=..."`, link.DefaultPage)
@@ -99,9 +123,9 @@ func resolveOpening(ctx context.Context, p Program, o openOptions, s Streams) (O
 	case violation > 0:
 		start, err = awaitGuarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, violation) })
 	case out.positionInLink:
-		start, err = parseLink(o.scenario)
+		start, err = parseLink(&p, o.scenario)
 	case isLink(o.scenario):
-		start, err = parseLink(o.scenario)
+		start, err = parseLink(&p, o.scenario)
 		start = withTime(start, out.At)
 	case failedtest.Read(sc.Source.Text) != nil: // the visualizer finds the test's failure in the comments
 		start.Scenario = sc.Source.Text
