@@ -293,7 +293,7 @@ func (s *Shell) pasteKey(in *ui.Input) {
 	}
 	text, err := host.Clipboard()
 	if err != nil {
-		s.model.refusePaste(err)
+		s.model.refusePaste(err.Error())
 		return
 	}
 	s.Apply(Paste{text})

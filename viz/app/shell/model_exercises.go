@@ -187,6 +187,8 @@ func (m *model) startFromLogs() {
 	if err := m.inNewHistoryEntry(func() error { return m.open(o) }); err != nil {
 		m.sayError(err)
 		m.screen.CloseDialog() // it would cover the toast
+	} else {
+		m.hasOwnLogs = true
 	}
 	m.player.Playing = false
 	m.showRunWarnings()

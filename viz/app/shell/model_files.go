@@ -69,14 +69,20 @@ func (m *model) reopenEditedFile() (changed bool) {
 		return true
 	}
 
-	before := m.travel
+	reopen := func() { m.openUserFile(*f) }
 	if inCourse {
-		openFromLibrary{Scenario: m.updateCourse(m.origin.file.Name, f.Text)}.apply(m)
-	} else {
-		m.openUserFile(*f)
+		file := m.updateCourse(m.origin.file.Name, f.Text)
+		reopen = func() { openFromLibrary{Scenario: file}.apply(m) }
 	}
-	if toast := m.screen.Toast(); m.travel != before && !toast.Bad {
-		m.screen.ShowToast(popup.Toast{Text: "Started again with the changes in " + f.Name + ".", Restore: toast.Restore})
+	before := m.run // only now, because updateCourse changes its origin
+	reopen()
+
+	if m.travel != before.travel && !m.screen.Toast().Bad {
+		toast := popup.Toast{Text: "Started again with the changes in " + f.Name + "."}
+		if before.isWorthKeeping() {
+			toast.Restore = restoreRun{&before}
+		}
+		m.screen.ShowToast(toast)
 	}
 	return true
 }
