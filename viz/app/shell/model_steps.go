@@ -45,6 +45,7 @@ func (m *model) beginStep() {
 	m.step = newSingleStep(m.player)
 	m.screen.SilenceToast()
 	m.hideAlarm()
+	m.harm.to = 0 // a step stops at each violation
 }
 
 func (m *model) closeStep() { m.step.close() }

@@ -151,7 +151,7 @@ func describeFacts(view *cluster.View, v *check.Violation, key string) string {
 	}
 
 	if confirmedEarly := v.Property == check.AckDurable && v.Key != ""; confirmedEarly {
-		return nameConfirmedWrite(view, v) + " was confirmed, but hadn't taken effect in the committed log."
+		return names.Sentence(nameConfirmedWrite(view, v) + " was confirmed, but hadn't taken effect in the committed log")
 	}
 	return ""
 }
@@ -177,12 +177,10 @@ func describeResult(w evidence.WrongResult) string {
 
 // nameConfirmedWrite names the write whose result revealed v. Once its client has another result, only the key is known.
 func nameConfirmedWrite(view *cluster.View, v *check.Violation) string {
-	for i := range view.Clients {
-		if c := &view.Clients[i]; c.LastEvent == v.Event && c.LastOp.Key == v.Key {
-			return words.Client(c.ID) + "'s " + nameWrite(c.LastOp)
-		}
+	if c := view.Client(clientOfResult(view, v)); c != nil {
+		return words.Client(c.ID) + "'s " + nameWrite(c.LastOp)
 	}
-	return "A write to " + shorten(v.Key)
+	return "a write to " + shorten(v.Key)
 }
 
 // nameWrite returns, for example, "Append of “A”".

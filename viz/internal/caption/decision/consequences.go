@@ -3,20 +3,20 @@ package decision
 import (
 	"bytes"
 	"fmt"
+	"strings"
 
 	"raftarium/internal/evidence"
 	"raftarium/internal/words"
 	"raftarium/kv"
-	"raftarium/netsim/cluster/check"
+	"raftarium/raft"
 	"raftarium/viz/internal/damage"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/scene"
 )
 
-// addConsequences says what a decision means for the clients, because Two futures draws neither clients nor values. v
-// is the violation that the decision leads to.
-func addConsequences(sides *[2]scene.DecisionSide, v *check.Violation, without, with *toldEvent) {
-	switch e := v.Evidence().(type) {
+// addConsequences says what d means for the clients, because Two futures draws neither clients nor values.
+func (d *Decision) addConsequences(without, with *toldEvent) {
+	sides := &d.Sides
+	switch e := d.Violation.Evidence().(type) {
 	case evidence.Repeat:
 		twice, _ := facts.ValueAt(without.serverAfter(), e.Op.Key)
 		once, _ := facts.ValueAt(with.serverAfter(), e.Op.Key)
@@ -27,6 +27,10 @@ func addConsequences(sides *[2]scene.DecisionSide, v *check.Violation, without, 
 		}
 	case evidence.WrongResult:
 		sides[1].Detail = describeLoggedRead(with)
+		if successor := damage.Successor(&without.before, d.Server); successor != raft.None {
+			d.circumstance = fmt.Sprintf("%s has already replaced %s as leader.", words.Name(successor), words.Name(d.Server))
+			d.Shared = strings.TrimSpace(d.Shared + " " + d.circumstance)
+		}
 	}
 }
 

@@ -28,7 +28,7 @@ func contrast(server raft.ID, without, with *steptext.Account) (d scene.Decision
 	}
 
 	d.Server = server
-	d.Shared = steptext.Write(name, a.situation())
+	d.Shared = a.situation(name)
 	d.Sides[0] = scene.DecisionSide{Text: steptext.Write(name, wrong), Detail: steptext.Write(name, a.detail()), Marks: without.Marks}
 	d.Sides[1] = scene.DecisionSide{Text: steptext.Write(name, right), Marks: with.Marks}
 	return d, true
@@ -51,14 +51,25 @@ func (s side) own(clauses []steptext.Clause, role steptext.Role) []steptext.Clau
 	return steptext.Select(clauses, func(c steptext.Clause) bool { return c.Role == role && !s.isShared(c) })
 }
 
-// situation returns the shared facts that lead up to the difference. It omits later ones, such as the restart of a timer.
-func (s side) situation() []steptext.Clause {
+// maxSituation is the length, in bytes, beyond which the shared facts no longer fit in one line of a laptop's tip.
+const maxSituation = 125
+
+// situation writes the shared facts that lead up to the difference. It omits later ones, such as the restart of a timer,
+// and then as many of the earliest as it takes to be brief.
+func (s side) situation(name string) string {
 	leadUp := s.Details
 	if i := slices.IndexFunc(leadUp, func(c steptext.Clause) bool { return !s.isShared(c) }); i >= 0 {
 		leadUp = leadUp[:i]
 	}
-	isFinding := func(c steptext.Clause) bool { return c.Role == steptext.Finding }
-	return append(steptext.Select(s.Outcome, s.isShared), steptext.Select(leadUp, isFinding)...)
+	for {
+		isKept := func(c steptext.Clause) bool { return c.Role == steptext.Finding && slices.Contains(leadUp, c) }
+		findings := steptext.Select(s.Details, isKept)
+		text := steptext.Write(name, append(steptext.Select(s.Outcome, s.isShared), findings...))
+		if len(text) <= maxSituation || len(findings) <= 1 {
+			return text
+		}
+		leadUp = leadUp[1:]
+	}
 }
 
 // decision returns the facts that tell this side from the other, or nil if it has none.

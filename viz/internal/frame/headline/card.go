@@ -29,8 +29,6 @@ type Card struct {
 	// Grows is true if more paragraphs may appear later. The text then isn't enlarged to fill spare space, so that its
 	// size stays constant.
 	Grows bool
-	// NeedsAllText is true if the extra paragraphs must not scroll out of view, even if that moves the cluster.
-	NeedsAllText bool
 	// StressesTitle is true if the title is needed to understand the text, so it's coloured instead of dimmed.
 	StressesTitle bool
 }

@@ -44,9 +44,6 @@ func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, headroom Headro
 	}
 
 	logsBeside := !a.Logs.Empty() && a.Logs.X > a.Stage.X // rather than below the cluster
-	if n.Card.NeedsAllText && !logsBeside {               // the card would be squeezed
-		return grown
-	}
 	if headroom.MaySqueeze && !logsBeside {
 		squeezed := n.Card.Squeezed()
 		if a.fitsHeadline(c, &squeezed) {
