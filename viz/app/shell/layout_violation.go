@@ -20,8 +20,8 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file builds a violation's card, which covers the caption as a tip does. In an experiment it tells the harm and
-// its cause; see model_harm.go. Otherwise it names the property, and says what happened and where to look.
+// This file builds a violation's card, which covers the caption as a tip does. If one rule is to blame, it tells the harm
+// and its cause; see model_harm.go. Otherwise it names the property, and says what happened and where to look.
 
 // alarmID identifies a violation's card.
 const alarmID = "violation"
@@ -29,6 +29,15 @@ const alarmID = "violation"
 // showsAlarm reports whether a violation's card is due. Like a tip, it waits while a toast has the caption's place.
 func (m *model) showsAlarm() bool {
 	return m.captionCover() == violationCover && !m.screen.ShowsToastText()
+}
+
+// silenceToastForAlarm keeps an older toast from delaying a new violation's card, unless that toast reports an error.
+func (s *Shell) silenceToastForAlarm() {
+	m := &s.model
+	if m.player.Alarm && !s.head.hadAlarm && !m.screen.Toast().Bad {
+		m.screen.SilenceToast()
+	}
+	s.head.hadAlarm = m.player.Alarm
 }
 
 // alarmCard returns a violation's card. in is the headline that it covers.
@@ -46,7 +55,7 @@ func (s *Shell) alarmCard(in *headline.In) cards.Card {
 	}
 	card.Close = (*model).hideAlarm
 	card.Buttons = steps
-	if isExperiment := len(m.suspects()) > 0; !isExperiment || len(steps) < 2 { // a replay is the only cure on offer
+	if offersReplay := len(steps) > 1; !offersReplay || !m.blamesOneRule() { // otherwise, that is the only cure on offer
 		for _, link := range in.Links {
 			card.Buttons = append(card.Buttons, withFullName(link, in.Narrow))
 		}
@@ -99,19 +108,20 @@ func causesButton(c widget.Surface, prefix string, violation story.Subject, tab 
 
 // alarmText returns the words of a violation's card.
 func (m *model) alarmText() entrytext.Text {
-	v := m.alarmViolation()
 	var bold string
 	var sentences []string
-	if a := m.account(); a.Headline != "" {
+	if m.blamesOneRule() {
+		a := m.account()
 		bold = a.Headline
 		sentences = m.explainHarm(a)
 	} else {
+		v := m.alarmViolation()
 		c := dialog.Alarm(v, m.damage(), m.ruleSwitches(), m.player.Recording)
 		bold = names.Sentence(c.Lead)
 		sentences = append([]string{names.Sentence(c.Text)}, c.More...)
-	}
-	if replay, found := m.ruleReplay(v); found && replay.Violation.Event < v.Event && m.account().Headline == "" {
-		sentences = append(sentences, describeFirstViolation(&replay.Violation))
+		if replay, found := m.ruleReplay(v); found && replay.Violation.Event < v.Event {
+			sentences = append(sentences, describeFirstViolation(&replay.Violation))
+		}
 	}
 	return entrytext.Text{Title: bold, Verdict: bold, Reason: strings.Join(m.withStepText(sentences), " ")}
 }
@@ -121,10 +131,7 @@ func (m *model) explainHarm(a damage.Account) (sentences []string) {
 	suspects := m.suspects()
 	switch name, clause := suspects[0].Rule.Name, cmp.Or(a.Cause, a.Threat); {
 	case len(suspects) > 1:
-		if a.Cause != "" {
-			sentences = []string{names.Sentence(a.Cause)}
-		}
-		sentences = append(sentences, dialog.Advice(&m.view.Verdict.Violations[0], m.ruleSwitches()))
+		sentences = []string{dialog.Advice(&a.First, m.ruleSwitches())}
 	case clause != "":
 		sentences = []string{"With " + name + " off, " + clause + "."}
 	default:
@@ -137,11 +144,14 @@ func (m *model) explainHarm(a damage.Account) (sentences []string) {
 	return sentences
 }
 
-// alarmHelp returns the tooltip of an experiment's card: the rule's wording, and the property's meaning. It's "" for other
-// cards.
+// alarmHelp returns the tooltip of a card that blames one rule: the rule's wording, and the property's meaning. It's ""
+// for other cards.
 func (m *model) alarmHelp() string {
+	if !m.blamesOneRule() {
+		return ""
+	}
 	var parts []string
-	if suspects := m.suspects(); len(suspects) == 1 {
+	if suspects := m.suspects(); len(suspects) == 1 { // otherwise the card quotes the rule
 		parts = append(parts, "The rule "+suspects[0].Rule.Name+" says: "+quoteRule(suspects[0].Rule))
 	}
 	if a := m.account(); a.Property != "" {

@@ -58,9 +58,12 @@ var paperNames = map[check.Property]string{
 // PaperName returns p's name for use in a sentence, or "" if the paper doesn't have p.
 func PaperName(p check.Property) string { return paperNames[p] }
 
-// Account describes the damage, which must exist. missing names the only rule that may have caused it, or is "" if there
-// are several.
+// Account describes the damage, or is zero if there is none. missing names the only rule that may have caused it, or is
+// "" if there are several.
 func (r Report) Account(missing string) Account {
+	if !r.Exists() {
+		return Account{}
+	}
 	first := &r.violations()[r.Plainest(0)]
 	misstep, threat := describeMisstep(r.view, first, missing)
 

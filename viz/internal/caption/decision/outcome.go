@@ -20,13 +20,16 @@ func (d *Decision) soundOutcome(view *cluster.View) string {
 	v := &d.Harm.First
 	client, s := view.Client(d.Harm.Client), view.Server(v.Server)
 	repeat, isRepeat := v.Evidence().(evidence.Repeat)
+	stillWaits := client != nil && client.Busy && client.Since <= d.At
 	switch {
 	case isRepeat:
 		return words.Client(repeat.Client) + "'s write takes effect only once."
-	case client != nil && client.Busy && client.Op.Kind.Writes():
+	case stillWaits && client.Op.Kind.Writes():
 		return words.Client(client.ID) + " waits, and gets no false confirmation."
-	case client != nil && client.Busy:
+	case stillWaits:
 		return words.Client(client.ID) + " waits instead of getting a stale value."
+	case v.Key != "" && v.Property == check.AckDurable:
+		return "A write is confirmed only once it's committed, so none is lost."
 	case v.Key != "":
 		return "No client gets a wrong result."
 	case v.Property == check.ElectionSafety:
