@@ -15,11 +15,11 @@ func TestAReplayWithTheRuleShowsItsDecisionAndSurvivesAReload(t *testing.T) {
 	r.click("violation/compare")
 	r.saying("pair/decision/A", "answers")
 	r.click(r.saying("tip/next", "Play both"))
-	r.saying("tip/text", "Without the rule")
+	r.saying("pair/decision/A", "although it wasn't committed")
 
 	harm := r.paused()
 	r.until("the address names the harm's position", func() bool { return r.address().Events == uint64(harm.Events) })
 	r.ok(r.Reload())
-	r.saying("pair/decision/A", "answers")
-	r.saying("tip/text", "Without the rule")
+	r.saying("pair/decision/A", "although it wasn't committed")
+	r.saying("tip/text", "That is why Raft has the rule")
 }

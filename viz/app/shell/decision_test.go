@@ -3,6 +3,7 @@ package shell
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -31,7 +32,7 @@ import (
 type breakage struct {
 	rule  string
 	lines string
-	harm  string // a part of the last tip
+	harm  string // a pattern for the last words on the side without the rule
 }
 
 const leaderInMinority = "partition L F c1 | G X Y c2 c3 c4 c5"
@@ -39,14 +40,14 @@ const leaderInMinority = "partition L F c1 | G X Y c2 c3 c4 c5"
 var breakages = []breakage{
 	{"election-restriction", "isolate F; fire 5 x; 400ms; heal; timeout F", "lost confirmed writes"},
 	{"one-vote-per-term", "timeout F; timeout G", "two leaders"},
-	{"persistent-vote", "crash L", "crashed now"},
+	{"persistent-vote", "crash L", "could vote again after a crash"},
 	{"append-consistency-check", leaderInMinority + "; append c1 x Q via L; 1s; fire 5 x; 500ms; crash leader; heal", ""},
-	{"majority-to-commit", leaderInMinority + "; append c1 x Q via L", "different entries were applied"},
+	{"majority-to-commit", leaderInMinority + "; append c1 x Q via L", "servers diverged|lost a confirmed write"},
 	{"majority-to-win", leaderInMinority + "; timeout F", "two leaders"},
-	{"session-table", "lose reply; fire 5 x", "took effect twice"},
+	{"session-table", "lose reply; fire 5 x", "applied twice"},
 	{"step-down-on-higher-term", "timeout F", "two leaders"},
-	{"reads-through-log", leaderInMinority + "; 1s; append c2 x Q; 1s; get c1 x via L", "outdated value"},
-	{"truncate-on-conflict", leaderInMinority + "; append c1 x Q via L; 1s; fire 5 x; 500ms; heal", "different entries were applied"},
+	{"reads-through-log", leaderInMinority + "; 1s; append c2 x Q; 1s; get c1 x via L", "read was stale"},
+	{"truncate-on-conflict", leaderInMinority + "; append c1 x Q via L; 1s; fire 5 x; 500ms; heal", "servers diverged|lost a confirmed write"},
 }
 
 func breakageOf(rule string) breakage {
@@ -139,9 +140,10 @@ func checkComparison(t *testing.T, r *rig, rule string, violation check.Violatio
 	r.checkCardTextFits("tip")
 
 	without, with := r.node("pair/decision/A").Label, r.node("pair/decision/B").Label
-	t.Logf("%s\n\t%s\n\t%s", r.node("pair/shared").Label, without, with)
+	t.Logf("%s\n\t%s\n\t%s", d.Shared, without, with)
+	expect.Contains(t, "the shared facts", r.wordsOf("pair/shared")+r.wordsOf("tip/text"), d.Shared)
 	for sentence := range strings.SplitSeq(without, ". ") {
-		if strings.Contains(with+r.node("pair/shared").Label, strings.TrimSuffix(sentence, ".")+".") {
+		if strings.Contains(with+d.Shared, strings.TrimSuffix(sentence, ".")+".") {
 			t.Errorf("the screen repeats %q, want it once", sentence)
 		}
 	}
@@ -168,9 +170,10 @@ func checkComparison(t *testing.T, r *rig, rule string, violation check.Violatio
 	}
 	expect.Equal(t, "the time after Play both", r.view.Now, d.HarmAt)
 	expect.Equal(t, "the run plays on after the harm", r.player.Playing, false)
-	expect.Equal(t, "the second side's verdict", r.node("pair/verdict/B").Label, "no violation")
-	expect.Equal(t, "the first side has no violation", r.node("pair/verdict/A").Label == "no violation", false)
-	expect.Contains(t, "the last tip", r.wordsOf("tip/text"), "Without the rule", rule)
+	expect.Len(t, "the second side's violations", r.view.Verdict.Violations, 0)
+	r.find("pair/decision/A", d.Harm.Headline)
+	checkSoundOutcome(t, r, d)
+	expect.Contains(t, "the last tip", r.wordsOf("tip/text"), rule, quoteRule(r.ruleNamed(rule)))
 	checkLayout(t, r)
 	r.checkCardTextFits("tip")
 	checkColumnsLineUp(t, r)
@@ -242,7 +245,9 @@ func TestOnePressShowsTheEventThatARuleDecides(t *testing.T) {
 				r.settle()
 				r.wantFutures("the futures", 2)
 				checkComparison(t, r, b.rule, violation)
-				expect.Contains(t, "the harm", r.wordsOf("tip/text"), b.harm)
+				if got := r.wordsOf("pair/decision/A"); !regexp.MustCompile(b.harm).MatchString(got) {
+					t.Errorf("the harm is %q, want it to match %q", got, b.harm)
+				}
 			}
 			t.Logf("%d timings broke the rule", broken)
 			if broken == 0 {
@@ -284,7 +289,7 @@ func TestALeaderThatDidNotStepDownIsBlamedInsteadOfTheWinner(t *testing.T) {
 		unelected := r.view.Servers[i].ID
 		expect.Equal(t, "the ringed server", damage.In(r.view).Violator(), unelected)
 		expect.Equal(t, "the card's subject", r.markedSubject().Server, unelected)
-		expect.Equal(t, "the card's first word", strings.Fields(r.node("violation/text").Label)[0], words.Name(unelected))
+		r.find("violation/text", words.Name(unelected)+" didn't step down")
 	}
 }
 
@@ -307,7 +312,7 @@ func TestALinkKeepsTheDecision(t *testing.T) {
 			again.wantFutures(rule+": the futures after a reload at "+moment, 2)
 			expect.Equal(t, rule+": the position after a reload at "+moment, again.travel.Now(), r.travel.Now())
 			for _, id := range []string{"pair/shared", "pair/decision/A", "pair/decision/B", "tip/text"} {
-				expect.Equal(t, rule+": "+id+" after a reload at "+moment, again.node(id).Label, r.node(id).Label)
+				expect.Equal(t, rule+": "+id+" after a reload at "+moment, again.wordsOf(id), r.wordsOf(id))
 			}
 
 			if r.view.Now < r.shownDecision().HarmAt {

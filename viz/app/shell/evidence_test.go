@@ -95,7 +95,7 @@ func TestTheCaptionNamesAViolationAfterItsCardCloses(t *testing.T) {
 			r := atTutorialVerdict(t, laptop)
 			r.click("dialog/ok")
 			r.settle()
-			expect.DeepEqual(t, "the card's second paragraph", r.head.in.More, []string{"Look at that leader's row, and check which servers elected it."})
+			r.find("violation/text", "Look at that leader's row, and check which servers elected it.")
 
 			r.click(button)
 			r.settle()

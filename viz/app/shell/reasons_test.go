@@ -40,7 +40,7 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 			r := open(t, size).lead()
 			violated(r)
 			r.tick(2)
-			r.find("violation/more", scene.Defence(r.player.Violation().Property))
+			r.find("violation/text", scene.Defence(r.player.Violation().Property))
 			r.node("logs")
 			r.click("violation/close")
 			expect.Equal(t, "after Close: the violation's card is on screen", r.tree.Find("violation") != nil, false)
