@@ -242,6 +242,19 @@ func TestEveryViolationsCardShowsAllItsText(t *testing.T) {
 	}
 }
 
+func TestASeededBugsCardKeepsItsSecretAndOffersTheAnswer(t *testing.T) {
+	for i, bug := range slow.OneIn(8, code.Bugs) {
+		r := open(t, laptopAndPhone[i/8%2])
+		r.Apply(Open{Name: "bug.txt", Text: bug.Scenario})
+		r.pressNodes("clue/violation")
+		r.settle()
+		r.find("violation/text", "Violated: a property.")
+		r.checkCardTextFits(alarmID)
+		expect.Equal(t, bug.Name+": the card's tooltip", r.alarmHelp(), "")
+		r.click("answer/banner")
+	}
+}
+
 func TestAToastTakesTheCardsPlaceOnlyIfItIsNewer(t *testing.T) {
 	r := brokenRun(t, laptop, "election-restriction")
 	r.Apply((*model).copyLink)
