@@ -51,7 +51,7 @@ func work(behaviour string, args []string) error {
 	return w.Run(misbehaving(behaviour), builtin.Code(), Options{Only: strings.Split(value(FlagTests), ",")})
 }
 
-// misbehaving returns an exercise with three tests, of which the second loops, blocks or is paused.
+// misbehaving returns an exercise with three tests, of which the second loops, blocks, calls Goexit or is paused.
 func misbehaving(behaviour string) *Exercise {
 	pass := func(*Run) error { return nil }
 	misbehave := func(*Run) error {
@@ -62,6 +62,8 @@ func misbehaving(behaviour string) *Exercise {
 			}
 		case "block":
 			select {}
+		case "goexit":
+			runtime.Goexit()
 		}
 		return pause(2 * shortLimit)
 	}
@@ -131,6 +133,16 @@ func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestGoexitFailsOnlyItsOwnTest(t *testing.T) {
+	results := supervised(t, "goexit", Process{})
+	got := results[1]
+	expect.Contains(t, "the test's failure", got.Reason, "runtime.Goexit (supervise_test.go:")
+	expect.Equal(t, "the limit that the test exceeded", got.Limit, "")
+	expect.Equal(t, "the test's ungraded points", got.NotGraded, 0)
+	points, _ := Sum(results)
+	expect.Equal(t, "the points of the two other tests", points, 5)
 }
 
 func TestTheLimitOfAnExerciseEndsAllItsTests(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"raftarium/internal/cpu"
+	"raftarium/internal/goexit"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/internal/worker"
 )
@@ -47,8 +48,8 @@ type Worker struct {
 	Patience time.Duration
 }
 
-// Run runs the exercise and writes the report. It exits the process if a test takes too long or uses too much memory.
-// Any seeds that were passed to [Supervise] replace o.Seeds.
+// Run runs the exercise and writes the report. It exits the process if a test takes too long, uses too much memory or
+// calls runtime.Goexit. Any seeds that were passed to [Supervise] replace o.Seeds.
 func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	total := worker.Begin()
 	if seeds := worker.Seeds(); len(seeds) > 0 {
@@ -74,6 +75,10 @@ func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	stop := make(chan struct{})
 	defer close(stop)
 	go w.enforceLimits(&r, total, stop)
+	defer goexit.Notice(func(err error) {
+		r.mu.Lock()
+		die(&r, reportLine{Dies: err.Error()})
+	})
 	log.SetFlags(0) // a reason may quote log output, so leave out timestamps
 	e.Run(code, o, r.begin, r.done)
 	return r.err

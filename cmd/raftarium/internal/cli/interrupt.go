@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"raftarium/internal/goexit"
 )
 
 // gracePeriod is how long a computation gets to finish after an interrupt.
@@ -12,7 +14,7 @@ const gracePeriod = time.Second
 var errInterrupted = errors.New("interrupted")
 
 // await runs work in a goroutine and returns its result. If ctx is cancelled and work doesn't finish within
-// gracePeriod, await abandons it and returns errInterrupted.
+// gracePeriod, await abandons it and returns errInterrupted. If work calls runtime.Goexit, the error names that line.
 //
 // Use it for anything that may be slow: even cloning a user's machine can take seconds. Abandoned work keeps running,
 // so it must not print anything or write to variables that the caller still uses.
@@ -25,6 +27,7 @@ func awaitUnless[T any](ctx context.Context, abandon <-chan error, work func() (
 	var result, none T
 	done := make(chan error, 1)
 	go func() {
+		defer goexit.Notice(func(err error) { done <- err })
 		var err error
 		result, err = work()
 		done <- err
