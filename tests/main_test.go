@@ -11,6 +11,9 @@ import (
 
 func TestMain(m *testing.M) {
 	flag.Parse()
+	if *seeds < 1 || *hunt < 1 { // a test without runs would pass
+		log.Fatalf("found -seeds %d and -hunt %d, but each must be 1 or more", *seeds, *hunt)
+	}
 	if err := selectTwelve(); err != nil {
 		log.Fatalf("applying -twelve: %v", err)
 	}
