@@ -126,7 +126,7 @@ func answerGuess(root *cobra.Command, word string) error {
 // Nested commands such as "get" must match exactly, because their names are short.
 func suggestCommand(root *cobra.Command, args []string) error {
 	word := first(args)
-	if isFile(word) || isFolder(word) {
+	if isFile(word) || isCourse(word) {
 		return nil
 	}
 	if err := answerGuess(root, word); err != nil {

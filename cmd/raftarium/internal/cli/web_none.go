@@ -27,6 +27,9 @@ func courseOpening(_ context.Context, _ Program, o openOptions, _ Streams) (Open
 	return Opening{}, fmt.Errorf("%q is a directory, but this build can't open a course: name a file in it", o.scenario)
 }
 
+// isCourse takes every folder for a course, because this build can't read one.
+func isCourse(name string) bool { return isFolder(name) }
+
 // offerManual returns no manual, because this build can't serve one.
 func offerManual(context.Context, Program) (manual func(page string) (string, error), stop func()) {
 	return nil, func() {}
