@@ -14,10 +14,16 @@ import (
 func testLevels(table func(promise.Level) promise.Table) func(*subject) Result {
 	return func(s *subject) Result {
 		level := levelOf(s.code.Judged)
-		if level == promise.Disks && s.has(raft.NeedsSnapshots) {
-			return playTables(s, table(level), table(promise.Snapshots))
+		if level < promise.Disks || !s.has(raft.NeedsSnapshots) {
+			return playTables(s, table(level))
 		}
-		return playTables(s, table(level))
+
+		// Beside a snapshot, the tables would take an omitted log for an empty one.
+		if findOmissions(s).first(logField) != nil {
+			gap := notChecked("the situations with a snapshot, because Inspect never sets %s", logField)
+			return unlessFailed(playTables(s, table(level)), gap)
+		}
+		return playTables(s, table(level), table(promise.Snapshots))
 	}
 }
 

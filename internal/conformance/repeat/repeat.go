@@ -24,6 +24,9 @@ type Plan struct {
 	Advance func(time.Duration) error
 	// Watched selects the machines whose steps are checked one by one.
 	Watched Machines
+	// Wrap, if set, wraps the rerun's machines. The wrappers go around the checks of single steps, so they never see the
+	// altered events that those checks give to a clone.
+	Wrap func(cluster.Code) cluster.Code
 	// SkipsClones omits the clones of the whole run.
 	SkipsClones bool
 }
@@ -46,11 +49,16 @@ type Twins struct {
 	clone *cluster.Session // the latest clone of run, or nil
 }
 
-// Start opens a rerun of run, which must use code and [cluster.Options.VerifyMessages], and must not have advanced yet.
+// Start opens a rerun of run, which must use code (inside [Plan.Wrap]) and [cluster.Options.VerifyMessages], and must
+// not have advanced yet.
 func Start(run *cluster.Session, code cluster.Code, plan Plan) (t *Twins, err error) {
 	t = &Twins{plan: plan, run: run}
+	code = watch(code, plan.Watched, &t.found)
+	if plan.Wrap != nil {
+		code = plan.Wrap(code)
+	}
 	options := cluster.Options{Trace: -1, VerifyMessages: true}
-	t.rerun, err = cluster.Open(watch(code, plan.Watched, &t.found), &script.Scenario{Config: run.Config()}, options)
+	t.rerun, err = cluster.Open(code, &script.Scenario{Config: run.Config()}, options)
 	return t, err
 }
 
