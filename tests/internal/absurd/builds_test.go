@@ -81,7 +81,7 @@ func gradeExercise(t *testing.T, r row) *exec.Cmd {
 	if r.machine == aRaft {
 		exercise, constructors = "02-replication", raftConstructors
 	}
-	files, err := reference.Files(syllabus.Named(exercise).Number, "main")
+	files, err := reference.Files(syllabus.Named(exercise).Number(), "main")
 	if err != nil {
 		t.Fatalf("reading our solution to %s: %v", exercise, err)
 	}
@@ -112,8 +112,8 @@ var labEdits = map[string][][2]string{
 		{"func (r *Raft) count(index int) {", `if flaw.Is("Raft-never-commits") { return }`},
 	},
 	"kvraft/server.go": {
-		{"Execute(r Request, result *Result) {", `flaw.StopIf("Server")
-			if flaw.Is("Server-does-nothing") { return }
+		{"limit int) *Store {", `flaw.StopIf("Server")`},
+		{"Execute(r Request, result *Result) {", `if flaw.Is("Server-does-nothing") { return }
 			if flaw.Is("Server-fakes-results") { result.Done = true; return }
 			if flaw.Is("Server-never-replies") { defer func() { select {} }() }`},
 	},
