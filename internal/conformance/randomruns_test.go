@@ -8,6 +8,7 @@ import (
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 )
@@ -78,12 +79,15 @@ var idle = altered{step: func(raft.Machine, raft.Event, *raft.Effects) {}}
 
 func TestRandomRunsFailOnEveryKindOfViolation(t *testing.T) {
 	panics := altered{step: func(raft.Machine, raft.Event, *raft.Effects) { panic("oops") }}
+	onlySafety := alter(second(), idle)
+	onlySafety.Judged = []check.Property{check.ElectionSafety}
 	for _, c := range []struct {
 		name  string
 		code  cluster.Code
 		parts []string
 	}{
 		{"a stall", alter(second(), idle), []string{"violated progress", "`hunt --from 1 --seeds 1`."}},
+		{"a stall that isn't judged", onlySafety, []string{"no random run elected a leader"}},
 		{"a panic", alter(second(), panics), []string{"violated machine contract", "panic: oops"}},
 		{"an unsafe Raft", without("majority-to-win"), []string{"a random run violated", "hunt --from"}},
 		{
@@ -118,6 +122,13 @@ func TestRandomRunsLeaveOutAssumedFeatures(t *testing.T) {
 	expectResult(t, run(t, "TestRandomRuns", code), conformance.Passed, "without raft.NeedsSessions and raft.NeedsMembership")
 	code.Features = []raft.Feature{raft.NeedsMembership}
 	expectResult(t, run(t, "TestRandomRuns", code), conformance.Failed, "panic: no membership changes")
+}
+
+func TestRandomRunsSayIfProgressWasNeverJudged(t *testing.T) {
+	slow.Test(t, "hunts with ten seeds")
+	code := second()
+	code.Judged = []check.Property{check.ElectionSafety}
+	expectResult(t, run(t, "TestRandomRuns", code), conformance.NotChecked, "progress")
 }
 
 func TestAStallHintsAtSetServers(t *testing.T) {
