@@ -113,6 +113,11 @@ func (n *node) serve(applyCh reflect.Value, made chan struct{}, snapshot []byte)
 		early = append(early, readApply(v))
 	}
 	<-made
+	defer func() {
+		if !n.crashed.Load() { // after a crash, the test no longer needs this goroutine
+			failAfterGoexit()
+		}
+	}()
 
 	if index, newestCommand, ok := decodeSnapshot(snapshot); ok {
 		n.restore(index, newestCommand, site{})

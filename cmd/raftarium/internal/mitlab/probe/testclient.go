@@ -28,6 +28,7 @@ func (c *testClient) enqueue(task func()) {
 	c.queueDone = done
 	c.unfinished.Add(1)
 	go func() {
+		defer func() { failAfterGoexit() }()
 		if previous != nil {
 			<-previous
 		}
