@@ -189,8 +189,8 @@ const (
 	HandlerRemark = "handler "
 	// ExtraRemark precedes a RequestVote with an extra field, which may mark a pre-vote.
 	ExtraRemark = "extra"
-	// OffsetRemark says that a server has a snapshot, and that its log indexes were derived from an offset field. The
-	// payload lists the alternative fields as Mappings.
+	// OffsetRemark says that a server has a snapshot, and that its log indexes were derived from an offset field or
+	// from its first entry. The payload lists the alternative fields as Mappings.
 	OffsetRemark = "offset "
 	// StepRemark marks the start of each Step in our tests.
 	StepRemark = "step"

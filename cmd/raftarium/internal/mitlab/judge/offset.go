@@ -11,20 +11,21 @@ import (
 // The probe numbers a log's entries from the field that it believes is lastIncludedIndex. That field can be a stale
 // copy that isn't updated on a restart or an InstallSnapshot. With a snapshot up to 40 and a copy of 0, entries 41 and
 // 42 look like 1 and 2, and the server appears to have lost entries. Only a leader's requests would reveal that
-// directly, so this file compares every server's log with the indexes seen in requests and on applyCh.
+// directly, so this file compares every server's log with the indexes seen in requests and on applyCh. An
+// index in the log's first entry, which the probe prefers, can be just as wrong if it exists only for prints.
 //
 // A Raft that has really lost its offset goes on to send or apply these commands at indexes 1 and 2. The run then
 // confirms the probe's reading, and the checks see the loss.
 
 // OffsetReason is the job.NotJudged warning for a log whose offset is doubtful.
-const OffsetReason = "some checks of your log, because `lab` computes each entry's index from lastIncludedIndex, and the results don't match the indexes in your messages or on applyCh."
+const OffsetReason = "some checks of your log, because `lab` computes each entry's index from lastIncludedIndex or from an index field of the log's first entry, and the results don't match the indexes in your messages or on applyCh."
 
 // findDoubtfulOffsets returns the states whose logs may be misnumbered, plus a warning if there are any.
 func findDoubtfulOffsets(events []tape.Event) (doubtful map[*tape.State]bool, warnings []tape.Finding) {
 	remark := slices.IndexFunc(events, func(e tape.Event) bool {
 		return e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.OffsetRemark)
 	})
-	if remark < 0 { // there is no snapshot, or entries store their own indexes
+	if remark < 0 { // there is no snapshot
 		return nil, nil
 	}
 	doubtful = misplacedLogs(events)
