@@ -40,7 +40,7 @@ var (
 		exercise: 1, step: 9,
 	}
 	acknowledgesOnlyMatches = &promise{
-		mistake:  "a follower acknowledged entries that it does not have",
+		mistake:  "a follower acknowledged entries that it lacks, or that may differ from the leader's",
 		rule:     "The leader would count copies that don't exist. So a follower may acknowledge an index only if the request proves that its log matches the leader's up to that index.",
 		exercise: 2, step: 7,
 	}
