@@ -162,7 +162,7 @@ const (
 // RightToLeft reports whether s reads from right to left. Unless s starts with a direction mark, the majority of its
 // words decide. Going by the first letter would be misleading, because many captions start with a name such as S1.
 func RightToLeft(s string) bool {
-	if strings.HasPrefix(s, MarkLTR) || !strings.ContainsFunc(s, isRightToLeft) {
+	if strings.HasPrefix(s, MarkLTR) || !HasRightToLeft(s) {
 		return strings.HasPrefix(s, MarkRTL)
 	}
 
@@ -170,7 +170,7 @@ func RightToLeft(s string) bool {
 	// S1, are skipped because they're the same in every language.
 	balance := 0
 	for word := range strings.FieldsSeq(s) {
-		if strings.ContainsFunc(word, isRightToLeft) {
+		if HasRightToLeft(word) {
 			balance++
 		} else if len(word) > 1 && strings.ContainsFunc(word, unicode.IsLetter) && !strings.ContainsFunc(word, unicode.IsDigit) {
 			balance--
@@ -178,5 +178,8 @@ func RightToLeft(s string) bool {
 	}
 	return balance >= 0 || strings.HasPrefix(s, MarkRTL) // a tie counts as right to left
 }
+
+// HasRightToLeft reports whether any letter of s is in a script such as Arabic or Hebrew.
+func HasRightToLeft(s string) bool { return strings.ContainsFunc(s, isRightToLeft) }
 
 func isRightToLeft(r rune) bool { return r >= firstRightToLeft && unicode.Is(rightToLeftBlocks, r) }
