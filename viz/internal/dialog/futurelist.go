@@ -99,5 +99,5 @@ func (row *futureRow) draw(c widget.Surface, r draw.Rect, run *travel.Run, width
 		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
 	at := draw.Point{X: r.X + forkLabelIndent, Y: r.Y + r.H/2}
-	c.Text(at, forkLabel, draw.Sans, ui.SizeSmall, draw.Left, r.W-forkLabelIndent, c.Theme.Dim)
+	widget.DrawSentence(c.Context, at, forkLabel, draw.Sans, ui.SizeSmall, draw.Left, r.W-forkLabelIndent, c.Theme.Dim)
 }

@@ -148,7 +148,7 @@ func (l *eventList) drawFilters(c widget.Surface, row draw.Rect) {
 
 // measure updates l.heights for texts of the given width.
 func (l *eventList) measure(c widget.Surface, width float32) {
-	if l.heights == nil || l.measuredWidth != width {
+	if l.heights == nil || l.measuredWidth != width || c.Translations != nil { // a translation can arrive at any time
 		l.measuredWidth = width
 		l.heights = nil
 		for _, e := range l.shown() {

@@ -257,7 +257,7 @@ func (p *page) drawSectionTitle(r draw.Rect, sec *section) {
 	c.Add(ui.Node{ID: sec.next.ID + "/heading", Role: ui.RoleHeading, Label: sec.title, Value: sec.subtitle, Rect: r})
 	// The two lines must fit within both cardHeaderHeight and summaryRow's titleHeight.
 	c.Text(draw.Point{X: r.X, Y: r.Y + 11}, sec.title, draw.SansBold, ui.SizeTitle+2, draw.Left, r.W, c.Theme.Text)
-	c.Text(draw.Point{X: r.X, Y: r.Y + 35}, sec.subtitle, draw.Sans, ui.SizeBody, draw.Left, r.W, c.Theme.Dim)
+	widget.DrawSentence(c.Context, draw.Point{X: r.X, Y: r.Y + 35}, sec.subtitle, draw.Sans, ui.SizeBody, draw.Left, r.W, c.Theme.Dim)
 }
 
 // drawIntro draws the introduction's button, with its thumbnail and question.
@@ -266,7 +266,7 @@ func (p *page) drawIntro(r draw.Rect, sec *section) {
 	c.Button(r, sec.entries[0].Button)
 	question := widget.CutBottom(&r, 44) // one line of text below the thumbnail
 	p.drawThumbnail(r, sec.intro)
-	c.Text(question.Center(), sec.intro.Summary(), draw.SansBold, ui.SizeBody+1, draw.Center, question.W, c.Theme.Text)
+	widget.DrawSentence(c.Context, question.Center(), sec.intro.Summary(), draw.SansBold, ui.SizeBody+1, draw.Center, question.W, c.Theme.Text)
 }
 
 // drawEntry draws an entry's number (a tick once it's done), title and progress. The summary goes on a second line if
@@ -292,13 +292,13 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 	y := r.Center().Y
 	// With a summary, the two lines sit about 10 points above and below the centre.
 	if r.H >= twoLineHeight && e.summary != "" && c.Width(draw.Sans, ui.SizeSmall, e.summary) <= r.W {
-		c.Text(draw.Point{X: r.X, Y: y + 10}, e.summary, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
+		widget.DrawSentence(c.Context, draw.Point{X: r.X, Y: y + 10}, e.summary, draw.Sans, ui.SizeSmall, draw.Left, r.W, c.Theme.Dim)
 		y -= 9
 	} else {
 		c.SetTooltip(e.ID, e.summary)
 	}
-	c.Text(draw.Point{X: r.X, Y: y}, e.heading, draw.Sans, titleSize, draw.Left, r.W, c.Theme.Text)
-	needed := c.Width(draw.Sans, titleSize, e.heading) + pad + c.Width(draw.Sans, ui.SizeSmall, e.progressText)
+	widget.DrawSentence(c.Context, draw.Point{X: r.X, Y: y}, e.heading, draw.Sans, titleSize, draw.Left, r.W, c.Theme.Text)
+	needed := c.Width(draw.Sans, titleSize, c.Translations.Lookup(e.heading)) + pad + c.Width(draw.Sans, ui.SizeSmall, e.progressText)
 	if e.progressText != "" && needed <= r.W {
 		c.Text(draw.Point{X: r.X + r.W, Y: y}, e.progressText, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.OK)
 	}
@@ -413,7 +413,10 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 		for i := range list {
 			summaryHeight = max(summaryHeight, p.c.ParagraphHeight(tileWidth-2*tilePad, list[i].Summary(), draw.Sans, ui.SizeBody))
 		}
-		rows = append(rows, widget.Row{Height: thumbnailHeight + titleHeight + min(summaryHeight, maxSummaryHeight) + tileGap, Draw: func(r draw.Rect) {
+		if p.c.Translations == nil { // a translation may need more lines, which the tile would cut off
+			summaryHeight = min(summaryHeight, maxSummaryHeight)
+		}
+		rows = append(rows, widget.Row{Height: thumbnailHeight + titleHeight + summaryHeight + tileGap, Draw: func(r draw.Rect) {
 			for i := range list {
 				p.drawTile(draw.Rect{X: r.X + float32(i)*(tileWidth+tileGap), Y: r.Y, W: tileWidth, H: r.H - tileGap}, &list[i])
 			}
@@ -424,7 +427,7 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 
 func (p *page) headingRow(id, title string) widget.Row {
 	return widget.Row{Height: 44, Draw: func(r draw.Rect) {
-		p.c.Text(draw.Point{X: r.X, Y: r.Y + 25}, title, draw.SansBold, 15, draw.Left, r.W, p.c.Theme.Text)
+		widget.DrawSentence(p.c.Context, draw.Point{X: r.X, Y: r.Y + 25}, title, draw.SansBold, 15, draw.Left, r.W, p.c.Theme.Text)
 		p.c.Add(ui.Node{ID: "library/heading/" + id, Role: ui.RoleHeading, Label: title, Rect: r})
 	}}
 }
@@ -455,7 +458,7 @@ func (p *page) drawTile(r draw.Rect, sc *scenarios.Scenario) {
 		at := widget.CutRight(&head, c.Width(draw.Sans, ui.SizeSmall, e.progressText)+widget.Gap)
 		c.Text(draw.Point{X: at.X + at.W, Y: at.Y + 17}, e.progressText, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.OK)
 	}
-	c.Text(draw.Point{X: head.X, Y: head.Y + 17}, e.Label, draw.SansBold, ui.SizeBody+1, draw.Left, head.W, c.Theme.Text)
+	widget.DrawSentence(c.Context, draw.Point{X: head.X, Y: head.Y + 17}, e.Label, draw.SansBold, ui.SizeBody+1, draw.Left, head.W, c.Theme.Text)
 	if sc.Summary() != "" && r.Y < p.window.H { // skip summaries below the window
 		old := c.Clip(r)
 		c.Paragraph(r, sc.Summary(), draw.Sans, ui.SizeBody, c.Theme.Dim)

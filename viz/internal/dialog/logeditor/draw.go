@@ -243,7 +243,7 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 			if c.Touch {
 				hint = "Enter a term to add " + name + "."
 			}
-			c.Text(at, hint, draw.Sans, ui.SizeSmall, draw.Left, r.X+r.W-at.X, th.Dim)
+			widget.DrawSentence(c.Context, at, hint, draw.Sans, ui.SizeSmall, draw.Left, r.X+r.W-at.X, th.Dim)
 		}
 		return
 	}

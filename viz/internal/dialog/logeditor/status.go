@@ -38,7 +38,7 @@ func (s status) draw(c widget.Surface, r draw.Rect) (detailFits bool) {
 	c.Add(ui.Node{ID: "editor/status", Role: ui.RoleStatus, Label: strings.TrimSpace(s.heading + " " + s.detail), Rect: r})
 
 	size := float32(largeHeading)
-	for size > ui.SizeBody && c.Width(draw.SansBold, size, s.heading)+padding > r.W {
+	for size > ui.SizeBody && c.Width(draw.SansBold, size, c.Translations.Lookup(s.heading))+padding > r.W {
 		size--
 	}
 	height := c.ParagraphHeight(r.W, s.heading, draw.SansBold, size)
@@ -48,8 +48,8 @@ func (s status) draw(c widget.Surface, r draw.Rect) (detailFits bool) {
 		height += detailHeight
 	}
 
-	r.Y += (r.H - height) / 2
-	r.Y += c.Paragraph(r, s.heading, draw.SansBold, size, s.color)
+	r.Y += max(r.H-height, 0) / 2
+	r.Y += widget.ParagraphWithin(c.Context, r, s.heading, draw.SansBold, size, s.color)
 	if showsDetail {
 		c.Paragraph(r, s.detail, draw.Sans, ui.SizeBody, c.Theme.Text)
 	}

@@ -145,6 +145,6 @@ func (b *presentationBar) drawNote() {
 		color = c.Theme.Danger
 	}
 	if text != "" && c.Width(draw.Sans, b.fontSize, text) < b.rest.W {
-		c.Label(b.rest.Center(), "present/note", text, draw.Sans, b.fontSize, draw.Center, color, false)
+		widget.LabelSentence(c.Context, b.rest.Center(), "present/note", text, b.fontSize, draw.Center, b.rest.W, color)
 	}
 }

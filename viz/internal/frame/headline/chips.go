@@ -6,6 +6,8 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption/pointing"
+	"raftarium/viz/internal/face"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
 )
@@ -53,6 +55,22 @@ type chipText struct {
 	bySentence bool
 }
 
+// translatedAs returns p with its text replaced by a translation. A server keeps its chip if its name survives. Letters
+// lose theirs, because a letter such as "a" is a word in many languages.
+func (p chipText) translatedAs(translated string) chipText {
+	if translated == p.text {
+		return p
+	}
+	result := chipText{text: translated, bySentence: p.bySentence}
+	for _, name := range pointing.Mentions(translated) {
+		hasName := func(c Chip) bool { return c.Shape != Letter && p.text[c.From:c.To] == translated[name.From:name.To] }
+		if i := slices.IndexFunc(p.chips, hasName); i >= 0 {
+			result.chips = append(result.chips, Chip{From: name.From, To: name.To, Shape: p.chips[i].Shape, Term: p.chips[i].Term})
+		}
+	}
+	return result
+}
+
 // span is a byte range in a chipText.
 type span struct{ from, to int }
 
@@ -89,14 +107,15 @@ func (p chipText) wordEnd(from int) int {
 	return len(p.text)
 }
 
-// wrap breaks the text to fit width and appends the result to lines, which must be empty. It breaks only at spaces, so
-// a comma stays with its chip. It returns nil if the caller should fall back to ordinary wrapping without chips: when
-// no special layout is needed, a word is wider than a line, or the script needs shaping.
+// wrap breaks the text to fit width and appends the result to lines, which must be empty. In English it breaks only at
+// spaces, so a comma stays with its chip. It returns nil if the caller should fall back to ordinary wrapping without
+// chips: when no special layout is needed, a word is wider than a line, or the script runs from right to left.
 func (p chipText) wrap(lines []span, width float32) []span {
-	isPlain := len(p.chips) == 0 && !p.bySentence
-	// If the embedded fonts lack any of the characters, the system has to draw each line in one piece.
-	if isPlain || len(text.Missing(p.text)) > 0 {
+	if len(p.chips) == 0 && !p.bySentence {
 		return nil
+	}
+	if len(text.Missing(p.text)) > 0 {
+		return p.wrapForeign(lines, width)
 	}
 
 	space := text.Advance(draw.SansBold, p.size, ' ')
@@ -122,6 +141,41 @@ func (p chipText) wrap(lines []span, width float32) []span {
 		p.breakBetweenSentences(lines, width)
 	}
 	return lines
+}
+
+// wrapForeign is wrap for a text that needs the system's fonts. Such a text may have no spaces, so package text finds
+// the breaks, in a width that leaves room for the chips.
+func (p chipText) wrapForeign(lines []span, width float32) []span {
+	// The system orders right-to-left words within a whole line, so it can't draw that line in pieces.
+	if len(p.chips) == 0 || face.HasRightToLeft(p.text) || strings.Contains(p.text, "\n") {
+		return nil
+	}
+	for from := 0; from < len(p.text); {
+		line := span{from, p.lineEnd(from, width)}
+		for room := width; line.to > from && p.width(line) > width; line.to = p.lineEnd(from, room) {
+			if room -= p.size; room < p.size {
+				return nil
+			}
+		}
+		if line.to == from {
+			return nil
+		}
+		lines = append(lines, line)
+		from = len(p.text) - len(strings.TrimLeft(p.text[line.to:], " "))
+	}
+	return lines
+}
+
+// lineEnd returns the end of the line that starts at from, if its chips were plain text. It never splits a chip.
+func (p chipText) lineEnd(from int, width float32) int {
+	var buf [16]string
+	end := from + len(text.AppendWrap(buf[:0], draw.SansBold, p.size, p.text[from:], width)[0])
+	for _, c := range p.chips {
+		if c.From < end && end < c.To {
+			return c.From
+		}
+	}
+	return end
 }
 
 // lengthenLastLine moves words down to a very short last line, such as "x.", which a reader would overlook.

@@ -66,7 +66,7 @@ func (g *choiceGrid) layOut(columns int, pass layoutPass) (height float32) {
 				numberInk, ink = c.Theme.Dim, c.Theme.Dim
 			}
 			c.Text(draw.Point{X: at.X + size*choiceIndent/2, Y: at.Center().Y}, o.Key, draw.SansBold, size*1.15, draw.Center, 0, numberInk)
-			w := min(at.W-choiceMargin*size, c.Width(draw.Sans, size, o.Label)+size/2) // right-to-left text stays beside its number
+			w := min(at.W-choiceMargin*size, c.Width(draw.Sans, size, c.Translations.Lookup(o.Label))+size/2) // right-to-left text stays beside its number
 			c.Paragraph(draw.Rect{X: at.X + choiceIndent*size, Y: at.Center().Y - g.labelHeight(o, columns)/2, W: w}, o.Label, draw.Sans, size, ink)
 		}
 		height += rowHeight + widget.Gap/2.0

@@ -22,20 +22,22 @@ type In struct {
 	// the links and the buttons stay.
 	Covered bool
 
-	part part // which part of the card to show
+	part    part    // which part of the card to show
+	smaller float32 // points to take off each font size, so that a translation fits
 }
 
 func (in *In) layout() layout {
 	set := in.layouts()
+	m := set.card
 	switch {
 	case in.part == withoutLead:
-		return set.rest.scaledBy(in.Scale)
+		m = set.rest
 	case in.part == squeezed:
-		return set.squeezed.scaledBy(in.Scale)
+		m = set.squeezed
 	case in.isPlainCaption():
-		return set.caption.scaledBy(in.Scale)
+		m = set.caption
 	}
-	return set.card.scaledBy(in.Scale)
+	return m.smallerBy(in.smaller).scaledBy(in.Scale)
 }
 
 // Margin returns the text's side margin, in points.

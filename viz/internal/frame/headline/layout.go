@@ -1,5 +1,7 @@
 package headline
 
+import "raftarium/viz/internal/translation"
+
 // Screen describes the window that shows the headline.
 type Screen struct {
 	Narrow     bool    // use the phone layout
@@ -80,6 +82,16 @@ var (
 	landscapeCaption  = layout{margin: 14, gap: 3, font: sizeRange{13, 16}, textHeight: 44, body: 13, footer: 16}
 	landscapeUntitled = layout{margin: 14, gap: 3, font: sizeRange{13, 17}, textHeight: 50, body: 13, footer: 16}
 )
+
+// smallerBy returns the layout with smaller type in the same space.
+func (m layout) smallerBy(points float32) layout {
+	for _, size := range [...]*float32{&m.font.min, &m.font.max, &m.fitted.min, &m.fitted.max, &m.body} {
+		if *size > 0 {
+			*size = max(*size-points, translation.MinFontSize)
+		}
+	}
+	return m
+}
 
 // scaledBy returns the layout for enlarged text.
 func (m layout) scaledBy(scale float32) layout {

@@ -56,11 +56,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		p.covered = coveredArea(c, &in, r)
 	}
 
-	fontSize := automaticSize
-	if fitsToArea {
-		fontSize = fittingFontSize(c, &in, text)
-	}
-	height := layOutText(c, &in, text, fontSize, measuring)
+	fontSize, height := fitText(c, &in, text, fitsToArea)
 	p.overflow = max(height-text.H-1, 0) // tolerate one point of overflow
 	p.scrollY = min(max(p.scrollY, 0), p.overflow)
 	if buttonsHeight > 0 && text.H < c.RowHeight() {
@@ -202,7 +198,7 @@ func noteWidth(c widget.Surface, note ui.Node) float32 {
 func drawNotice(c widget.Surface, r draw.Rect, n ui.Node) {
 	for _, text := range [...]string{n.Label, n.Value} {
 		if text != "" && c.Width(draw.Sans, ui.SizeBody, text) <= r.W {
-			c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Accent)
+			widget.DrawSentence(c.Context, draw.Point{X: r.X, Y: r.Center().Y}, text, draw.Sans, ui.SizeBody, draw.Left, r.W, c.Theme.Accent)
 			break
 		}
 	}

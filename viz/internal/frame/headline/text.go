@@ -28,6 +28,22 @@ const maxUntitledWidth = 1100
 // automaticSize stands in for a font size, and lets the main text shrink until it fits in its layout's textHeight.
 const automaticSize float32 = 0
 
+// fitText returns the main text's font size, and the height of all the text in r. The space was reserved for the English
+// text, so on a translated page it raises in.smaller until the text fits. Whatever still doesn't fit has to scroll.
+func fitText(c widget.Surface, in *In, r draw.Rect, fitsToArea bool) (fontSize, height float32) {
+	const maxSmaller = 5 // brings every layout to translation.MinFontSize
+	for ; ; in.smaller++ {
+		fontSize = automaticSize
+		if fitsToArea {
+			fontSize = fittingFontSize(c, in, r)
+		}
+		height = layOutText(c, in, r, fontSize, measuring)
+		if c.Translations == nil || height <= r.H+1 || in.smaller == maxSmaller {
+			return fontSize, height
+		}
+	}
+}
+
 // fittingFontSize returns the largest size in the layout's fitted range at which the text fits in r, or the smallest if
 // none does. At font.min and below it ignores the extra paragraphs, which can scroll. Like Panel.Draw, it tolerates one
 // point of overflow.
@@ -156,7 +172,8 @@ func (col *textColumn) addMainText(fontSize float32) {
 	c := col.c
 	in := col.in
 	m := &col.layout
-	id, text, ink := col.mainText()
+	id, english, ink := col.mainText()
+	text := english.translatedAs(c.Translations.Lookup(english.text))
 	r := col.next
 
 	size := cmp.Or(fontSize, m.font.max)
@@ -173,8 +190,9 @@ func (col *textColumn) addMainText(fontSize float32) {
 	if col.pass == measuring {
 		return
 	}
-	c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: text.text, Rect: r})
+	c.Add(ui.Node{ID: id, Role: ui.RoleText, Label: english.text, Rect: r})
 	if !col.isCovered {
+		c.Translations.Show(english.text)
 		text.draw(c.Context, r, ink)
 	}
 

@@ -5,6 +5,7 @@ package welcome
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/translation"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -88,10 +89,16 @@ func Draw(c widget.Surface, r draw.Rect, in In) {
 		bookWidth = c.ButtonWidth(book) + widget.Gap
 	}
 
+	room := r.W - startWidth - bookWidth
 	for _, sentence := range sentences {
-		if w := c.Width(draw.Sans, fontSize, sentence) + margin; w <= r.W-startWidth-bookWidth {
-			text := widget.CutLeft(&r, w)
-			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, sentence, draw.Sans, fontSize, draw.Left, 0, c.Theme.Text)
+		shown, size := c.Translations.Lookup(sentence), fontSize
+		fits := func(size float32) bool { return c.Width(draw.Sans, size, shown)+margin <= room }
+		if shown != sentence {
+			size = translation.Shrink(size, fits)
+		}
+		if fits(size) {
+			text := widget.CutLeft(&r, c.Width(draw.Sans, size, shown)+margin)
+			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, c.Translations.Show(sentence), draw.Sans, size, draw.Left, 0, c.Theme.Text)
 			c.Add(ui.Node{ID: "welcome/text", Role: ui.RoleText, Label: sentence, Rect: text})
 			break
 		}

@@ -2,10 +2,12 @@ package cards
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/entrytext"
+	"raftarium/viz/internal/translation"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
@@ -163,6 +165,9 @@ func (card *StepCard) arrange(c widget.Surface, r draw.Rect, at Place, isStacked
 	if at.Narrow {
 		fonts = narrowStepFonts
 	}
+	if c.Translations != nil {
+		fonts = append(slices.Clip(fonts), fontSizes{minFontSize, translation.MinFontSize})
+	}
 	choices := []stepContents{{evidence: &strip{}, textArea: r, evidenceArea: r}}
 	if with := card.withEvidence(c, r, at, isStacked); with.evidence.width > 0 {
 		choices = []stepContents{with, choices[0]}
@@ -180,7 +185,7 @@ func (card *StepCard) arrange(c widget.Surface, r draw.Rect, at Place, isStacked
 				reasons = append(reasons, card.Gists...)
 			}
 			for _, reason := range reasons {
-				contents.text = wrapStepText(card.Verdict, reason, sizes, contents.textArea.W)
+				contents.text = wrapStepText(c, card.Verdict, reason, sizes, contents.textArea.W)
 				if contents.text.height() <= contents.textArea.H {
 					return contents
 				}
@@ -218,14 +223,16 @@ func (card *StepCard) withEvidence(c widget.Surface, r draw.Rect, at Place, isSt
 type stepText struct {
 	bold, reason []string
 	sizes        fontSizes
+	english      [2]string // the bold line and the reason, before translating and wrapping
 }
 
-func wrapStepText(bold, reason string, sizes fontSizes, width float32) stepText {
-	t := stepText{bold: text.Wrap(draw.SansBold, sizes.bold, bold, width), sizes: sizes}
-	if reason != "" {
-		t.reason = text.Wrap(draw.Sans, sizes.plain, reason, width)
+func wrapStepText(c widget.Surface, bold, reason string, sizes fontSizes, width float32) stepText {
+	return stepText{
+		bold:    text.Wrap(draw.SansBold, sizes.bold, c.Translations.Lookup(bold), width),
+		reason:  text.Wrap(draw.Sans, sizes.plain, c.Translations.Lookup(reason), width),
+		sizes:   sizes,
+		english: [2]string{bold, reason},
 	}
-	return t
 }
 
 func (t *stepText) height() float32 {
@@ -234,9 +241,12 @@ func (t *stepText) height() float32 {
 
 // draw draws the lines that fit in r, centred vertically.
 func (t *stepText) draw(c widget.Surface, r draw.Rect, boldInk, ink draw.Color) {
+	for _, sentence := range t.english {
+		c.Translations.Show(sentence)
+	}
 	y := r.Y + max(r.H-t.height(), 0)/2
 	write := func(lines []string, font draw.Font, size float32, ink draw.Color) {
-		for _, line := range lines {
+		for _, line := range cutTranslation(c, lines, font, size, stepLineSpacing, r.W, r.Y+r.H-y) {
 			if y+size > r.Y+r.H { // in a tiny frame, even the smallest font can overflow
 				return
 			}

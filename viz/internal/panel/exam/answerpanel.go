@@ -99,7 +99,10 @@ func (p *AnswerPanel) Split(c widget.Surface, r draw.Rect, in In) (panel, logs d
 	width := r.W - 2*margin
 	// The panel keeps at least this height, even if the logs then get less than logsHeight.
 	minHeight := 2*padding + c.ControlHeight() + 2*c.Size(ui.SizeTitle) // the buttons and the verdict
-	logs = widget.CutTop(&r, min(logsHeight(len(in.View.Servers), r.H, needed(width)), r.H-minHeight))
+	english := *c.Context                                               // a translation scrolls instead of moving the logs
+	english.Translations = nil
+	neededInEnglish := p.card(widget.Surface{Context: &english, Bindings: c.Bindings}, in).height(width-2*padding) + 2*padding
+	logs = widget.CutTop(&r, min(logsHeight(len(in.View.Servers), r.H, neededInEnglish), r.H-minHeight))
 	return draw.Rect{X: r.X + margin, Y: r.Y, W: width, H: min(r.H, needed(width))}, logs
 }
 

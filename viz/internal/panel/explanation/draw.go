@@ -21,7 +21,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	head := widget.CutTop(&r, max(c.ControlHeight(), 36))
 	closer := ui.Button{ID: c.On("story/close", widget.ShowExplanation{}), Label: "Close the explanation", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 	c.Button(widget.CutRight(&head, head.H), closer)
-	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, ui.SizeBody, draw.Left, head.W-12, c.Theme.Text)
+	widget.DrawSentence(c.Context, draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, ui.SizeBody, draw.Left, head.W-12, c.Theme.Text)
 	if in.PlayViolation != nil {
 		drawNextViolation(c, &r, in.PlayViolation)
 	}
@@ -40,7 +40,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	if p.job.Searching() {
 		text = "Searching the run…"
 	}
-	c.Label(draw.Point{X: r.X + 12, Y: r.Y + 10}, "story/none", text, draw.Sans, ui.SizeSmall, draw.Left, c.Theme.Dim, false)
+	widget.LabelSentence(c.Context, draw.Point{X: r.X + 12, Y: r.Y + 10}, "story/none", text, ui.SizeSmall, draw.Left, r.W-24, c.Theme.Dim)
 }
 
 // drawNextViolation draws a "violation is the next event" banner and its button, cutting the space off the top of r.

@@ -1,6 +1,7 @@
 package turns
 
 import (
+	"raftarium/viz/internal/translation"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -25,4 +26,50 @@ func (c *canvas) margin() float32 {
 		return 8
 	}
 	return 24
+}
+
+// A translation gets smaller type before it gets more space, so that the servers stay put when it arrives. The layout
+// measures with reserve, and the drawing then uses fitted.
+
+// inEnglish returns a canvas that measures the English text.
+func (c *canvas) inEnglish() *canvas {
+	english := *c
+	english.Translations = nil
+	return &english
+}
+
+// fitted returns a canvas with the largest type at which height is at most room. It stops when the unscaled font size
+// has shrunk to the minimum.
+func (c *canvas) fitted(room, font float32, height func(*canvas) float32) *canvas {
+	if c.Translations == nil {
+		return c
+	}
+	const step = 0.04
+	smallest := c.minFontSize() / font
+	smaller := *c
+	for smaller.Type > smallest && height(&smaller) > room+tolerance {
+		smaller.Type = max(smaller.Type-step, smallest)
+	}
+	return &smaller
+}
+
+// minFontSize returns the size of a translation's smallest type, in points.
+func (c *canvas) minFontSize() float32 {
+	if c.narrow {
+		return translation.MinFontSize
+	}
+	return translation.MinFontSize * c.scale
+}
+
+// reserve returns the space for a text that has the given height in English. That's more than english only if its
+// translation doesn't fit in the smallest type, and at most twice as much.
+func (c *canvas) reserve(english, font float32, height func(*canvas) float32) float32 {
+	if c.Translations == nil {
+		return english
+	}
+	needed := height(c.fitted(english, font, height))
+	if needed <= english+tolerance {
+		return english
+	}
+	return min(needed, 2*english)
 }

@@ -31,8 +31,12 @@ func (x *exchange) lines() (request, reply string) {
 }
 
 func (x *exchange) size(c *canvas) draw.Point {
+	const maxGrowth = 1.5 // of a translation, so that the box still finds a place between the servers
+	widthOf := func(request, reply string) float32 {
+		return max(c.Width(draw.Sans, exchangeFontSize, request), c.Width(draw.SansBold, exchangeFontSize, reply))
+	}
 	request, reply := x.lines()
-	width := max(c.Width(draw.Sans, exchangeFontSize, request), c.Width(draw.SansBold, exchangeFontSize, reply))
+	width := min(widthOf(c.Translations.Lookup(request), c.Translations.Lookup(reply)), maxGrowth*widthOf(request, reply))
 	return draw.Point{X: width + c.Size(12), Y: 2*c.Size(exchangeLine) + c.Size(4)}
 }
 
@@ -58,9 +62,10 @@ func (x *exchange) drawBox(c *canvas, r draw.Rect) {
 	c.Add(ui.Node{ID: "moment/exchange", Role: ui.RoleText, Label: request, Value: reply, Rect: r})
 	c.List.Box(r, 6, c.Theme.Panel, c.Theme.Accent, 1.5)
 	at := draw.Point{X: r.X + c.Size(6), Y: r.Center().Y - line/2}
-	c.Text(at, request, draw.Sans, exchangeFontSize, draw.Left, 0, c.Theme.Text)
+	width := r.W - c.Size(12)
+	widget.DrawSentence(&c.Context, at, request, draw.Sans, exchangeFontSize, draw.Left, width, c.Theme.Text)
 	at.Y += line
-	c.Text(at, reply, draw.SansBold, exchangeFontSize, draw.Left, 0, c.Theme.Text)
+	widget.DrawSentence(&c.Context, at, reply, draw.SansBold, exchangeFontSize, draw.Left, width, c.Theme.Text)
 }
 
 // ringRadius returns a server's radius, including its highlight rings, in points.

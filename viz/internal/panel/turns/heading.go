@@ -20,7 +20,7 @@ type headline struct {
 func (h headline) fontSizes(c *canvas, width float32) (title, text float32) {
 	switch {
 	case c.narrow:
-		return 15, ui.SizeBody
+		return 15, max(ui.SizeBody, c.minFontSize()/c.Type) // a translated title may shrink further than its text
 	case h.outcomes != nil: // leave space for the outcome boxes
 		return 17, 15
 	case !c.presenting && c.Width(draw.SansBold, 22, h.title) > width:
@@ -29,8 +29,24 @@ func (h headline) fontSizes(c *canvas, width float32) (title, text float32) {
 	return 22, 15
 }
 
-// headingPadding is a heading's total vertical padding, unscaled.
-const headingPadding = 12
+// limitingFont returns the unscaled font size that limits how far a translation can shrink; see [canvas.fitted].
+func (h headline) limitingFont() float32 {
+	if h.outcomes != nil {
+		return outcomeFontSize
+	}
+	return 15
+}
+
+// A heading's unscaled padding.
+const (
+	headingPadding = 12 // above and below, in total
+	headingGap     = 4  // the part that always stays free below
+)
+
+// textHeight is like height, but without the padding.
+func (h headline) textHeight(c *canvas, width float32) float32 {
+	return h.height(c, width) - c.Size(headingPadding)
+}
 
 // height returns the height that the headline needs, including padding.
 func (h headline) height(c *canvas, width float32) float32 {
@@ -73,7 +89,7 @@ func newHeading(c *canvas, current headline, duringPlay, width float32) heading 
 // draw draws everything except the notice. r includes the margins. A non-empty toast replaces the explanation.
 func (h heading) draw(c *canvas, r draw.Rect, toast string) {
 	defer c.Unclip(c.Clip(r))
-	widget.CutBottom(&r, c.Size(4))
+	widget.CutBottom(&r, c.Size(headingGap))
 	top := h.top
 	titleColor, textColor := c.Theme.Text, c.Theme.Text
 	if top.good {
@@ -91,14 +107,15 @@ func (h heading) draw(c *canvas, r draw.Rect, toast string) {
 
 	// Centre the text vertically, counting its padding as spare space.
 	r = widget.MiddleRow(r, r.H, c.margin())
+	c = c.fitted(r.H, top.limitingFont(), func(c *canvas) float32 { return top.textHeight(c, r.W) })
 	spare := r.H - top.height(c, r.W) + c.Size(headingPadding)
 	widget.CutTop(&r, spare/2)
 	title, text := top.fontSizes(c, r.W)
-	titleHeight := c.Paragraph(r, top.title, draw.SansBold, title, titleColor)
+	titleHeight := widget.ParagraphWithin(&c.Context, r, top.title, draw.SansBold, title, titleColor)
 	c.Add(ui.Node{ID: "task/title", Role: ui.RoleHeading, Label: top.title, Rect: widget.CutTop(&r, titleHeight)})
 	switch {
 	case top.text != "":
-		c.Paragraph(r, top.text, draw.Sans, text, textColor)
+		widget.ParagraphWithin(&c.Context, r, top.text, draw.Sans, text, textColor)
 		c.Add(ui.Node{ID: "task/text", Role: ui.RoleText, Label: top.text, Rect: r})
 	case top.outcomes != nil:
 		widget.CutTop(&r, c.Size(3))
@@ -113,6 +130,11 @@ type notice struct {
 	outcomes *outcomes
 }
 
+// reservedHeight returns the height that the layout gives the notice.
+func (n *notice) reservedHeight(c *canvas, width float32) float32 {
+	return c.reserve(n.height(c.inEnglish(), width), ui.SizeBody, func(c *canvas) float32 { return n.height(c, width) })
+}
+
 func (n *notice) height(c *canvas, width float32) float32 {
 	const spacing = 8
 	switch {
@@ -125,12 +147,13 @@ func (n *notice) height(c *canvas, width float32) float32 {
 }
 
 func (n *notice) draw(c *canvas, r draw.Rect) {
+	c = c.fitted(r.H, ui.SizeBody, func(c *canvas) float32 { return n.height(c, r.W) })
 	widget.CutTop(&r, 4)
 	switch {
 	case n.outcomes != nil:
 		n.outcomes.draw(c, r)
 	case n.text != "":
-		c.Paragraph(r, n.text, draw.SansBold, ui.SizeBody, c.Theme.Text)
+		widget.ParagraphWithin(&c.Context, r, n.text, draw.SansBold, ui.SizeBody, c.Theme.Text)
 		c.Add(ui.Node{ID: "task/text", Role: ui.RoleText, Label: n.text, Rect: r})
 	}
 }

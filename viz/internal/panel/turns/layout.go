@@ -67,8 +67,8 @@ func (l *layout) dividePortrait(c *canvas, r draw.Rect, a *Areas) {
 	// If the list's newest entries need more space, shrink the logs. Shrink the cluster only if the last entry wouldn't
 	// fit otherwise.
 	a.trayArea = widget.CutBottom(&r, l.tray.height(c))
-	a.noticeArea = widget.CutBottom(&r, l.notice.height(c, l.width))
-	wholeList, minList := l.list.newestHeight(c, l.width)
+	a.noticeArea = widget.CutBottom(&r, l.notice.reservedHeight(c, l.width))
+	wholeList, minList := l.list.reservedHeight(c, l.width)
 	minLogs := min(l.logsHeight(c, portraitMinLogs), usualLogs)
 	a.Stage = widget.CutTop(&r, min(usualRest-usualLogs, r.H-minList-minLogs))
 	logs := min(usualLogs, max(r.H-wholeList, minLogs))
@@ -90,7 +90,7 @@ func (l *layout) divideLandscape(c *canvas, r draw.Rect, stageWidth float32, a *
 	if l.tray != nil {
 		// The notice and the tray below it span the full width. Reserve at least the tray's usual height, so that the
 		// servers don't shift when the moves disappear.
-		noticeHeight := l.notice.height(c, l.width)
+		noticeHeight := l.notice.reservedHeight(c, l.width)
 		strip := widget.CutBottom(&r, max(l.tray.usualHeight, l.tray.height(c)+noticeHeight))
 		strip = widget.MiddleRow(strip, strip.H, c.margin())
 		a.noticeArea = strip
@@ -114,8 +114,8 @@ func (l *layout) divideLandscape(c *canvas, r draw.Rect, stageWidth float32, a *
 		minLogs += l.overwrittenHeight(c, logsSize{row: 26})
 	}
 	maxLogs := l.logsHeight(c, landscapeMaxLogs) + l.overwrittenHeight(c, landscapeMaxLogs)
-	aboveList := r.H - l.list.preferredHeight(c, r.W-2*sideMargin) - 2*topMargin
-	newest, _ := l.list.newestHeight(c, r.W-2*sideMargin)
+	aboveList := r.H - l.list.preferredHeight(c.inEnglish(), r.W-2*sideMargin) - 2*topMargin
+	newest, _ := l.list.reservedHeight(c, r.W-2*sideMargin)
 	aboveNewest := r.H - newest - 2*topMargin
 	a.Logs = widget.CutTop(&r, min(max(aboveList, minLogs), maxLogs, aboveNewest))
 	a.List = widget.MiddleRow(r, r.H-2*topMargin, sideMargin)

@@ -80,6 +80,16 @@ func (l *list) newestHeight(c *canvas, width float32) (all, last float32) {
 	return all, heights[end-1]
 }
 
+// reservedHeight is like newestHeight, but returns the heights that the layout has to provide.
+func (l *list) reservedHeight(c *canvas, width float32) (all, last float32) {
+	all, last = l.newestHeight(c.inEnglish(), width)
+	all = c.reserve(all, listFontSize, func(c *canvas) float32 {
+		height, _ := l.newestHeight(c, width)
+		return height
+	})
+	return all, last
+}
+
 // drawHeading draws the title, solution length and placeholder, and returns the area left for entries. Phones drop the
 // heading once there is an entry.
 func (l *list) drawHeading(c *canvas, r draw.Rect) draw.Rect {
@@ -90,10 +100,11 @@ func (l *list) drawHeading(c *canvas, r draw.Rect) draw.Rect {
 	c.Label(draw.Point{X: r.X, Y: y}, "task/heading", l.title, draw.SansBold, listFontSize, draw.Left, c.Theme.Dim, false)
 	if l.showsSolutionLength {
 		fewest := fmt.Sprintf("It can be done in %d", l.solutionLength)
-		c.Label(draw.Point{X: r.X + r.W, Y: y}, "task/fewest", fewest, draw.Sans, listFontSize, draw.Right, c.Theme.Dim, false)
+		room := r.W - c.Width(draw.SansBold, listFontSize, l.title) - widget.Gap
+		widget.LabelSentence(&c.Context, draw.Point{X: r.X + r.W, Y: y}, "task/fewest", fewest, listFontSize, draw.Right, room, c.Theme.Dim)
 	}
 	if len(l.entries) == 0 && l.placeholder != "" && r.H >= lineHeight(c) {
-		c.Text(draw.Point{X: r.X, Y: r.Y + lineHeight(c)/2}, l.placeholder, draw.Sans, listFontSize, draw.Left, r.W, c.Theme.Dim)
+		widget.DrawSentence(&c.Context, draw.Point{X: r.X, Y: r.Y + lineHeight(c)/2}, l.placeholder, draw.Sans, listFontSize, draw.Left, r.W, c.Theme.Dim)
 	}
 	return r
 }

@@ -45,14 +45,16 @@ const (
 	outcomePadding  = 6
 )
 
-// outcomeLabelWidth returns the width reserved for a box's label.
-func outcomeLabelWidth(c *canvas) float32 {
-	return c.Width(draw.SansBold, outcomeFontSize, "Without it") + c.Size(outcomePadding+2)
+// labelWidth returns the width reserved for the label. It's the same in both boxes, unless a translation needs more.
+func (b *outcomeBox) labelWidth(c *canvas) float32 {
+	usual := c.Width(draw.SansBold, outcomeFontSize, "Without it")
+	own := c.Width(draw.SansBold, outcomeFontSize, c.Translations.Lookup(b.label))
+	return min(max(usual, own), 2*usual) + c.Size(outcomePadding+2)
 }
 
 func (b *outcomeBox) height(c *canvas, width float32) float32 {
 	padding := c.Size(outcomePadding)
-	return c.ParagraphHeight(width-2*padding-outcomeLabelWidth(c), b.text, draw.Sans, outcomeFontSize) + padding
+	return c.ParagraphHeight(width-2*padding-b.labelWidth(c), b.text, draw.Sans, outcomeFontSize) + padding
 }
 
 func (b *outcomeBox) draw(c *canvas, color draw.Color, r draw.Rect) {
@@ -65,6 +67,6 @@ func (b *outcomeBox) draw(c *canvas, color draw.Color, r draw.Rect) {
 
 	padding := c.Size(outcomePadding)
 	r = widget.MiddleRow(r, b.height(c, r.W)-padding, padding)
-	c.Paragraph(widget.CutLeft(&r, outcomeLabelWidth(c)), b.label, draw.SansBold, outcomeFontSize, color)
+	widget.ParagraphWithin(&c.Context, widget.CutLeft(&r, b.labelWidth(c)), b.label, draw.SansBold, outcomeFontSize, color)
 	c.Paragraph(r, b.text, draw.Sans, outcomeFontSize, c.Theme.Text)
 }

@@ -20,6 +20,8 @@ type listFingerprint struct {
 	entries int
 	newest  entry
 	height  float32
+
+	translatedHeight float32 // of all entries; it changes as their translations arrive
 }
 
 // Draw draws everything except the heading, cluster and logs. The areas must come from calling [In.Divide] on the same
@@ -65,10 +67,14 @@ func (p *Panel) drawList(c *canvas, r draw.Rect, l *list) {
 	}
 
 	// Scroll to the newest entry if the list has changed since the last layout.
+	from, end := l.newest()
+	c = c.fitted(r.H, listFontSize, func(c *canvas) float32 { return sum(entryHeights(c, l.entries, r.W)[from:end]) })
 	heights := entryHeights(c, l.entries, r.W)
 	p.overflow = offsetShowing(heights, r.H)
-	_, end := l.newest()
 	now := listFingerprint{entries: len(l.entries), newest: l.entries[end-1], height: r.H}
+	if c.Translations != nil {
+		now.translatedHeight = sum(heights)
+	}
 	if now != p.fingerprint {
 		p.fingerprint = now
 		p.scrollY = offsetShowing(heights[:end], r.H)

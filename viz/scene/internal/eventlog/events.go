@@ -97,7 +97,7 @@ func (ld *listDrawer) layOut(area draw.Rect, n *Line) lineLayout {
 	l := lineLayout{clock: ld.Texts.Begin().Clock(n.At).End(), text: lineText(&ld.Texts, ld.View, n)}
 	l.left = area.X + textIndent(ld.Canvas, l.clock)
 	l.width = area.X + area.W - ld.Pt(sidePadding) - l.left
-	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), l.text, l.width)
+	ld.Lines = text.AppendWrap(ld.Lines[:0], draw.Sans, ld.Pt(canvas.Body), ld.Translations.Lookup(l.text), l.width)
 	rows := max(len(ld.Lines), 1)
 	if n.Until > n.At { // show a fold's end time on a second row
 		l.until = ld.Texts.Begin().Str("to ").Clock(n.Until).End()
@@ -119,7 +119,7 @@ func (ld *listDrawer) truncate(l *lineLayout, excess float32) bool {
 	}
 
 	// Put all the remaining text on the last row, so that Fit adds an ellipsis.
-	rest := l.text
+	rest := ld.Translations.Lookup(l.text)
 	for _, whole := range ld.Lines[:kept-1] { // each row is a substring of the text
 		rest = strings.TrimLeft(rest[len(whole):], " ")
 	}
@@ -148,6 +148,7 @@ func (ld *listDrawer) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPla
 	case n.Kind == cluster.NoteViolation:
 		color = th.Danger
 	}
+	ld.Translations.Show(l.text)
 	for k, s := range ld.Lines {
 		ld.Text(draw.Point{X: l.left, Y: y + float32(k)*row}, s, draw.Sans, canvas.Body, draw.Left, color)
 	}

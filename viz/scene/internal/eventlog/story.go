@@ -46,11 +46,11 @@ func layOutExplanation(cv *canvas.Canvas, v *cluster.View, width float32, line *
 	l := explanationLayout{clock: cv.Texts.Begin().Clock(line.At).End(), text: withEventNumber(&cv.Texts, v, line.String(), line.Event)}
 	l.left = textIndent(cv, l.clock)
 	textWidth := width - cv.Pt(sidePadding) - l.left
-	cv.Lines = text.AppendWrap(cv.Lines[:0], draw.Sans, cv.Pt(canvas.Body), l.text, textWidth)
+	cv.Lines = text.AppendWrap(cv.Lines[:0], draw.Sans, cv.Pt(canvas.Body), cv.Translations.Lookup(l.text), textWidth)
 	l.textRows = len(cv.Lines)
 
 	if line.Detail != "" {
-		cv.Lines = text.AppendWrap(cv.Lines, draw.Sans, cv.Pt(canvas.Small), line.Detail, textWidth)
+		cv.Lines = text.AppendWrap(cv.Lines, draw.Sans, cv.Pt(canvas.Small), cv.Translations.Lookup(line.Detail), textWidth)
 	}
 	// View.Events is the number of the last event before the playhead, so this line is still to come.
 	if line.Event > v.Events {
@@ -106,6 +106,8 @@ func colorsOf(th *ui.Theme, line *story.Line, ahead bool) explanationColors {
 // text for screen readers.
 func DrawStoryLine(cv *canvas.Canvas, v *cluster.View, r draw.Rect, line *story.Line) (clock, spoken string) {
 	l := layOutExplanation(cv, v, r.W, line)
+	cv.Translations.Show(l.text)
+	cv.Translations.Show(line.Detail)
 	c := colorsOf(cv.Theme, line, l.ahead != "")
 	at := draw.Point{X: r.X + l.left, Y: r.Y + cv.Pt(topPadding+rowHeight/2.0)}
 	dot := draw.Point{X: at.X - cv.Pt(markOffset), Y: at.Y}

@@ -18,7 +18,7 @@ const maxDamageLines = 2
 type damageLine struct {
 	damage.Sentence
 	rect     draw.Rect
-	lines    []string // Text, truncated if it doesn't fit
+	lines    []string // Text or its translation, truncated if it doesn't fit
 	font     draw.Font
 	fontSize float32
 }
@@ -52,7 +52,8 @@ func placeDamageLine(cv *canvas.Canvas, s damage.Sentence, g *geometry, legend *
 
 	// Line up with the legend and use a large font, unless the sentence then needs more lines than it can have.
 	d := damageLine{Sentence: s, rect: alignLegend(&cv.Style, g, *legend), font: draw.SansBold, fontSize: largeFont}
-	d.lines = wrapDamage(&cv.Style, s.Text, d.fontSize, d.rect.W)
+	shown := cv.Translations.Lookup(s.Text)
+	d.lines = wrapDamage(&cv.Style, shown, d.fontSize, d.rect.W)
 	roomy := !cv.Narrow && legend.H >= cv.Pt((maxDamageLines+1)*legendLine)
 	if roomy && len(d.lines) == 1 && !d.fitsProperty(cv) {
 		d.lines = append(d.lines, "") // the property gets a line of its own
@@ -61,12 +62,12 @@ func placeDamageLine(cv *canvas.Canvas, s damage.Sentence, g *geometry, legend *
 	if len(d.lines) > room || crowdsLegend || !d.fitsProperty(cv) {
 		d.rect = *legend
 		d.fontSize = canvas.Small
-		d.lines = wrapDamage(&cv.Style, s.Text, d.fontSize, d.rect.W)
+		d.lines = wrapDamage(&cv.Style, shown, d.fontSize, d.rect.W)
 	}
 	if len(d.lines) > room {
 		d.font = draw.Sans // narrower than the bold font
 		width := max(d.rect.W-cv.Pt(legendIndent), 1)
-		d.lines = text.Wrap(d.font, cv.Pt(d.fontSize), s.Text, width)
+		d.lines = text.Wrap(d.font, cv.Pt(d.fontSize), shown, width)
 		if len(d.lines) > room {
 			rest := strings.Join(d.lines[room-1:], " ")
 			d.lines = append(d.lines[:room-1], cv.Fit(rest, d.font, d.fontSize, width))
@@ -96,6 +97,7 @@ func (d *damageLine) draw(cv *canvas.Canvas) {
 	if len(d.lines) == 0 {
 		return
 	}
+	cv.Translations.Show(d.Text)
 	r := d.rect
 	y := r.Y + cv.Pt(legendLine/2)
 	cv.DrawCauseBadge(draw.Point{X: r.X + cv.Pt(legendMarkSize/2), Y: y}, cv.Pt(7))

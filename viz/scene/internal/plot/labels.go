@@ -21,9 +21,9 @@ func (pl *Plotter) DrawHeading(area *draw.Rect, id, title, detail string, c draw
 		detailLine  = 17
 	)
 	inner := draw.Rect{X: area.X + 26, Y: area.Y + 6, W: area.W - 40} // to the right of the bar
-	inner.Y += pl.DrawWrapped(inner, title, draw.SansBold, 14, 2, c)
+	inner.Y += pl.DrawSentence(inner, title, draw.SansBold, 14, 2, c)
 	if lines := int(area.H * detailShare / pl.Pt(detailLine)); lines > 1 {
-		inner.Y += pl.DrawWrapped(inner, detail, draw.Sans, canvas.Body, lines, pl.Theme.Text)
+		inner.Y += pl.DrawSentence(inner, detail, draw.Sans, canvas.Body, lines, pl.Theme.Text)
 	}
 
 	h := min(inner.Y+8-area.Y, area.H)
@@ -55,10 +55,12 @@ const tipPadding = 8
 // only the title is shown, over the time axis.
 func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	const maxWidth, maxLines = 270, 4
+	title = pl.Translations.Show(title)
 	if pl.Narrow {
 		pl.drawPhoneTip(p, title)
 		return
 	}
+	detail = pl.Translations.Show(detail)
 	th := pl.Theme
 	pad := pl.Pt(tipPadding)
 	textWidth := max(pl.Width(title, draw.SansBold, canvas.Small), pl.Width(detail, draw.Sans, canvas.Small)) + 2

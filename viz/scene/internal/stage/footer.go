@@ -36,7 +36,11 @@ func drawFooter(cv *canvas.Canvas, v *cluster.View, in *In, area draw.Rect) {
 		return
 	}
 
-	shown := cv.FirstFitting(row.W, draw.Sans, canvas.Small, line, short, cv.Fit(line, draw.Sans, canvas.Small, row.W))
+	full := line
+	if in.Hint != "" { // a sentence, unlike the list of voters
+		full = cv.Translations.Show(line)
+	}
+	shown := cv.FirstFitting(row.W, draw.Sans, canvas.Small, full, short, cv.Fit(full, draw.Sans, canvas.Small, row.W))
 	patch := draw.Rect{X: area.X, Y: row.Y, W: cv.Width(shown, draw.Sans, canvas.Small) + cv.Pt(12), H: row.H}
 	cv.List.Rect(patch, cv.Pt(4), cv.Theme.Background) // hide any island edge behind the text
 	drawFittingText(cv, row, draw.Sans, canvas.Small, color, shown)
