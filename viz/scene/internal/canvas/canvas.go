@@ -158,12 +158,10 @@ func (cv *Canvas) DrawFirstFitting(r draw.Rect, font draw.Font, ink draw.Color, 
 // MeasureOnly is a colour that makes DrawWrapped measure text without drawing it.
 const MeasureOnly draw.Color = 0
 
-// leading is the line spacing of wrapped text, as a multiple of the font size.
-const leading = 1.32
-
 // DrawWrapped draws s word-wrapped at the top of r, truncated to maxLines lines, and returns its height. maxLines must
 // be at least 1, and c may be MeasureOnly. It overwrites cv.Lines.
 func (cv *Canvas) DrawWrapped(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
+	const leading = 1.32 // line spacing, as a multiple of the font size
 	if s == "" {
 		return 0
 	}
@@ -182,20 +180,21 @@ func (cv *Canvas) DrawWrapped(r draw.Rect, s string, font draw.Font, size float3
 	return height * float32(len(cv.Lines))
 }
 
-// DrawSentence is like DrawWrapped, but for prose, which is translated. A translation gets the height of the English
-// text, so it may be in smaller type, or cut.
+// DrawSentence is like DrawWrapped, but for prose, which is translated. A translation keeps the height of the English
+// text, unless even the smallest type needs more.
 func (cv *Canvas) DrawSentence(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
-	if c == MeasureOnly || cv.Translations.Show(s) == s {
-		return cv.DrawWrapped(r, s, font, size, maxLines, c)
+	if c != MeasureOnly {
+		cv.Translations.Show(s)
 	}
 	shown := cv.Translations.Lookup(s)
+	if shown == s {
+		return cv.DrawWrapped(r, s, font, size, maxLines, c)
+	}
 	room := cv.DrawWrapped(r, s, font, size, maxLines, MeasureOnly)
 	size = translation.Shrink(size, func(size float32) bool {
 		return cv.DrawWrapped(r, shown, font, size, math.MaxInt, MeasureOnly) <= room
 	})
-	const rounding = 0.01
-	cv.DrawWrapped(r, shown, font, size, int(room/cv.Pt(size*leading)+rounding), c)
-	return room
+	return max(room, cv.DrawWrapped(r, shown, font, size, maxLines, c))
 }
 
 // Fit truncates s to width w with an ellipsis, at a word boundary if possible. FitEnds, CutMiddle and ValueEnd elide
