@@ -8,6 +8,7 @@
 package canvas
 
 import (
+	"math"
 	"slices"
 	"unicode/utf8"
 
@@ -15,6 +16,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/plane"
+	"raftarium/viz/internal/translation"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/scene/internal/viewtext"
 	"raftarium/viz/text"
@@ -28,6 +30,8 @@ import (
 type Canvas struct {
 	Style
 	Marks
+	Translations *translation.Table // for sentences; nil if they stay English
+
 	Theme *ui.Theme
 	List  *draw.List
 	Tree  *ui.Tree
@@ -174,6 +178,23 @@ func (cv *Canvas) DrawWrapped(r draw.Rect, s string, font draw.Font, size float3
 		}
 	}
 	return height * float32(len(cv.Lines))
+}
+
+// DrawSentence is like DrawWrapped, but for prose, which is translated. A translation keeps the height of the English
+// text, unless even the smallest type needs more.
+func (cv *Canvas) DrawSentence(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
+	if c != MeasureOnly {
+		cv.Translations.Show(s)
+	}
+	shown := cv.Translations.Lookup(s)
+	if shown == s {
+		return cv.DrawWrapped(r, s, font, size, maxLines, c)
+	}
+	room := cv.DrawWrapped(r, s, font, size, maxLines, MeasureOnly)
+	size = translation.Shrink(size, func(size float32) bool {
+		return cv.DrawWrapped(r, shown, font, size, math.MaxInt, MeasureOnly) <= room
+	})
+	return max(room, cv.DrawWrapped(r, shown, font, size, maxLines, c))
 }
 
 // Fit truncates s to width w with an ellipsis, at a word boundary if possible. FitEnds, CutMiddle and ValueEnd elide
