@@ -1,6 +1,7 @@
 package lab_test
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -72,6 +73,33 @@ func runSoundnessTest(t *testing.T, sp spoilt) lab.Result {
 
 func TestACorrectMachinePassesTheSoundnessTest(t *testing.T) {
 	if res := runSoundnessTest(t, spoilt{}); !res.Passed {
+		t.Errorf("got the failure %q, want none", res.Reason)
+	}
+}
+
+// assertsLogMatching panics if an entry in a request has the index and term of a stored entry, but another command. As a
+// leader it sends entries twice, so that its followers have some to compare.
+func assertsLogMatching(s *spoilt, ev raft.Event, out *raft.Effects) {
+	var st raft.Status
+	s.Inspect(&st)
+	if delivery, ok := ev.(*raft.Deliver); ok {
+		if m, ok := delivery.Msg.(*raft.AppendEntries); ok {
+			for _, e := range m.Entries {
+				if own := st.Entry(e.Index); own != nil && own.Term == e.Term && !bytes.Equal(own.Data, e.Data) {
+					panic("same index and term, but different commands")
+				}
+			}
+		}
+	}
+	for _, send := range out.Sends {
+		if m, ok := send.Msg.(*raft.AppendEntries); ok && len(m.Entries) > 0 {
+			out.Sends = append(out.Sends, send)
+		}
+	}
+}
+
+func TestATrueAssertionPassesTheSoundnessTest(t *testing.T) {
+	if res := runSoundnessTest(t, spoilt{step: assertsLogMatching}); !res.Passed {
 		t.Errorf("got the failure %q, want none", res.Reason)
 	}
 }
