@@ -52,7 +52,7 @@ func (d tablePlot) drawTable(r draw.Rect) (bottom float32) {
 
 // drawParagraph draws wrapped text at the top of r, and advances r.
 func (d tablePlot) drawParagraph(r *draw.Rect, id, s string, font draw.Font, c draw.Color) {
-	r.H = d.DrawWrapped(*r, s, font, canvas.Body, 3, c) + 6
+	r.H = d.DrawSentence(*r, s, font, canvas.Body, 3, c) + 6
 	d.addText(id, s, *r)
 	r.Y += r.H
 }
@@ -121,7 +121,7 @@ func (d tablePlot) drawRemainingActions(r *draw.Rect, first int) {
 func (d tablePlot) drawAction(r *draw.Rect, i int) {
 	const maxLines = 4
 	line := capitalized(d.in.actions[i])
-	r.H = d.DrawWrapped(*r, line, draw.Sans, canvas.Small, maxLines, d.Theme.Text) + 4
+	r.H = d.DrawSentence(*r, line, draw.Sans, canvas.Small, maxLines, d.Theme.Text) + 4
 	d.addText("pair/action/"+strconv.Itoa(i+1), line, *r)
 	r.Y += r.H
 }
@@ -154,7 +154,7 @@ func (d tablePlot) drawFirstEvent(r *draw.Rect, side int) {
 	maxLines := max(int(4/d.Pt(1)), 2) // 4 by default, and fewer for larger text
 	d.drawBadge(side, draw.Point{X: r.X, Y: r.Y + d.Pt(8)})
 	afterBadge := draw.Rect{X: r.X + d.Pt(badgeIndent), Y: r.Y, W: r.W - d.Pt(badgeIndent)}
-	r.H = d.DrawWrapped(afterBadge, line, draw.Sans, canvas.Small, maxLines, color) + 8
+	r.H = d.DrawSentence(afterBadge, line, draw.Sans, canvas.Small, maxLines, color) + 8
 	node := ui.Node{ID: "first", Label: "Future " + pairLetters[side], Value: line, Rect: *r}
 	d.addNode(side, story.Subject{Event: event.Event}, node)
 	r.Y += r.H
