@@ -22,13 +22,27 @@ func committedConflict(v *cluster.View, in *In, s *cluster.ServerView) raft.Inde
 }
 
 // isConflicting reports whether s's entry i gets the warning outline, given the result of committedConflict. If Log
-// Matching is violated, committed entries can follow the conflict, and those don't get it.
+// Matching is violated, committed entries and those of a log without conflicts can follow the conflict, and don't get it.
 func isConflicting(v *cluster.View, s *cluster.ServerView, i, conflict raft.Index) bool {
 	if conflict == 0 || i < conflict {
 		return false
 	}
 	e := s.Raft.Entry(i)
-	return !fate.IsCommitted(v, fate.IDOf(e)) || hasCommittedTwin(v, e)
+	if fate.IsCommitted(v, fate.IDOf(e)) {
+		return hasCommittedTwin(v, e)
+	}
+	return v.Verdict.Safety || !isInLogWithoutConflict(v, e)
+}
+
+// isInLogWithoutConflict reports whether a server whose log agrees with the committed entries has e.
+func isInLogWithoutConflict(v *cluster.View, e *raft.Entry) bool {
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if twin := s.Raft.Entry(e.Index); twin != nil && twin.Term == e.Term && fate.FirstCommittedConflict(v, s) == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // hasCommittedTwin reports whether a server that hasn't diverged has committed other data at e's index. The terms can

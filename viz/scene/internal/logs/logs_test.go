@@ -113,6 +113,26 @@ func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
 	}
 }
 
+// Without the consistency check, a follower can store the leader's entries after an entry that conflicts.
+func TestTheLeadersEntriesAfterAConflictAreNotMarked(t *testing.T) {
+	f := twoLeaders()
+	f.View.Verdict.Safety = false
+	f.Log(3, scenetest.Log(firstBurst+" 1:x+=F 2:x+=G 2:x+=H 2:x+=I 2:x+=J"), 6)
+	f.Log(4, scenetest.Log(firstBurst+" 1:x+=F 1:x+=K 1:x+=L 1:x+=M 1:x+=N"), 6)
+	fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+	for _, c := range []struct {
+		cell string
+		want bool
+	}{
+		{"cell/3/7", true},
+		{"cell/3/10", false}, // committed
+		{"cell/3/11", false}, // uncommitted, but the leader has it too
+		{"cell/4/11", true},
+	} {
+		expect.Equal(t, c.cell+" conflicts", strings.Contains(fr.Tree.Find(c.cell).Value, conflicting), c.want)
+	}
+}
+
 func TestAnOpenQuestionHidesConflictsAndClusterWideCommits(t *testing.T) {
 	fr, _ := logsOf(twoLeaders(), scene.Options{Asking: true}, laptopLogs)
 	for _, c := range fr.List.Cmds {
