@@ -110,10 +110,11 @@ func TestPlayStopsOnceAtTheWorstHarmOfTheNextSecond(t *testing.T) {
 
 func TestACardTellsTheHarmAndThenItsCause(t *testing.T) {
 	for rule, want := range map[string]string{
-		"election-restriction": `^5 clients lost confirmed writes\. With election-restriction off, S\d became leader without committed entry \d+\. The run violates Leader Completeness\.`,
-		"one-vote-per-term":    `^Term 2 got two leaders, S\d and S\d, who could commit conflicting writes\. With one-vote-per-term off, S\d voted twice in term 2\. The run violates Election Safety\.`,
-		"truncate-on-conflict": `^The servers diverged\. At index .* With truncate-on-conflict off, a follower kept an entry that conflicted`,
-		"persistent-vote":      `^S\d voted without saving its vote\. With persistent-vote off, it could vote again after a crash, and the term could get two leaders\.( An action.*)?$`,
+		"election-restriction":     `^5 clients lost confirmed writes\. With election-restriction off, S\d became leader without committed entry \d+\. The run violates Leader Completeness\.`,
+		"one-vote-per-term":        `^Term 2 got two leaders, S\d and S\d, who could commit conflicting writes\. With one-vote-per-term off, S\d voted twice in term 2\. The run violates Election Safety\.`,
+		"append-consistency-check": `^C1 lost a confirmed write\. At index \d+, S\d applied Q, but S\d applied a no-op\. With append-consistency-check off`,
+		"truncate-on-conflict":     `^The servers diverged\. At index .* With truncate-on-conflict off, a follower kept an entry that conflicted`,
+		"persistent-vote":          `^S\d voted without saving its vote\. With persistent-vote off, it could vote again after a crash, and the term could get two leaders\.( An action.*)?$`,
 	} {
 		if got := atHarm(t, laptop, rule).node("violation/text").Label; !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("without %s, the card says %q, want it to match %q", rule, got, want)
@@ -134,6 +135,12 @@ func TestAStaleReadNamesTheReplacedLeaderAndTheMissedWrite(t *testing.T) {
 	r.passUntilPaused()
 	expect.Contains(t, "the side without the rule", r.wordsOf("pair/decision/A"), missed, newName+" has already replaced "+oldName)
 	r.find("pair/decision/B", "C1 waits")
+}
+
+func TestAReplacedLeaderOnlyBelievesThatItLeads(t *testing.T) {
+	r := brokenRun(t, laptop, "reads-through-log")
+	r.compare()
+	r.find("pair/decision/B", "still believes that it leads, so it appends")
 }
 
 func TestAStaleReadFromAFollowerBlamesNoLeader(t *testing.T) {

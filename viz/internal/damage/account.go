@@ -76,6 +76,10 @@ func (r Report) Account(missing string) Account {
 	} else {
 		a.Cause = cmp.Or(r.describeStaleServer(), lapses[missing], misstep)
 	}
+	// After a divergence, the lost write is still in some logs, so the reader needs to know where they differ.
+	if _, diverged := first.Evidence().(evidence.Divergence); diverged && a.Severity >= LostWrite {
+		a.Headline += " " + r.Describe(first)
+	}
 
 	// The first violation is the closest to the rule, but a double vote isn't yet two leaders.
 	for _, v := range [...]*check.Violation{first, r.Worst()} {

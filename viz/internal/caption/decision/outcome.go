@@ -13,7 +13,7 @@ import (
 )
 
 // This file says what the future with the rule has done instead of the harm. That future has no violation, which proves
-// claims such as "no write is lost".
+// claims such as "no confirmed write is lost".
 
 // soundOutcome describes view, the future with the rule at the time of d's harm.
 func (d *Decision) soundOutcome(view *cluster.View) string {
@@ -36,9 +36,9 @@ func (d *Decision) soundOutcome(view *cluster.View) string {
 		return describeElection(view)
 	case s == nil: // the cases below are about one server
 	case v.Property == check.LeaderCompleteness && s.Raft.Role == raft.Candidate:
-		return words.Name(s.ID) + " gets no majority, and no write is lost."
+		return words.Name(s.ID) + " gets no majority, and no confirmed write is lost."
 	case v.Property == check.LeaderCompleteness && !facts.Leads(s):
-		return words.Name(s.ID) + " doesn't lead, and no write is lost."
+		return words.Name(s.ID) + " doesn't lead, and no confirmed write is lost."
 	case isAboutVotes(v):
 		return words.Name(s.ID) + " saves before it replies, so it can't vote twice after a crash."
 	case v.Index != 0:
@@ -52,7 +52,7 @@ func (d *Decision) describeEntry(view *cluster.View, s *cluster.ServerView) stri
 	name, index := words.Name(s.ID), d.Harm.First.Index
 	ending := "and the servers agree."
 	if d.Harm.Severity != damage.WrongValue {
-		ending = "and no write is lost."
+		ending = "and no confirmed write is lost."
 	}
 	switch {
 	case view.Stats.Committed < index && d.Harm.Severity == damage.NoHarm:

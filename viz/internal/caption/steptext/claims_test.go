@@ -345,6 +345,9 @@ var voteClaims = map[string]claim{
 	},
 	`is the leader`:                       func(w *witness, _ []string) bool { return w.was.Raft.Role == raft.Leader },
 	`believes that a leader may be alive`: func(w *witness, _ []string) bool { return w.was.Raft.Sticky },
+	`still believes that it leads`: func(w *witness, _ []string) bool {
+		return w.was.Raft.Role == raft.Leader && w.before.Leader().Raft.Term > w.was.Raft.Term
+	},
 
 	`ME gets PEER's vote`: func(w *witness, _ []string) bool {
 		return is(w, func(r *raft.RequestVoteReply) bool { return r.Granted })

@@ -77,7 +77,9 @@ func tellProposal(s *serverStep) {
 	if st.Commit == s.was.commit {
 		results = append(results, s.untold.take(toServers)...)
 	}
-	s.becauseIt("is the leader", results...)
+	newest := s.view.Leader()
+	isReplaced := newest != nil && newest.Raft.Term > st.Term
+	s.becauseIt(either(isReplaced, "still believes that it leads", "is the leader"), results...)
 	tellCommit(s)
 
 	isLeftOut := func(p raft.PeerStatus) bool {
