@@ -88,7 +88,7 @@ func (t *Table) Update(translate func(english string) string) (changed bool) {
 
 // plainText returns s as one line of at most maxLength characters, without control characters.
 func plainText(s string) string {
-	isBlank := func(r rune) bool { return unicode.IsSpace(r) && r != noBreakSpace || unicode.IsControl(r) }
+	isBlank := func(r rune) bool { return (unicode.IsSpace(r) && r != noBreakSpace) || unicode.IsControl(r) }
 	runes := []rune(strings.Join(strings.FieldsFunc(s, isBlank), " "))
 	if len(runes) > maxLength {
 		return string(runes[:maxLength-1]) + text.Ellipsis
