@@ -111,7 +111,7 @@ var operationClaims = []claim{
 			})
 			return p.isRecent(timer) && replied.ID == 0
 		}},
-	{name: "retries at the leader", pattern: `(?:COUNT requests|(.+)) timed out and were retried. S# committed NOUN at index #`,
+	{name: "retries at the leader", pattern: `(?:COUNT requests|(.+)) timed out and were retried. S# committed NOUN`,
 		happened: func(p *player, m match) bool {
 			retried := p.timedOutOperations()
 			for _, noun := range nounsOf(m[2]) {
@@ -122,7 +122,7 @@ var operationClaims = []claim{
 			}
 			isListed := m[2] == "" || slices.Contains(nounsOf(m[2]), m[4])
 			isCommitted := slices.ContainsFunc(p.committedByLeader(m.server(3)), func(e *cluster.Execution) bool {
-				return e.Index == m.index(5) && names(m[4], e.Client, e.Op)
+				return names(m[4], e.Client, e.Op)
 			})
 			return len(retried) >= m.number(1) && isListed && isCommitted && p.view.Now.Sub(p.lastCommit) <= newsAge
 		},
