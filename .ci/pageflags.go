@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/internal/webstart"
+	"raftarium/internal/host/webstart"
 )
 
 func main() {

@@ -17,7 +17,7 @@ const (
 )
 
 // Rule describes a rule of the algorithm that can be switched off to demonstrate the failure it prevents. For each
-// safety or liveness rule, package netsim/cluster/lesson has a scenario of the same name that shows the failure.
+// safety or liveness rule, package internal/teach/rulelesson has a scenario of the same name that shows the failure.
 type Rule struct {
 	Name    string   // lower-case, hyphenated name, as passed to --without
 	Kind    RuleKind // worst consequence of switching it off

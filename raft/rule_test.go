@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/kv/client"
 	"raftarium/kv/server"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
 	"raftarium/raft/core"
 )
@@ -85,8 +85,8 @@ func TestEachRuleIsComplete(t *testing.T) {
 			if !strings.HasSuffix(r.Summary, ".") {
 				t.Errorf("%v: Summary is %q, want it to end with a full stop", r.Name, r.Summary)
 			}
-			if _, ok := lesson.For(r.Name); !ok && r.Kind != raft.Cost {
-				t.Errorf("%s has no demonstration: write netsim/cluster/lesson/%[1]s.txt", r.Name)
+			if _, ok := rulelesson.For(r.Name); !ok && r.Kind != raft.Cost {
+				t.Errorf("%s has no demonstration: write internal/teach/rulelesson/%[1]s.txt", r.Name)
 			}
 		}
 	}
@@ -169,7 +169,7 @@ func TestRulenameConstantsMatchDeclaredRules(t *testing.T) {
 			declared = append(declared, r.Name)
 		}
 	}
-	f, err := parser.ParseFile(token.NewFileSet(), "../netsim/cluster/internal/rulename/rulename.go", nil, parser.SkipObjectResolution)
+	f, err := parser.ParseFile(token.NewFileSet(), "../internal/rulename/rulename.go", nil, parser.SkipObjectResolution)
 	if err != nil {
 		t.Fatalf("parsing package rulename: %v", err)
 	}

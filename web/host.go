@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/internal/webstart"
+	"raftarium/internal/host/webstart"
 )
 
 // allowedHosts lists the host names that this server responds to. It rejects all others to prevent DNS rebinding, in

@@ -3,8 +3,8 @@ package web
 import (
 	"fmt"
 
-	"raftarium/internal/webstart"
-	"raftarium/web/gotool"
+	"raftarium/internal/host/gotool"
+	"raftarium/internal/host/webstart"
 )
 
 // moduleName is raftarium's module path.

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftarium/internal/webstart"
+	"raftarium/internal/host/webstart"
 )
 
 // ServeRebuilding builds a site and serves it like [Serve], but rebuilds it when the page is requested after one of the

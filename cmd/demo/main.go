@@ -21,7 +21,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"raftarium/internal/webstart"
+	"raftarium/internal/host/webstart"
 )
 
 // These exit statuses match raftarium's.

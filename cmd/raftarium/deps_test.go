@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
-	"raftarium/web/gotool"
 )
 
 // module is the path of this module, which a copy may change.

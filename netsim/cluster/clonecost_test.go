@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/cpu"
+	"raftarium/internal/host/cpu"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/keywords"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -113,7 +112,7 @@ func TestEveryKindOfFaultHasItsOwnSchedule(t *testing.T) {
 		"disk":      0x8a17304563605c9c,
 		"clock":     0x4552cc4e74e4e4c,
 	}
-	for _, kind := range keywords.Faults {
+	for _, kind := range script.FaultNames {
 		t.Run(kind, func(t *testing.T) {
 			cfg := config(func(c *script.Config) { c.Faults, c.For = []script.Fault{script.Fault(kind)}, time.Minute })
 			if _, err := cluster.Open(ours(), &script.Scenario{Config: cfg}, cluster.Options{}); err != nil {

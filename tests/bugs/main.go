@@ -16,8 +16,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/teach/bug"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/bugs/catalog"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/hajimehoshi/ebiten/v2"
 
+	"raftarium/internal/format/link"
 	"raftarium/viz/app/shell"
-	"raftarium/web/link"
 )
 
 // This file contains the input code shared by desktop and browser: key names, the wheel step and dropped files.

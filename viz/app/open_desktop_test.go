@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/builtin"
 	"raftarium/viz/app/shell"
-	"raftarium/web/link"
 )
 
 // The window can open the files that it saves.

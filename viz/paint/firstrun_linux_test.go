@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/web/gotool"
+	"raftarium/internal/host/gotool"
 )
 
 // BenchmarkFirstRun runs BenchmarkService as WebAssembly, each time in a new process of Node.js,

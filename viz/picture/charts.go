@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/chart"

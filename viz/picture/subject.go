@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/ui"

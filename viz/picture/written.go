@@ -1,8 +1,8 @@
 package picture
 
 import (
+	"raftarium/internal/teach/history"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/history"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"

@@ -7,7 +7,6 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/text"
@@ -32,7 +31,7 @@ func TestTextsStayInsideTheWindowAndTheirPanels(t *testing.T) {
 	scenetest.Each(t, func(t *testing.T, p *scenetest.Shot, _ *scenetest.Cluster) {
 		window := draw.Rect{W: p.W, H: p.H}
 		for _, a := range scenetest.TextsOf(&p.List) {
-			if !plane.Inside(a.Rect, window) {
+			if !draw.Inside(a.Rect, window) {
 				t.Errorf("%q at %+v leaves the window, want it inside %+v", a.Text, a.Rect, window)
 			}
 			clip := a.Clip
@@ -40,7 +39,7 @@ func TestTextsStayInsideTheWindowAndTheirPanels(t *testing.T) {
 				clip.H = 1e6 // it can be scrolled
 			}
 			// The first and the last cell of a log may be partly visible.
-			if !clip.Empty() && !plane.Inside(a.Rect, clip) && strings.Trim(a.Text, "0123456789xyz+= -nopget") != "" {
+			if !clip.Empty() && !draw.Inside(a.Rect, clip) && strings.Trim(a.Text, "0123456789xyz+= -nopget") != "" {
 				t.Errorf("%q at %+v is clipped, want it inside %+v", a.Text, a.Rect, a.Clip)
 			}
 		}
@@ -71,7 +70,7 @@ func TestEachThingHasOneDescribedNode(t *testing.T) {
 			if n.Role == ui.RoleImage && n.Value == "" {
 				t.Errorf("the image %s has no value, want a description", n.ID)
 			}
-			if !plane.Inside(n.Rect, draw.Rect{W: p.W, H: p.H}) {
+			if !draw.Inside(n.Rect, draw.Rect{W: p.W, H: p.H}) {
 				t.Errorf("%s at %+v leaves the window, want it inside %v x %v", n.ID, n.Rect, p.W, p.H)
 			}
 		}

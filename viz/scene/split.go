@@ -2,7 +2,6 @@ package scene
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 )
 
 // Lengths in this file go through Pt, which applies the user's text size. Fractions and the aspect ratio aren't scaled.
@@ -42,7 +41,7 @@ func (o *Options) clusterWidth(total, gap float32) float32 {
 	if o.LogsFirst {
 		w = min(w, max(total*smallShare, style.Pt(legible)))
 	}
-	return plane.Truncate(w)
+	return draw.Truncate(w)
 }
 
 // logsHeight returns how much of the total height the logs of n servers get when they're below the cluster.
@@ -72,5 +71,5 @@ func (o *Options) logsHeight(total float32, n int) float32 {
 	if o.LogsFirst {
 		h = max(h, min(table(size{heading: 24, row: 48, maxShare: 0.6}), total-style.Pt(legibleCluster)))
 	}
-	return plane.Truncate(h)
+	return draw.Truncate(h)
 }

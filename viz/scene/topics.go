@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/kv"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/rule"
 )

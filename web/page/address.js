@@ -7,7 +7,7 @@
 // window.raftariumHost provides:
 //   hash()             returns the URL fragment, or else the site's initial run, or "". The format is "s=" and a
 //                      scenario (base64url of raw deflate, or percent-encoded text) and "at=" and a time, joined
-//                      by "&". Package web/link encodes and decodes it.
+//                      by "&". Package internal/format/link encodes and decodes it.
 //   setHash(text, visit)  sets the fragment. If visit is true, it adds a history entry; otherwise calls are
 //                      throttled.
 //   keepHash(text)     records a later position in the same run. It's written to the URL only when the page loses

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode"
 
-	"raftarium/docs/scenarios"
-	"raftarium/netsim/cluster/script/plain"
+	"raftarium/internal/teach/scenarios"
+	"raftarium/internal/words"
 )
 
 // This file parses the "# view:" comment in a teacher's lesson. It's outside package manual because `run` also reports
@@ -69,11 +69,11 @@ func findMisspelledKey(text string) error {
 	}
 	for _, line := range strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
 		_, comment, _ := strings.Cut(line, "#")
-		words := splitWords(strings.ReplaceAll(comment, "=", " "))
-		if len(words) < 2 || plain.Distance(words[0], "view") > 1 {
+		parts := splitWords(strings.ReplaceAll(comment, "=", " "))
+		if len(parts) < 2 || words.Distance(parts[0], "view") > 1 {
 			continue
 		}
-		if words[1] == "rows" || !slices.ContainsFunc(words[1:], isProse) {
+		if parts[1] == "rows" || !slices.ContainsFunc(parts[1:], isProse) {
 			return fmt.Errorf(`the comment %.60q must begin with "view:", as in %s`, "#"+comment, viewExample)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/evidence"
 	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 )
@@ -128,7 +127,7 @@ func TestTwoLeadersAreBlamedOnTheOneThatWasNotElected(t *testing.T) {
 		{
 			name: "the old leader claims the term first", first: keepsRole, second: wins, server: 2,
 			text:     "S1 acted as leader in term 2 without being elected, and then S2 won that term's election",
-			evidence: evidence.UnelectedRival{Rival: 1},
+			evidence: UnelectedRival{Rival: 1},
 		},
 		{
 			name: "the winner claims the term first", first: wins, second: keepsRole, server: 1,

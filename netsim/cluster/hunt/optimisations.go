@@ -3,7 +3,7 @@ package hunt
 import (
 	"slices"
 
-	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/rulename"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

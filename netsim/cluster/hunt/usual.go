@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

@@ -25,8 +25,8 @@ import (
 	"strings"
 	"unicode"
 
+	"raftarium/internal/plaintext"
 	"raftarium/netsim/cluster/recording/tape"
-	"raftarium/netsim/cluster/script/plain"
 )
 
 const (
@@ -49,7 +49,7 @@ func unwrap(text string) string {
 	if head, _, _ := strings.Cut(text, "\n"); strings.HasPrefix(head, magic) && !strings.Contains(head, "\r") {
 		return text
 	}
-	text = strings.ReplaceAll(plain.Text([]byte(text)), "\u00a0", " ")
+	text = strings.ReplaceAll(plaintext.Text([]byte(text)), "\u00a0", " ")
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(strings.TrimLeftFunc(line, isDecoration), magic) {
 			return strings.TrimLeftFunc(text, isDecoration)

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/internal/keywords"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script/internal/lex"
@@ -57,7 +56,7 @@ var clientVerbs = []VerbInfo{
 		style:    spelling.CountAndKey,
 	},
 	{
-		Name: "load", Usage: "load " + strings.Join(keywords.Workloads, "|") + " [KEYS]",
+		Name: "load", Usage: "load " + strings.Join(WorkloadNames, "|") + " [KEYS]",
 		Help:     "Set the workload of idle clients, and its number of keys.",
 		Examples: []string{"load mixed 16", "load append 1", "load none"},
 		synonyms: []string{"workload"},
@@ -253,8 +252,8 @@ func (a Load) String() string {
 }
 
 func (a Load) check(limits) *Error {
-	if !slices.Contains(keywords.Workloads, string(a.Workload)) {
-		return errorAt(string(a.Workload), "a workload is %s", keywords.Quoted(keywords.Workloads, "or"))
+	if !slices.Contains(WorkloadNames, string(a.Workload)) {
+		return errorAt(string(a.Workload), "a workload is %s", QuoteNames(WorkloadNames, "or"))
 	}
 	if a.Keys < 0 || a.Keys > MaxKeys {
 		return errorAt(fmt.Sprint(a.Keys), "a workload must use 1 to %d keys", MaxKeys)
@@ -274,8 +273,8 @@ func readLoad(args arguments) action {
 func readWorkload(args arguments) Workload {
 	t := args.next()
 	w := Workload(t.Lower())
-	if !slices.Contains(keywords.Workloads, string(w)) {
-		args.failExpected(t, keywords.Quoted(keywords.Workloads, "or"))
+	if !slices.Contains(WorkloadNames, string(w)) {
+		args.failExpected(t, QuoteNames(WorkloadNames, "or"))
 	}
 	return w
 }

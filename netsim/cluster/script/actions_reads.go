@@ -3,7 +3,6 @@ package script
 import (
 	"strings"
 
-	"raftarium/internal/keywords"
 	"raftarium/kv"
 )
 
@@ -12,7 +11,7 @@ import (
 
 var readVerbs = []VerbInfo{
 	{
-		Name: "reads", Usage: "reads " + strings.Join(keywords.Reads, "|"),
+		Name: "reads", Usage: "reads " + strings.Join(ReadsNames, "|"),
 		Help:     "Set how servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
 		Examples: []string{"reads index", "reads lease", "reads log"},
 		read:     func(args arguments) action { return Reads{readGetMethod(args)} },
@@ -35,14 +34,14 @@ func readGetMethod(args arguments) kv.Reads {
 	t := args.next()
 	method, ok := kv.ParseReads(t.Lower())
 	if !ok {
-		args.failExpected(t, keywords.Quoted(keywords.Reads, "or"))
+		args.failExpected(t, QuoteNames(ReadsNames, "or"))
 	}
 	return method
 }
 
 func checkReads(r kv.Reads) *Error {
 	if _, ok := kv.ParseReads(r.String()); !ok {
-		return &Error{Want: "`reads` takes " + keywords.Quoted(keywords.Reads, "or")}
+		return &Error{Want: "`reads` takes " + QuoteNames(ReadsNames, "or")}
 	}
 	return nil
 }

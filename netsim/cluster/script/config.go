@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/internal/keywords"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script/internal/lex"
@@ -189,8 +188,8 @@ func (c *Config) checkSettings(known *Known) errorList {
 	if c.Bug != "" {
 		errs.add("bug", checkBug(c.Bug, known))
 	}
-	if !slices.Contains(keywords.Workloads, string(c.Workload)) {
-		errs.add("workload", errorAt(string(c.Workload), "a workload is %s", keywords.Quoted(keywords.Workloads, "or")))
+	if !slices.Contains(WorkloadNames, string(c.Workload)) {
+		errs.add("workload", errorAt(string(c.Workload), "a workload is %s", QuoteNames(WorkloadNames, "or")))
 	}
 	errs.add("keys", checkCount("keys", c.Keys, 1, MaxKeys))
 	errs.add("faults", checkFaults(c.Faults))

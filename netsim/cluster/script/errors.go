@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script/internal/lex"
-	"raftarium/netsim/cluster/script/plain"
 )
 
 // This package's errors say where the mistake is, what was found, and what was expected. This file defines the error
@@ -176,7 +176,7 @@ func Nearest(word string, candidates []string) string {
 		if max(len(c)-len(word), len(word)-len(c)) >= bestDistance {
 			continue
 		}
-		if distance := plain.Distance(word, c); distance < bestDistance && distance < len(c) {
+		if distance := words.Distance(word, c); distance < bestDistance && distance < len(c) {
 			best, bestDistance = c, distance
 		}
 	}

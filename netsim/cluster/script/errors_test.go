@@ -9,7 +9,6 @@ import (
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/words"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 )
 
@@ -422,7 +421,7 @@ func TestNearestToleratesTypos(t *testing.T) {
 }
 
 func TestSwappedLettersCountAsOneEdit(t *testing.T) {
-	if d := plain.Distance("crahs", "crash"); d != 1 {
+	if d := words.Distance("crahs", "crash"); d != 1 {
 		t.Errorf(`Distance("crahs", "crash") = %d, want 1 for two swapped letters`, d)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"raftarium/netsim/cluster/internal/origin"
+	"raftarium/netsim/cluster/origin"
 	"raftarium/raft"
 )
 

@@ -7,13 +7,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"raftarium/internal/keywords"
 )
 
 var (
-	workloads = convert[Workload](keywords.Workloads)
-	faults    = convert[Fault](keywords.Faults)
+	workloads = convert[Workload](WorkloadNames)
+	faults    = convert[Fault](FaultNames)
 )
 
 func convert[T ~string](names []string) (list []T) {
@@ -41,7 +39,7 @@ func TestFaultAndWorkloadConstantsMatchTheKeywords(t *testing.T) {
 		}
 	}
 
-	for typ, names := range map[string][]string{"Fault": keywords.Faults, "Workload": keywords.Workloads} {
+	for typ, names := range map[string][]string{"Fault": FaultNames, "Workload": WorkloadNames} {
 		got, want := slices.Sorted(slices.Values(declared[typ])), slices.Sorted(slices.Values(names))
 		if !slices.Equal(got, want) {
 			t.Errorf("config.go declares the %s constants %q, want those that internal/keywords lists: %q", typ, got, want)

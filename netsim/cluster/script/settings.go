@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/internal/keywords"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script/internal/lex"
@@ -57,13 +56,13 @@ var settings = []VerbInfo{
 	{Name: "bug", Usage: "bug NAME|none", Help: "Which seeded bug the code has. It switches off one rule, without telling you which.",
 		Examples: []string{"bug perch", "bug none"}, synonyms: []string{"mistake"},
 		field: field(func(c *Config) *string { return &c.Bug }, readBug, sprint)},
-	{Name: "workload", Usage: "workload " + strings.Join(keywords.Workloads, "|"), Help: "The operations that idle clients start.",
+	{Name: "workload", Usage: "workload " + strings.Join(WorkloadNames, "|"), Help: "The operations that idle clients start.",
 		Examples: []string{"workload mixed"}, synonyms: []string{"load"},
 		field: field(func(c *Config) *Workload { return &c.Workload }, readWorkload, sprint)},
 	{Name: "keys", Usage: "keys N", Help: "The number of keys in the workload, 1 to 10000.",
 		Examples: []string{"keys 16"}, style: spelling.Number,
 		field: field(func(c *Config) *int { return &c.Keys }, numberReader(1, MaxKeys), strconv.Itoa)},
-	{Name: "faults", Usage: "faults " + strings.Join(keywords.Faults, ","), Help: "Which random faults happen; or none.",
+	{Name: "faults", Usage: "faults " + strings.Join(FaultNames, ","), Help: "Which random faults happen; or none.",
 		Examples: []string{"faults crash,partition", "faults none"}, synonyms: []string{"chaos", "nemesis"},
 		field: field(func(c *Config) *[]Fault { return &c.Faults }, readFaults, faultsString).orElse("none")},
 	{Name: "heartbeat", Usage: "heartbeat DURATION", Help: "The interval between a leader's heartbeats.",
@@ -84,7 +83,7 @@ var settings = []VerbInfo{
 	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit on a leader's uncommitted bytes. Above it, the leader tells clients that it's busy.",
 		Examples: []string{"uncommitted 200", "uncommitted default"}, synonyms: []string{"busy", "backpressure"}, style: spelling.Number,
 		field: field(func(c *Config) *int { return &c.Uncommitted }, readUncommitted, unlessZero).orElse("default")},
-	{Name: "reads", Usage: "reads " + strings.Join(keywords.Reads, "|"), Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
+	{Name: "reads", Usage: "reads " + strings.Join(ReadsNames, "|"), Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
 		Examples: []string{"reads index", "reads lease"}, synonyms: []string{"readindex", "lease"},
 		field: field(func(c *Config) *kv.Reads { return &c.Reads }, readGetMethod, unlessZero).orElse("log")},
 }
@@ -223,7 +222,7 @@ func readSessions(args arguments) int {
 
 // readFaults reads fault kinds, or "none", up to the end of the line.
 func readFaults(args arguments) (list []Fault) {
-	known := keywords.Quoted(keywords.Faults, "and") + ", or `none`"
+	known := QuoteNames(FaultNames, "and") + ", or `none`"
 	none := false
 	t := args.next()
 	for ; t.Kind != lex.End; t = args.next() {
@@ -233,7 +232,7 @@ func readFaults(args arguments) (list []Fault) {
 				none = true
 			case none || f == "none":
 				args.fail(part, "`none` can't be combined with anything else")
-			case !slices.Contains(keywords.Faults, string(f)):
+			case !slices.Contains(FaultNames, string(f)):
 				args.failExpected(part, known)
 			default:
 				list = append(list, f)

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/internal/keywords"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -102,8 +101,8 @@ const minTimer = 100 * time.Microsecond
 
 func checkFaults(list []Fault) *Error {
 	for i, f := range list {
-		if !slices.Contains(keywords.Faults, string(f)) {
-			return errorAt(string(f), "a random fault is %s", keywords.Quoted(keywords.Faults, "or"))
+		if !slices.Contains(FaultNames, string(f)) {
+			return errorAt(string(f), "a random fault is %s", QuoteNames(FaultNames, "or"))
 		}
 		if slices.Contains(list[:i], f) {
 			return errorAtSecond(string(f), "that fault is already listed")

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/internal/narration"
 	"raftarium/netsim/cluster/internal/proof"
-	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

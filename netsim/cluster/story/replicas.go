@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

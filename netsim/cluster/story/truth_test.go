@@ -6,12 +6,12 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
 )
@@ -134,9 +134,9 @@ func TestTheStoryOfAViolationMarksTheMissingRule(t *testing.T) {
 	slow.Test(t, "tells a story for each rule")
 	for _, rule := range []string{"current-term-commit", "one-vote-per-term", "session-table", "election-restriction"} {
 		t.Run("without "+rule, func(t *testing.T) {
-			text, ok := lesson.For(rule)
+			text, ok := rulelesson.For(rule)
 			if !ok {
-				t.Fatal("lesson.For finds no demonstration of the rule, want one")
+				t.Fatal("rulelesson.For finds no demonstration of the rule, want one")
 			}
 			teller := told(open(t, text), story.Subject{Violation: 1}, 1<<20)
 			lines := teller.Lines()

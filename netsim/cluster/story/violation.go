@@ -4,11 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"raftarium/internal/blame"
 	"raftarium/internal/searchwork"
-	"raftarium/internal/violation"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/blame"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
@@ -146,7 +145,7 @@ func (vt *violationTracer) judge(t *Teller, events int) (next pass) {
 
 // choose selects the violation to explain from the run's list.
 func (vt *violationTracer) choose(t *Teller, list []check.Violation) (next pass) {
-	i := violation.Find(list, t.about.Violation, t.about.Event)
+	i := check.FindViolation(list, t.about.Violation, t.about.Event)
 	if i < 0 {
 		return concluded // the run has no such violation
 	}
@@ -167,9 +166,9 @@ func listIfSettled(judge *check.Judge, now netsim.EventID, about Subject) []chec
 
 	// Numbers only grow, so a number that isn't past the event's first violation will always select that one.
 	list := judge.Quick().Violations
-	first := violation.Find(list, 0, about.Event)
+	first := check.FindViolation(list, 0, about.Event)
 	isFirst := first >= 0 && about.Violation <= first+1
-	isSettled := violation.Find(list, about.Violation, about.Event)+1 == about.Violation && about.Violation <= judge.Settled()
+	isSettled := check.FindViolation(list, about.Violation, about.Event)+1 == about.Violation && about.Violation <= judge.Settled()
 	if isFirst || isSettled {
 		return list
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/cpu"
+	"raftarium/internal/host/cpu"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 )

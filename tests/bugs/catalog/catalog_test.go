@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/bug"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"

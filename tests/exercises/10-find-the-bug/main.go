@@ -2,8 +2,8 @@
 package main
 
 import (
+	"raftarium/internal/teach/bug"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/10-find-the-bug/exam"
 	"raftarium/tests/exercises/10-find-the-bug/judge"

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )

@@ -14,7 +14,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"raftarium/internal/cpu"
+	"raftarium/internal/host/cpu"
 	"raftarium/tests/exercises/internal/prints"
 	"raftarium/tests/exercises/internal/worker"
 	"raftarium/tests/exercises/lab"

@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 	"runtime/debug"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/tests/exercises/lab"
-	"raftarium/web/gotool"
 )
 
 // withoutPrints returns a [lab.Process.Rebuild] callback for the exercise in dir, which also tells the student why it's

@@ -8,8 +8,8 @@ import (
 	"os"
 	"strings"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/tests/exercises/lab"
-	"raftarium/web/gotool"
 )
 
 // watcher implements `next --watch`, rerunning the steps after each save. It remains the supervisor and uses each new

@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/command/bare"
+	"raftarium/internal/host/gotool"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/lab"
-	"raftarium/web/gotool"
 )
 
 // window returns a function that rebuilds the exercise with the window tag, and runs the result with the same

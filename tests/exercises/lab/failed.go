@@ -9,8 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
-	"raftarium/internal/failedtest"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/failedtest"
+	"raftarium/internal/format/link"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -18,7 +19,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/internal/driver"
-	"raftarium/web/link"
 )
 
 // failedTest diagnoses, reduces and reports a test's failure on one seed.

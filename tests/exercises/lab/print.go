@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
 )
 
 // PrintLine writes the first line of [Print]: the points and the requirement.

@@ -3,9 +3,9 @@ package lab
 import (
 	"time"
 
-	"raftarium/internal/catchup"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check/catchup"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
-	"raftarium/internal/failedtest"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/failedtest"
+	"raftarium/internal/format/link"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
 )
 
 // Result holds a test's score and the details of any failure.

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"strings"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
 	"raftarium/tests/exercises/internal/spy"
 )
 

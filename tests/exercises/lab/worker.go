@@ -15,8 +15,7 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/internal/cpu"
-	"raftarium/internal/goexit"
+	"raftarium/internal/host/cpu"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/internal/worker"
 )
@@ -75,7 +74,7 @@ func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	stop := make(chan struct{})
 	defer close(stop)
 	go w.enforceLimits(&r, total, stop)
-	defer goexit.Notice(func(err error) {
+	defer cluster.NoticeGoexit(func(err error) {
 		r.mu.Lock()
 		die(&r, reportLine{Dies: err.Error()})
 	})

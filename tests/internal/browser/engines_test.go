@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
 )
 
 func TestFirefoxSharesARunAndGoesBackFromALesson(t *testing.T) {

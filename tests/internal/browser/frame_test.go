@@ -16,11 +16,11 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
+	"raftarium/internal/format/link"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
-	"raftarium/web/link"
 )
 
 func TestEmbeddedFramesLoadNothingBeforeAClick(t *testing.T) {

@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
-	"raftarium/web/link"
 )
 
 // quiet is a run without any activity except that of the test.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 )
 
 // The shell's tests solve all puzzles, on a laptop and on a phone.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
-	"raftarium/web/link"
 )
 
 func TestTheAddressKeepsTheRunAndCopyingALinkIsConfirmed(t *testing.T) {

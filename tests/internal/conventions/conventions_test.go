@@ -122,17 +122,18 @@ var floatNames = []string{"ParseFloat", "FormatFloat", "AppendFloat", "Seconds",
 // kv/live is no part of a run: it is the driver for real clocks, disks and sockets.
 func TestSimulatedCodeUsesNothingNondeterministic(t *testing.T) {
 	set, all := files(t)
-	mathForLimits := []string{"netsim/sim.go", "netsim/cluster/world.go", "netsim/cluster/check/internal/progress/run.go"}
+	mathForLimits := []string{"netsim/sim.go", "netsim/cluster/blame/worker.go", "netsim/cluster/world.go", "netsim/cluster/check/internal/progress/run.go"}
 	for _, f := range all {
-		if f.test || under(f.dir, "kv/live") || !under(f.dir, "raft", "kv", "netsim") {
+		if f.test || under(f.dir, "kv/live") || !under(f.dir, "raft", "kv", "netsim", "internal/plaintext", "internal/teach/bug",
+			"internal/teach/history", "internal/teach/lecture", "internal/teach/practice") {
 			continue
 		}
 		at := func(n ast.Node) string { p := set.Position(n.Pos()); return f.path + ":" + strconv.Itoa(p.Line) }
 		for _, imp := range f.ast.Imports {
 			path, _ := strconv.Unquote(imp.Path.Value)
 			if slices.Contains(impureImports, path) && !(path == "math" && slices.Contains(mathForLimits, f.path)) &&
-				!(path == "context" && f.path == "kv/service.go") &&
-				!(path == "runtime" && f.path == "netsim/cluster/panicstack.go") {
+				!(path == "context" && (f.path == "kv/service.go" || f.path == "netsim/cluster/blame/lastchance.go")) &&
+				!(path == "runtime" && (f.path == "netsim/cluster/panicstack.go" || f.path == "netsim/cluster/goexit.go")) {
 				t.Errorf("%s imports %s, which is forbidden in raft, kv and netsim because a seed must always give the same run", at(imp), path)
 			}
 		}

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
-	"raftarium/web/link"
 )
 
 // writeScript puts a shell script into a folder for the PATH.

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/slow"
 )
 

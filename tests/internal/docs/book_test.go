@@ -13,7 +13,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 )

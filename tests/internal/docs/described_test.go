@@ -35,10 +35,10 @@ var outputs = []struct{ table, dir, typ string }{
 	{"summary fields", cli, "huntSummary"},
 	{"rules fields", cli, "ruleJSON"},
 	{"bug fields", cli, "bugJSON"},
-	{"answer fields", "netsim/cluster/bug", "Report"},
+	{"answer fields", "internal/teach/bug", "Report"},
 	{"grade fields", "cmd/raftarium/internal/grade", "Submission"},
 	{"lab fields", "cmd/raftarium/internal/mitlab", "Report"},
-	{"state fields", "web/state", "State"},
+	{"state fields", "internal/format/state", "State"},
 }
 
 func described(t *testing.T) []description {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/glossary"
+	"raftarium/internal/teach/glossary"
 )
 
 const glossaryHead = `# Glossary
@@ -14,7 +14,7 @@ const glossaryHead = `# Glossary
 This is the Raft vocabulary used in the [book](../book/README.md) and the visualizer. Each definition links to the chapter
 that explains it.
 
-<!-- go test ./tests/internal/docs -update writes this page from internal/glossary. -->
+<!-- go test ./tests/internal/docs -update writes this page from internal/teach/glossary. -->
 `
 
 func glossaryPage() string {
@@ -41,7 +41,7 @@ func TestTheGlossaryPageIsUpToDate(t *testing.T) {
 		t.Fatalf("reading the glossary page: %v", err)
 	}
 	if string(got) != glossaryPage() {
-		t.Errorf("docs/reference/glossary.md differs from internal/glossary; regenerate it: go test ./tests/internal/docs -update\n%s",
+		t.Errorf("docs/reference/glossary.md differs from internal/teach/glossary; regenerate it: go test ./tests/internal/docs -update\n%s",
 			firstDifference(string(got), glossaryPage()))
 	}
 }

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/rulelesson"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 	"raftarium/viz/app/shell"
@@ -164,8 +164,8 @@ func rules(c *cluster.Code) string {
 		file, function, _ := strings.Cut(r.Site, ":")
 		sources := fmt.Sprintf("%s; [%s](../../%s)", cell(r.Section), function, file)
 		name := code(r.Name)
-		if _, ok := lesson.For(r.Name); ok {
-			name = "[" + name + "](../../netsim/cluster/lesson/" + r.Name + ".txt)"
+		if _, ok := rulelesson.For(r.Name); ok {
+			name = "[" + name + "](../../internal/teach/rulelesson/" + r.Name + ".txt)"
 		}
 		fmt.Fprintf(&b, "| %s | %s | %s: %s | %s |\n", name, cell(r.Summary), r.Kind, cell(r.Defends), sources)
 	}

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/link"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
 )
 
 // testIndent is how far go test indents a message's lines.

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/teach/practice"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
-	"raftarium/netsim/cluster/practice"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"

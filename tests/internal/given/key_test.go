@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/practice"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/practice"
 	"raftarium/raft"
 )
 

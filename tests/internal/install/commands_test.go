@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/internal/testutil/expect"
-	"raftarium/web/gotool"
 )
 
 // jobs runs the commands of the installed program, mainly those that build something.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
-	"raftarium/web/gotool"
 )
 
 // window opens the window of a student's program on a display that does not exist. The program

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
-	"raftarium/web/gotool"
 )
 
 // user is a program in another module that uses a Raft of this one.

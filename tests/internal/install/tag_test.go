@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/internal/testutil/expect"
-	"raftarium/web/gotool"
 )
 
 // The address and the version of a release. The suffix .git lets the go command use git without

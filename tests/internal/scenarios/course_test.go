@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
-	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/teach/puzzle/solve"
+	shipped "raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 )
 
 func TestNarrationDescribesTheEffectOfAMove(t *testing.T) {

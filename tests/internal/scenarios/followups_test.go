@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/puzzle/followup"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/puzzle/followup"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"
 )
 

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/teach/lecture"
+	shipped "raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	shipped "raftarium/docs/scenarios"
+	shipped "raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/teach/lecture"
+	shipped "raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"
 )
 

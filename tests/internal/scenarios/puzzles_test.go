@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
-	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/puzzle/solve"
+	shipped "raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"
 )
 

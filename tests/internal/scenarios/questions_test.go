@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
+	shipped "raftarium/internal/teach/scenarios"
 )
 
 // A run that breaks a guarantee contradicts any answer but a warning about that very damage. A lesson may break one,

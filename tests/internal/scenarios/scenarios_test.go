@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	shipped "raftarium/docs/scenarios"
+	shipped "raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim"

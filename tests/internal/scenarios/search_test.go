@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
+	shipped "raftarium/internal/teach/scenarios"
 )
 
 func page(t *testing.T, name string) string {

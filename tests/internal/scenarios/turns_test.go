@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
-	"raftarium/internal/puzzle/solve"
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/puzzle/solve"
+	shipped "raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 )
 
 // Any two crashes are a right answer to lesson 1's task. If the Append takes longer than its turn, the narration must

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
+	shipped "raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/webstart"
+	"raftarium/internal/host/webstart"
 )
 
 func TestWebAssemblyGivesTheSameDigests(t *testing.T) {

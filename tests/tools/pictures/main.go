@@ -22,9 +22,9 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/tests/internal/browser"
-	"raftarium/web/link"
 )
 
 // shot describes how to set up a screenshot.

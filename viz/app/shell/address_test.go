@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/widget"
-	"raftarium/web/link"
 )
 
 // copied copies the link to the present moment, and returns its fragment.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/raft"
@@ -17,7 +18,6 @@ import (
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
-	"raftarium/web/link"
 )
 
 // places returns the rectangles of the servers, the clients, the cells and the caption.

@@ -3,8 +3,8 @@ package shell
 import (
 	"testing"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
-	"raftarium/web/link"
 )
 
 func TestTwoWindowsMergeTheirProgress(t *testing.T) {

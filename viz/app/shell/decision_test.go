@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/evidence"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/words"
@@ -265,7 +264,7 @@ func TestTheSessionTableIsComparedWhereTheRetryIsApplied(t *testing.T) {
 	r.find("pair/decision/A", "again")
 	r.find("pair/decision/B", "duplicate")
 	value, _ := facts.ValueAt(r.view.Server(violation.Server), "x")
-	repeated := violation.Evidence().(evidence.Repeat).Op.Value
+	repeated := violation.Evidence().(check.Repeat).Op.Value
 	r.find("pair/decision/A", damage.Quote(string(value)+repeated))
 	r.find("pair/decision/B", damage.Quote(string(value)))
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/rulelist"
 	"raftarium/viz/internal/frame/onscreen"
@@ -19,7 +19,7 @@ import (
 const votesTopic = "rules/topic/Figure 2: votes"
 
 func TestEveryRuleIsTwoClicksAwayOnALaptop(t *testing.T) {
-	r := openWith(t, laptop, Options{Lesson: lesson.For})
+	r := openWith(t, laptop, Options{Lesson: rulelesson.For})
 	for _, topic := range rulelist.ByTopic(r.rules) {
 		r.key("M")
 		r.click("rules/topic/" + topic.Name)
@@ -43,7 +43,7 @@ func TestAClosedTopicSaysThatARuleIsOff(t *testing.T) {
 func TestTheDownArrowReachesEveryRuleOfATopic(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
-			r := openWith(t, size, Options{Lesson: lesson.For})
+			r := openWith(t, size, Options{Lesson: rulelesson.For})
 			for _, topic := range rulelist.ByTopic(r.rules) {
 				r.Apply(showRule{topic.Rules[0].Name})
 				r.tick(1)
@@ -80,7 +80,7 @@ func forEachLongDialog(t *testing.T, test func(t *testing.T, r *rig, end float32
 		"message":      widget.Message{Title: "Long", Text: strings.Repeat("a line\n", 60)},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := openWith(t, draw.Point{X: 390, Y: 340}, Options{Lesson: lesson.For})
+			r := openWith(t, draw.Point{X: 390, Y: 340}, Options{Lesson: rulelesson.For})
 			r.Apply(opens)
 			r.Layout()
 			r.dialogFrame.ScrollY = widget.ScrollEnd

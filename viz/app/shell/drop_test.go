@@ -9,7 +9,6 @@ import (
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 )
 
@@ -51,7 +50,7 @@ func TestAnIslandFormsWhereItsServerIsDropped(t *testing.T) {
 		area := r.areas.Stage
 		id := 1 + rng.IntN(5)
 		var at draw.Point
-		for ok := false; !ok; ok = r.stage.Geometry().OutsideRing(at) && plane.Distance(at, r.position(id)) > 100 {
+		for ok := false; !ok; ok = r.stage.Geometry().OutsideRing(at) && draw.Distance(at, r.position(id)) > 100 {
 			at = draw.Point{X: area.X + rng.Float32()*area.W, Y: area.Y + rng.Float32()*area.H}
 		}
 		name := fmt.Sprintf("seed %d, width %v, S%d dropped at %v", seed, size.X, id, at)
@@ -65,7 +64,7 @@ func TestAnIslandFormsWhereItsServerIsDropped(t *testing.T) {
 			expect.Equal(t, name+": its island is on top", own.Y < other.Y, at.Y < area.Center().Y)
 		}
 		margin := r.stage.Geometry().Radius + 15 // the disc and the island's padding
-		want := plane.Clamp(at.X, own.X+margin, own.X+own.W-margin)
+		want := draw.Clamp(at.X, own.X+margin, own.X+own.W-margin)
 		if got := r.position(id).X; max(got-want, want-got) > 15 {
 			t.Errorf("%s: it rests at x = %v, want about %v", name, got, want)
 		}
@@ -173,7 +172,7 @@ func TestADroppedServerGlidesBackFromThePointer(t *testing.T) {
 
 	r.do(mouse(h.at, false, false, true))
 
-	if d := plane.Distance(r.position(2), h.at); d > 20 {
+	if d := draw.Distance(r.position(2), h.at); d > 20 {
 		t.Errorf("in the frame after the drop, S2 is %v points from the pointer, want at most 20", d)
 	}
 }

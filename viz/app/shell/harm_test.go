@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 )

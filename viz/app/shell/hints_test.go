@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/internal/testutil/slow"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline/content"
 	"raftarium/viz/internal/frame/navigation"

@@ -7,7 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
@@ -16,7 +17,6 @@ import (
 	"raftarium/viz/internal/frame/navigation"
 	"raftarium/viz/internal/frame/welcome"
 	"raftarium/viz/ui"
-	"raftarium/web/link"
 )
 
 // introAt opens the introduction at a stop, counted from 1.

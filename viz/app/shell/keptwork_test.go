@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/address"
-	"raftarium/web/link"
 )
 
 // actAndStartAgain performs the actions, and then starts again without them.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/library"

@@ -3,8 +3,8 @@ package shell
 import (
 	"slices"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/onscreen"

@@ -1,8 +1,8 @@
 package shell
 
 import (
+	"raftarium/internal/format/link"
 	"raftarium/viz/internal/player/settings"
-	"raftarium/web/link"
 )
 
 // This file handles presentation mode and the saved display settings.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/teach/history"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/history"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/dialog/logeditor"

@@ -3,7 +3,7 @@ package shell
 import (
 	"strings"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/player/address"

@@ -3,8 +3,8 @@ package shell
 import (
 	"slices"
 
-	"raftarium/internal/rulelesson"
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/navigation"

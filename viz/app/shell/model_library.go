@@ -7,7 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/onscreen"
@@ -19,7 +20,6 @@ import (
 	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
-	"raftarium/web/link"
 )
 
 // The library lists the lessons, puzzles and other scenarios. If a teacher supplies their own, the shell has two:

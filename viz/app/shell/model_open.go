@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/opener"
+	"raftarium/internal/format/opener"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/caption/steptext"

@@ -3,7 +3,7 @@ package shell
 import (
 	"slices"
 
-	"raftarium/internal/rulelesson"
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"

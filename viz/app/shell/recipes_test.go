@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
@@ -43,7 +43,7 @@ type obedientUser struct {
 }
 
 func newObedientUser(t *testing.T, seed uint64) *obedientUser {
-	r := openWith(t, []draw.Point{laptop, handset}[seed%2], Options{Lesson: lesson.For})
+	r := openWith(t, []draw.Point{laptop, handset}[seed%2], Options{Lesson: rulelesson.For})
 	r.Apply(newSeed{seed})
 	r.withoutOffer().lead()
 	r.player.Playing = true

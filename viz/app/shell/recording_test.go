@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/recording"
@@ -13,7 +14,6 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/bar"
 	"raftarium/viz/internal/frame/onscreen"
-	"raftarium/web/link"
 )
 
 func recordedText() string {

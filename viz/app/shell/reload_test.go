@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
-	"raftarium/netsim/cluster/lesson"
-	"raftarium/web/link"
 )
 
 // addressBar returns the page's own address.
@@ -21,7 +21,7 @@ func (r *rig) addressBar() link.Start {
 
 // inNewTab opens l in a new shell with the same stored values.
 func (r *rig) inNewTab(l link.Start) *rig {
-	again := openWith(r.t, r.size, Options{Host: &memory{values: maps.Clone(r.host.values)}, Lesson: lesson.For})
+	again := openWith(r.t, r.size, Options{Host: &memory{values: maps.Clone(r.host.values)}, Lesson: rulelesson.For})
 	again.OpenAddress(l.Encode(), true)
 	again.settle()
 	return again

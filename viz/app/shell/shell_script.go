@@ -10,12 +10,12 @@ import (
 	"strconv"
 	"time"
 
+	"raftarium/internal/format/state"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
-	"raftarium/web/state"
 )
 
 // This file contains the scripting API behind window.raftarium. Unlike a user's jump, which is spread over many ticks,

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/navigation"
-	"raftarium/web/link"
 )
 
 const quiz = `"needs raftarium format 3"

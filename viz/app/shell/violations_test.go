@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/testdata/stale"
 	"raftarium/netsim/cluster/check"

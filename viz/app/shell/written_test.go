@@ -27,7 +27,7 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 	}
 	r.click("written/link")
 	_, fragment, _ := strings.Cut(r.host.copied, "#")
-	sample, err := os.ReadFile("../../../web/link/testdata/history-address.txt")
+	sample, err := os.ReadFile("../../../internal/format/link/testdata/history-address.txt")
 	if err != nil {
 		t.Fatalf("reading the sample address: %v", err)
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 
-	"raftarium/internal/evidence"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -77,7 +76,7 @@ func (r Report) Account(missing string) Account {
 		a.Cause = cmp.Or(r.describeStaleServer(), lapses[missing], misstep)
 	}
 	// After a divergence, the lost write is still in some logs, so the reader needs to know where they differ.
-	if _, diverged := first.Evidence().(evidence.Divergence); diverged && a.Severity >= LostWrite {
+	if _, diverged := first.Evidence().(check.Divergence); diverged && a.Severity >= LostWrite {
 		a.Headline += " " + r.Describe(first)
 	}
 
@@ -107,14 +106,14 @@ func (r Report) describeHarm() Account {
 	worst := r.Worst()
 	a := Account{Severity: WrongValue, Headline: cmp.Or(r.Describe(worst), names.Sentence(worst.Text))}
 	switch e := worst.Evidence().(type) {
-	case evidence.Divergence:
+	case check.Divergence:
 		if e.EarlierBy != worst.Server && e.EarlierBy != raft.None {
 			a.Headline = "The servers diverged. " + a.Headline
 		}
 		return a
-	case evidence.Repeat:
+	case check.Repeat:
 		return a
-	case evidence.WrongResult:
+	case check.WrongResult:
 		a.Client = e.Client
 		if e.IsStale() && e.Missed.Op.Kind.Writes() {
 			a.Headline = fmt.Sprintf("%s's read was stale: it got %s, and missed %s's confirmed %s.",
@@ -133,7 +132,7 @@ func (r Report) describeHarm() Account {
 // describeStaleServer returns a clause about the replaced leader that has answered the worst violation's read, or "".
 func (r Report) describeStaleServer() string {
 	worst := r.Worst()
-	wrong, _ := worst.Evidence().(evidence.WrongResult)
+	wrong, _ := worst.Evidence().(check.WrongResult)
 	c := r.view.Client(clientOfResult(r.view, worst))
 	if !wrong.IsStale() || c == nil || c.Busy || c.Last.Tries != 1 { // only then do we know who answered
 		return ""
@@ -186,9 +185,9 @@ func describeMisstep(view *cluster.View, v *check.Violation, missing string) (mi
 	const secondLeader = "a term can get two leaders"
 	server := words.Name(Culprit(v))
 	switch e := v.Evidence().(type) {
-	case evidence.DoubleVote:
+	case check.DoubleVote:
 		return fmt.Sprintf("%s voted twice in term %d", server, e.Term), secondLeader
-	case evidence.NoMajority, evidence.UnelectedRival:
+	case check.NoMajority, check.UnelectedRival:
 		if missing == rule.StepDown {
 			return server + " didn't step down, and led a newer term without being elected", secondLeader
 		}

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/evidence"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -54,7 +53,7 @@ func (r Report) Violator() raft.ID {
 	}
 	worst := r.Worst()
 	switch worst.Evidence().(type) {
-	case evidence.Repeat, evidence.Divergence: // its server merely applied what its log held
+	case check.Repeat, check.Divergence: // its server merely applied what its log held
 		return raft.None
 	}
 	return Culprit(worst)
@@ -62,7 +61,7 @@ func (r Report) Violator() raft.ID {
 
 // Culprit returns the server that v's text blames. That is usually, but not always, the server whose event revealed v.
 func Culprit(v *check.Violation) raft.ID {
-	if e, ok := v.Evidence().(evidence.UnelectedRival); ok {
+	if e, ok := v.Evidence().(check.UnelectedRival); ok {
 		return e.Rival
 	}
 	return v.Server
@@ -81,9 +80,9 @@ func (r Report) Precursor(v *check.Violation) string {
 	}
 	text := ""
 	switch e := v.Evidence().(type) {
-	case evidence.DoubleVote:
+	case check.DoubleVote:
 		text = fmt.Sprintf("%s voted twice in term %d", words.Name(v.Server), e.Term)
-	case evidence.NoMajority:
+	case check.NoMajority:
 		text = words.Name(v.Server) + " acted as leader without being elected"
 	}
 	if text == "" || r.hasHadTwoLeaders() {
@@ -99,7 +98,7 @@ func (r Report) hasHadTwoLeaders() bool {
 		return true
 	}
 	return slices.ContainsFunc(r.violations(), func(v check.Violation) bool {
-		_, isDoubleVote := v.Evidence().(evidence.DoubleVote)
+		_, isDoubleVote := v.Evidence().(check.DoubleVote)
 		return v.Property == check.ElectionSafety && v.Against.Event != 0 && !isDoubleVote
 	})
 }
@@ -139,7 +138,7 @@ func (r Report) TrustsReads() bool {
 // WrongResult returns the first listed operation whose result no order explains, or nil.
 func (r Report) WrongResult() *check.Operation {
 	for _, v := range r.violations() {
-		if wrong, ok := v.Evidence().(evidence.WrongResult); ok {
+		if wrong, ok := v.Evidence().(check.WrongResult); ok {
 			return new(check.Operation(wrong.Operation))
 		}
 	}
@@ -153,7 +152,7 @@ func (r Report) OfClient(c *cluster.ClientView) string {
 		return ""
 	}
 	for _, v := range r.violations() {
-		wrong, ok := v.Evidence().(evidence.WrongResult)
+		wrong, ok := v.Evidence().(check.WrongResult)
 		if !ok || wrong.Client != c.ID || v.Event != c.LastEvent || wrong.Op != c.LastOp {
 			continue
 		}

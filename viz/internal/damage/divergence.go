@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"raftarium/internal/evidence"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -17,7 +16,7 @@ import (
 const unnamedEntry = "an entry"
 
 // describeDivergence names the two entries that were applied at v's index, and their servers.
-func describeDivergence(view *cluster.View, v *check.Violation, d evidence.Divergence, key string) string {
+func describeDivergence(view *cluster.View, v *check.Violation, d check.Divergence, key string) string {
 	later := nameEntry(&raft.Entry{Kind: d.Kind, Data: []byte(d.Data)}, key)
 	earlier := nameEarlierEntry(view, v.Index, d, key)
 	if needsTerms := later == earlier || later == unnamedEntry || earlier == unnamedEntry; needsTerms {
@@ -50,7 +49,7 @@ func hasLost(s *cluster.ServerView, index raft.Index, term raft.Term) bool {
 
 // earlierApplier returns a server that applied the earlier entry. That's the first one to do so, unless only another
 // server's row still shows it.
-func earlierApplier(view *cluster.View, v *check.Violation, d evidence.Divergence) raft.ID {
+func earlierApplier(view *cluster.View, v *check.Violation, d check.Divergence) raft.ID {
 	showsIt := func(s *cluster.ServerView) bool {
 		stores := facts.Stores(s, &raft.Entry{Index: v.Index, Term: d.EarlierTerm})
 		return stores && s.ID != v.Server && s.KV.Applied >= v.Index && s.DivergedAt == 0
@@ -67,7 +66,7 @@ func earlierApplier(view *cluster.View, v *check.Violation, d evidence.Divergenc
 }
 
 // nameEarlierEntry looks up the entry that was first applied at index.
-func nameEarlierEntry(view *cluster.View, index raft.Index, d evidence.Divergence, key string) string {
+func nameEarlierEntry(view *cluster.View, index raft.Index, d check.Divergence, key string) string {
 	if list := facts.UpTo(view.Service.Executions, index); len(list) > 0 {
 		if x := list[len(list)-1]; x.Index == index && x.Term == d.EarlierTerm {
 			return nameCommand(&x.Command, key)

@@ -1,7 +1,6 @@
 package damage
 
 import (
-	"raftarium/internal/evidence"
 	"raftarium/netsim/cluster/check"
 )
 
@@ -9,11 +8,11 @@ import (
 // clause must not name one that the run has passed. It returns "" for a property that only recordings have.
 func Requirement(v *check.Violation) string {
 	switch v.Evidence().(type) {
-	case evidence.NoMajority:
+	case check.NoMajority:
 		return "a leader needs the votes of a majority"
-	case evidence.UnelectedRival:
+	case check.UnelectedRival:
 		return "a term allows only one leader"
-	case evidence.Divergence:
+	case check.Divergence:
 		return "servers must apply the same entry at each index"
 	}
 	return requirements[v.Property]

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/internal/evidence"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -37,11 +36,11 @@ const (
 // rankOf orders violations by how plainly they show the damage. The lowest rank wins.
 func rankOf(v *check.Violation) int {
 	switch v.Evidence().(type) {
-	case evidence.Divergence:
+	case check.Divergence:
 		return differentEntries
-	case evidence.Repeat:
+	case check.Repeat:
 		return repeatedCommand
-	case evidence.WrongResult:
+	case check.WrongResult:
 		return wrongResult
 	}
 	return rest + max(slices.Index(properties, v.Property), 0) // recordings have properties of their own
@@ -137,16 +136,16 @@ func describe(view *cluster.View, v *check.Violation, key string) string {
 // describeFacts says what v did to an entry or a client, or returns "" if it doesn't know.
 func describeFacts(view *cluster.View, v *check.Violation, key string) string {
 	switch e := v.Evidence().(type) {
-	case evidence.Divergence:
+	case check.Divergence:
 		return describeDivergence(view, v, e, key)
-	case evidence.Repeat:
+	case check.Repeat:
 		twice := fmt.Sprintf("%s's %s was applied twice", words.Client(e.Client), nameWrite(e.Op))
 		// On a server that has applied other entries, the first copy may have had another index.
 		if e.First == 0 || e.First >= v.Index || !view.Verdict.Safety {
 			return twice + "."
 		}
 		return fmt.Sprintf("%s, at indexes %d and %d.", twice, e.First, v.Index)
-	case evidence.WrongResult:
+	case check.WrongResult:
 		return describeResult(e)
 	}
 
@@ -156,7 +155,7 @@ func describeFacts(view *cluster.View, v *check.Violation, key string) string {
 	return ""
 }
 
-func describeResult(w evidence.WrongResult) string {
+func describeResult(w check.WrongResult) string {
 	const unexplained = ", which no order of the operations explains."
 	switch {
 	case w.Op.Kind == kv.CompareAndSwap:
@@ -192,7 +191,7 @@ func nameWrite(op kv.Op) string {
 }
 
 // nameResult returns the value that a Get returned.
-func nameResult(get evidence.Operation) string {
+func nameResult(get check.Operation) string {
 	if get.ResultLen == 0 {
 		return "an empty value"
 	}

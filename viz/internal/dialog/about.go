@@ -1,8 +1,8 @@
 package dialog
 
 import (
+	"raftarium/internal/format/link"
 	"raftarium/viz/internal/widget"
-	"raftarium/web/link"
 )
 
 // This file implements the About dialog and opens external links. The host is the platform that runs the interface: a

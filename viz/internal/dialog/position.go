@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/format/link"
 	"raftarium/netsim"
 	"raftarium/viz/internal/names"
-	"raftarium/web/link"
 )
 
 // This file parses the input to the "Go to a time" dialog. It accepts the usual time formats, including a decimal

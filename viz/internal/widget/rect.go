@@ -2,7 +2,6 @@ package widget
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/ui"
 )
 
@@ -42,7 +41,7 @@ func CutBottom(r *draw.Rect, h float32) draw.Rect {
 // CutLeft cuts a strip of width w from the left of r and returns it.
 //
 //go:noinline
-func CutLeft(r *draw.Rect, w float32) draw.Rect { return plane.CutLeft(r, max(w, 0)) }
+func CutLeft(r *draw.Rect, w float32) draw.Rect { return draw.CutLeft(r, max(w, 0)) }
 
 // CutLeftWithGap is like CutLeft, but also removes the Gap before the next item in a row.
 func CutLeftWithGap(r *draw.Rect, w float32) draw.Rect {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/player/guide"

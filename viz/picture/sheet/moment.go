@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"

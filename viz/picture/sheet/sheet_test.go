@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/rule"
 )

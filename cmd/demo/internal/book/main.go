@@ -15,7 +15,7 @@ import (
 	"raftarium/cmd/internal/site/figures"
 	"raftarium/cmd/internal/site/manual"
 	"raftarium/cmd/internal/site/models"
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 )

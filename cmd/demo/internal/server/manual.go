@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"raftarium/cmd/internal/site/manual"
-	"raftarium/internal/webstart"
+	"raftarium/internal/host/webstart"
 )
 
 const bookPackage = "./cmd/demo/internal/book"

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 )
 
 const (

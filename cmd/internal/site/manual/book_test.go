@@ -13,7 +13,7 @@ import (
 
 	"raftarium"
 	"raftarium/cmd/internal/article"
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 )
 

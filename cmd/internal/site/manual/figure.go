@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/web/link"
+	"raftarium/internal/format/link"
 )
 
 // stop is the template data for a note, question or task.

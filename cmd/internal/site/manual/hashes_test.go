@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftarium"
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 )
 
 func TestAFilmsHashChangesWithItsScenarioAndItsSource(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/docs/scenarios"
-	"raftarium/web/link"
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/scenarios"
 )
 
 // lesson is the data for the lesson.html template.

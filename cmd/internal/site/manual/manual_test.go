@@ -12,12 +12,12 @@ import (
 	"testing"
 
 	"raftarium"
-	"raftarium/docs/scenarios"
+	"raftarium/internal/format/link"
+	demonstrations "raftarium/internal/teach/rulelesson"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
-	demonstrations "raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
 )
 
 const sourceAddress = "https://example.org/blob/main/"

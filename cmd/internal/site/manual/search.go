@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/docs/scenarios"
-	"raftarium/internal/glossary"
+	"raftarium/internal/teach/glossary"
+	"raftarium/internal/teach/scenarios"
 )
 
 // indexName is the file that search.js loads on first use. It's a script rather than JSON, because a page opened from

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"raftarium"
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/slow"
 )
 

@@ -13,8 +13,8 @@ import (
 	"syscall"
 	"testing"
 
-	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/ttytest"
 )
 
 // interruptCommand runs the command and sends it a signal once it has written a word to

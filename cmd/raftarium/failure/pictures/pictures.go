@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"

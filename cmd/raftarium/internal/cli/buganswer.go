@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/internal/teach/bug"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/check"
 )
 

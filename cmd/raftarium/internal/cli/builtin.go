@@ -8,10 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
-	"raftarium/internal/rulelesson"
-	"raftarium/netsim/cluster/lesson"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/rulelesson"
+	"raftarium/internal/teach/scenarios"
 )
 
 // This file looks up the scenarios that come with the program: the library's files, the rules' demonstrations and the
@@ -28,7 +27,7 @@ func findBuiltIn(p *Program, name string) (scenarios.Scenario, bool) {
 // demonstration returns the demonstration with a name such as "without-session-table", exactly as the visualizer plays
 // it. It returns nil if there is none, or if p lacks the rule.
 func demonstration(p *Program, name string) *scenarios.Scenario {
-	catalog := rulelesson.Catalog{Rules: p.Code.Rules(), Text: lesson.For, CustomCode: rulelesson.IsCustomCode(&p.Code)}
+	catalog := rulelesson.Catalog{Rules: p.Code.Rules(), Text: rulelesson.For, CustomCode: rulelesson.IsCustomCode(&p.Code)}
 	return catalog.Find(name)
 }
 

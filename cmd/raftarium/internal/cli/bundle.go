@@ -5,7 +5,7 @@ import (
 	"io/fs"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 )
 
 // Bundle holds the source and manual that only raftarium itself embeds. The zero value has neither.

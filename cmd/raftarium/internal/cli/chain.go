@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/internal/blame"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/blame"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"

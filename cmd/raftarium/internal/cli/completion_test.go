@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/keywords"
 	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/script"
 )
 
 func TestHelpCompletionAndErrorsListTheSameValues(t *testing.T) {
 	for flag, values := range map[string][]string{
-		"--faults": keywords.Faults, "--reads": keywords.Reads, "--workload": keywords.Workloads,
+		"--faults": script.FaultNames, "--reads": script.ReadsNames, "--workload": script.WorkloadNames,
 	} {
 		_, completed, _ := command(t.Context(), program(), "", false, "__complete", "run", flag, "")
 		offered, _, _ := strings.Cut(completed, ":") // a directive for the shell follows

@@ -4,12 +4,12 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/failedtest"
+	"raftarium/internal/format/failedtest"
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
 )
 
 // withFailure returns a scenario with the comment of a test that has failed at its first violation, or else at its end.

@@ -12,12 +12,12 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"raftarium/cmd/raftarium/internal/postmortem"
-	"raftarium/docs/scenarios"
+	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/teach/rulelesson"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/testdata/hunted"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/tests/bugs/catalog"
 )
 
@@ -132,8 +132,8 @@ func TestReportOfADisabledRuleFitsAndNamesIt(t *testing.T) {
 		checkFits(t, rule, lastReport(out))
 		expect.Contains(t, "the report without "+rule, lastReport(out), "^ "+rule+" is off")
 	}
-	for _, rule := range sample(lesson.Names()) {
-		text, _ := lesson.For(rule)
+	for _, rule := range sample(rulelesson.Names()) {
+		text, _ := rulelesson.For(rule)
 		checkReport(rule, text)
 	}
 	for _, rule := range sample(hunted.Rules(t)) {

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 )
 
 var (

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
+	"raftarium/internal/teach/history"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
-	"raftarium/netsim/cluster/history"
 )
 
 func TestScenariosAreRecognizedAsInput(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 )

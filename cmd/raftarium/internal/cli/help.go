@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftarium/cmd/raftarium/internal/postmortem"
-	"raftarium/docs/scenarios"
+	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/teach/scenarios"
 )
 
 const helpColumns = postmortem.Columns

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 )
 

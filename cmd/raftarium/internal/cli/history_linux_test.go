@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/ttytest"
 )
 
 func TestHistoryWrapsBetweenWordsOnlyOnATerminal(t *testing.T) {

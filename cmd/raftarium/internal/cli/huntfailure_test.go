@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/failure/postmortem"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 )

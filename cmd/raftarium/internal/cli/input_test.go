@@ -11,7 +11,7 @@ import (
 	"time"
 	"unicode/utf16"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 )
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"raftarium/internal/goexit"
+	"raftarium/netsim/cluster"
 )
 
 // gracePeriod is how long a computation gets to finish after an interrupt.
@@ -27,7 +27,7 @@ func awaitUnless[T any](ctx context.Context, abandon <-chan error, work func() (
 	var result, none T
 	done := make(chan error, 1)
 	go func() {
-		defer goexit.Notice(func(err error) { done <- err })
+		defer cluster.NoticeGoexit(func(err error) { done <- err })
 		var err error
 		result, err = work()
 		done <- err

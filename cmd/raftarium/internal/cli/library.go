@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 )
 
 const scenariosCommand = "scenarios"

@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
 )
 
 // checkLink warns if arg is a link whose digest this program doesn't reproduce. It replays the link's own settings and

@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
-	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/failure/postmortem"
 	"raftarium/netsim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/ttytest"
 )
 
 func TestProgressFollowsTheWidthOfTheTerminal(t *testing.T) {

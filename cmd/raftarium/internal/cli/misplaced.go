@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"raftarium/internal/outfile"
-	"raftarium/netsim/cluster/history"
+	"raftarium/internal/host/outfile"
+	"raftarium/internal/teach/history"
 	"raftarium/netsim/cluster/script"
 )
 

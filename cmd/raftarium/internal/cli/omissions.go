@@ -3,7 +3,7 @@ package cli
 import (
 	"slices"
 
-	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/failure/postmortem"
 	"raftarium/netsim/cluster/check"
 )
 

@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
-	"raftarium/internal/failedtest"
-	"raftarium/internal/opener"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/failedtest"
+	"raftarium/internal/format/link"
+	"raftarium/internal/format/opener"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
-	"raftarium/web/link"
 )
 
 // atUsage is the --at help text for commands that open the visualizer.

@@ -8,17 +8,17 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/link"
+	"raftarium/internal/format/state"
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/web/link"
-	"raftarium/web/state"
 )
 
 // decoded runs a command with --json, and returns its output and its status.
@@ -71,14 +71,14 @@ func travelTo(t *testing.T, start link.Start) *travel.Run {
 
 func TestAFailureOpensOneEventBeforeItsViolation(t *testing.T) {
 	slow.Test(t, "plays the lesson of each rule several times")
-	for i, rule := range lesson.Names() {
+	for i, rule := range rulelesson.Names() {
 		if testing.Short() && i%8 != 0 {
 			continue
 		}
 		t.Run(rule, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
 			t.Setenv("TMP", t.TempDir()) // for Windows
-			text, _ := lesson.For(rule)
+			text, _ := rulelesson.For(rule)
 			rep, status := decoded[report](t, text, "run", "-")
 			if len(rep.Verdict.Violations) == 0 {
 				t.Fatalf("setup: the rule's lesson ends with status %v and no violation, want a violation", namedStatus(status))

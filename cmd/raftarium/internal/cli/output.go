@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 	"raftarium/netsim/cluster/check"
 )
 

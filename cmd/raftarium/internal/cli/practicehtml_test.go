@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/history"
 	"raftarium/internal/testutil/expect"
-	"raftarium/netsim/cluster/history"
 )
 
 func TestEveryPracticePageNamesItsSheetAndOnlyTheKeyDrawsAnswers(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/internal/format/link"
 	"raftarium/netsim/cluster/recording"
-	"raftarium/web/link"
 )
 
 // isRecording reports whether the named file contains a recording.

@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"os"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/link"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
 )
 
 // linkBefore returns a link that opens sc just before v, its nth violation, or "" if the link would be too long.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/failure/postmortem"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 )

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftarium/internal/keywords"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
@@ -183,9 +182,9 @@ var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"clients":     {"N", "number of clients, 0 to 100"},
 	"seed":        {"N", "random seed"},
 	"for":         {"DURATION", "length of the run"},
-	"workload":    {"KIND", "what the clients do: " + words.Join(keywords.Workloads, "or")},
+	"workload":    {"KIND", "what the clients do: " + words.Join(script.WorkloadNames, "or")},
 	"keys":        {"N", "keys in the workload, 1 to 10000"},
-	"faults":      {"KIND,...", strings.Join(keywords.Faults, ", ") + ", or none"},
+	"faults":      {"KIND,...", strings.Join(script.FaultNames, ", ") + ", or none"},
 	"loss":        {"PERCENT", "percentage of messages that are lost"},
 	"duplicate":   {"PERCENT", "percentage of messages that arrive twice"},
 	"reorder":     {"PERCENT", "percentage of messages that are overtaken"},
@@ -196,7 +195,7 @@ var headerFlagHelp = map[string]struct{ placeholder, usage string }{
 	"bug":         {"NAME", "run with this seeded bug"},
 	"heartbeat":   {"DURATION", "interval between heartbeats"},
 	"election":    {"RANGE", "election timeout"},
-	"reads":       {"KIND", "how a Get is served: " + words.Join(keywords.Reads, "or") + " (default " + kv.ReadsByLog.String() + ")"},
+	"reads":       {"KIND", "how a Get is served: " + words.Join(script.ReadsNames, "or") + " (default " + kv.ReadsByLog.String() + ")"},
 	"snapshot":    {"BYTES", "log size that triggers a snapshot, or none"},
 	"sessions":    {"KIND", "how servers remember clients: implicit, registered, or N to keep only the N most recent"},
 	"window":      {"N", "operations in flight per client, 1 to 16"},
@@ -220,7 +219,7 @@ func completeHeaderFlags(cmd *cobra.Command, p *Program) {
 	if p.supports("without") {
 		completeFlag(cmd, "without", completeList(p.Code.RuleNames()))
 	}
-	completeFlag(cmd, "faults", completeList(keywords.Faults))
-	completeFlag(cmd, "reads", completeWord(keywords.Reads))
-	completeFlag(cmd, "workload", completeWord(keywords.Workloads))
+	completeFlag(cmd, "faults", completeList(script.FaultNames))
+	completeFlag(cmd, "reads", completeWord(script.ReadsNames))
+	completeFlag(cmd, "workload", completeWord(script.WorkloadNames))
 }

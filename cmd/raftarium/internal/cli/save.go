@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"raftarium/internal/outfile"
-	"raftarium/internal/privatedir"
+	"raftarium/internal/host/outfile"
+	"raftarium/internal/host/privatedir"
 )
 
 // saveScenario writes a seed's scenario to out and returns the file name, or "" on error. If out is empty, it uses a

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 	"raftarium/internal/testutil/expect"
 )
 

@@ -10,9 +10,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/link"
 	"raftarium/netsim/cluster/script"
-	"raftarium/web/link"
 )
 
 func TestRunReportsALinkOfAnotherVersion(t *testing.T) {

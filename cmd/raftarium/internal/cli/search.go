@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
-	"raftarium/docs/scenarios"
-	"raftarium/web/link"
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/scenarios"
 )
 
 const maxSearchResults = 5

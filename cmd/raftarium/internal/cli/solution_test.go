@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/teach/puzzle/solve"
 	"raftarium/internal/testutil/slow"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/internal/puzzle/solve"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/puzzle/solve"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"raftarium/internal/format/state"
 	"raftarium/netsim/cluster"
-	"raftarium/web/state"
 )
 
 func stateText(st *state.State, view *cluster.View) string {

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 )
 

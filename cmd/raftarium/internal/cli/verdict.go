@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"raftarium/internal/blame"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/blame"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"

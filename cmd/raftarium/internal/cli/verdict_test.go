@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/testdata/stale"
-	"raftarium/netsim/cluster/lesson"
 )
 
 // runScenarioText calls the run command on a file with the given text.
@@ -63,7 +63,7 @@ func TestExactlyOnceSaysWhatWentWrong(t *testing.T) {
 		"append-consistency-check": "exactly once  VIOLATED: a write is missing\n",
 		"register-through-log":     "is done, and S1 applied it, but the write has no effect in the committed log",
 	} {
-		text, _ := lesson.For(rule)
+		text, _ := rulelesson.For(rule)
 		_, out := runScenarioText(t, text, "--explain")
 		expect.Contains(t, "the output without "+rule, out, want)
 	}

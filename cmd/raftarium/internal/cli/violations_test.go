@@ -5,14 +5,13 @@ import (
 	"slices"
 	"testing"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
+	"raftarium/internal/format/state"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/testdata/stale"
-	"raftarium/internal/violation"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
-	"raftarium/web/state"
 )
 
 func TestEveryFlagAgreesWithTheReportOnAViolationsNumber(t *testing.T) {
@@ -28,7 +27,7 @@ func TestEveryFlagAgreesWithTheReportOnAViolationsNumber(t *testing.T) {
 			expect.Equal(t, "the event after --at "+name, opened(t, r.Text, "-", "--at", name).Events+1, v.Event)
 
 			st, _ := decoded[state.State](t, r.Text, "run", "-", "--until", name)
-			expect.Equal(t, "the last event of --until "+name, netsim.EventID(st.Events), violation.RevealedBy(&r.All[i]))
+			expect.Equal(t, "the last event of --until "+name, netsim.EventID(st.Events), check.RevealedBy(&r.All[i]))
 			if len(st.Verdict.Violations) <= i {
 				t.Fatalf("--until %s lists %+v, want at least %d violations", name, st.Verdict.Violations, i+1)
 			}

@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"raftarium/internal/conformance"
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/tests/secondnode"
@@ -100,7 +100,7 @@ func TestOnlyReplacedMachinesAreSomebodysOwn(t *testing.T) {
 
 func TestRunOfAnOwnRaftNamesTheCommitOfFigure8(t *testing.T) {
 	useTemporaryFolder(t)
-	scenario, _ := lesson.For("current-term-commit")
+	scenario, _ := rulelesson.For("current-term-commit")
 	own := raftWithout("")
 
 	r := invokeCode(t, own, scenario, "run", "-")

@@ -8,7 +8,7 @@ import (
 	"io"
 	"os"
 
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 )
 
 // loss says what replacing a results file would destroy. It's worded to follow "because".

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 )
 
 // coverage maps each student in a file to their exercises. It's nil if the file couldn't be understood.

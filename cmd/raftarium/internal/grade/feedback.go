@@ -17,7 +17,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )

@@ -15,7 +15,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/check"

@@ -48,12 +48,12 @@ import (
 	"raftarium/cmd/raftarium/internal/checkout"
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
+	"raftarium/internal/host/gotool"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"
-	"raftarium/web/gotool"
 )
 
 // Options configure a grading run.

@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/teach/bug"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/testdir"
-	"raftarium/netsim/cluster/bug"
 	"raftarium/tests/exercises/10-find-the-bug/judge"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 )
 
 // gradescopeResults is a Gradescope autograder's results.json.

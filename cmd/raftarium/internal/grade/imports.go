@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"slices"
 
-	"raftarium/web/gotool"
+	"raftarium/internal/host/gotool"
 )
 
 // allowedImport matches a student's imports from any copy of this module. The module path is "raftarium" in a checkout,

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/internal/testutil/slow"
-	"raftarium/web/gotool"
 )
 
 func TestOnlyAllowedImportsAreRewrittenToOurModulePath(t *testing.T) {

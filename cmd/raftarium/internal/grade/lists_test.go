@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/failure/postmortem"
 	"raftarium/internal/testutil/expect"
 )
 

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"raftarium/internal/failedtest"
+	"raftarium/internal/format/failedtest"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )

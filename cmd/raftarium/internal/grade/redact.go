@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/web/gotool"
+	"raftarium/internal/host/gotool"
 )
 
 // omitted replaces redacted text.

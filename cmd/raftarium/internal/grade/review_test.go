@@ -15,7 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
-	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/failure/postmortem"
 	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/lab"
 )

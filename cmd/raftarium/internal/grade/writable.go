@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 
 	"raftarium/cmd/raftarium/internal/cli"
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 )
 
 // checkWritable returns an error for each flag whose output can't be written. It changes no existing file, and leaves no

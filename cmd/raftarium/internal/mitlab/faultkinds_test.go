@@ -3,13 +3,12 @@ package mitlab
 import (
 	"testing"
 
-	"raftarium/internal/keywords"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
 
 func TestEveryActionOfALabFaultBecomesAStep(t *testing.T) {
-	for _, kind := range keywords.LabFaults {
+	for _, kind := range script.LabFaultNames {
 		t.Run(string(kind), func(t *testing.T) {
 			cfg := script.DefaultConfig()
 			cfg.Faults = []script.Fault{script.Fault(kind)}

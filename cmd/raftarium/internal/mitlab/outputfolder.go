@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/internal/outfile"
-	"raftarium/internal/privatedir"
+	"raftarium/internal/host/outfile"
+	"raftarium/internal/host/privatedir"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 )

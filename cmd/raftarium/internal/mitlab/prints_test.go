@@ -10,7 +10,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/failure/postmortem"
 	"raftarium/internal/testutil/expect"
 )
 

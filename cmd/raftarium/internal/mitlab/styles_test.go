@@ -14,7 +14,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/failure/postmortem"
 	"raftarium/internal/testutil/expect"
 )
 

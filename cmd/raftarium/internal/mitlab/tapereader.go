@@ -9,7 +9,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/internal/cpu"
+	"raftarium/internal/host/cpu"
 	"raftarium/netsim/cluster/recording/tape"
 )
 

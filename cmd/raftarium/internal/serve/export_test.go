@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/outfile"
+	"raftarium/internal/host/outfile"
 	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/kv/live"

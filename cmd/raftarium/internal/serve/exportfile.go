@@ -9,8 +9,8 @@ import (
 	"fmt"
 	"io"
 
+	"raftarium/internal/plaintext"
 	"raftarium/kv/live"
-	"raftarium/netsim/cluster/script/plain"
 )
 
 // maxLine fits a key and value with worst-case escaping. A control character takes six bytes, as in \u0001, while
@@ -101,7 +101,7 @@ type objectReader struct {
 }
 
 func newObjectReader(in io.Reader) *objectReader {
-	lines := bufio.NewScanner(plain.NewReader(in))
+	lines := bufio.NewScanner(plaintext.NewReader(in))
 	lines.Buffer(nil, maxLine)
 	return &objectReader{lines: lines}
 }

@@ -1,8 +1,8 @@
 package narration
 
 import (
+	"raftarium/internal/rulename"
 	"raftarium/kv"
-	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/raft"
 )
 

@@ -3,7 +3,7 @@ package narration
 import (
 	"slices"
 
-	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/internal/rulename"
 	"raftarium/raft"
 )
 

@@ -3,8 +3,8 @@ package narration
 import (
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/raft"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lesson"
 )
 
 // lastText returns the text of the last note with a statement, or "".
@@ -26,9 +26,9 @@ func TestOnlyAServerThatLacksASnapshotsLastEntryIsBehind(t *testing.T) {
 		"repeat-only-lost-chunks":      "S3 is too far behind:",
 	} {
 		t.Run(rule, func(t *testing.T) {
-			scenario, ok := lesson.For(rule)
+			scenario, ok := rulelesson.For(rule)
 			if !ok {
-				t.Fatal("lesson.For finds no demonstration of the rule, want one")
+				t.Fatal("rulelesson.For finds no demonstration of the rule, want one")
 			}
 			got := lastText(narrate(t, scenario), cluster.SaysSnapshotBegins)
 			if !strings.HasPrefix(got, want) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
-	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/raft"
 )
 

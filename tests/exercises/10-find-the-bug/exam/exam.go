@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/netsim/cluster/bug"
+	"raftarium/internal/teach/bug"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/exercises/lab"
 )

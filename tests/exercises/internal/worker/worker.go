@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftarium/internal/cpu"
+	"raftarium/internal/host/cpu"
 )
 
 // limitsEnvVar names the environment variable that holds the Limits as JSON.

@@ -3,8 +3,8 @@ package decision
 import (
 	"slices"
 
-	"raftarium/internal/blame"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/blame"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/rule"

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strings"
 
-	"raftarium/internal/evidence"
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/viz/internal/damage"
 	"raftarium/viz/internal/facts"
@@ -17,7 +17,7 @@ import (
 func (d *Decision) addConsequences(without, with *toldEvent) {
 	sides := &d.Sides
 	switch e := d.Violation.Evidence().(type) {
-	case evidence.Repeat:
+	case check.Repeat:
 		twice, _ := facts.ValueAt(without.serverAfter(), e.Op.Key)
 		once, _ := facts.ValueAt(with.serverAfter(), e.Op.Key)
 		if !bytes.Equal(twice, once) {
@@ -25,7 +25,7 @@ func (d *Decision) addConsequences(without, with *toldEvent) {
 			sides[0].Detail = fmt.Sprintf("The value of %s is now %s.", key, damage.Quote(string(twice)))
 			sides[1].Detail = fmt.Sprintf("The value of %s is %s.", key, damage.Quote(string(once)))
 		}
-	case evidence.WrongResult:
+	case check.WrongResult:
 		sides[1].Detail = describeLoggedRead(with)
 		if successor := damage.Successor(&without.before, d.Server); successor != raft.None {
 			d.circumstance = fmt.Sprintf("%s has already replaced %s as leader.", words.Name(successor), words.Name(d.Server))

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
@@ -83,7 +83,7 @@ func TestEachSideStatesItsOwnDecision(t *testing.T) {
 		"persistent-log":           {"S2 replies at once.", "S2 waits for its disk before replying."},
 	} {
 		t.Run(name, func(t *testing.T) {
-			scenario, _ := lesson.For(name)
+			scenario, _ := rulelesson.For(name)
 			expect.Equal(t, "the sides", lastSides(t, scenario, name), want)
 		})
 	}
@@ -114,7 +114,7 @@ func TestARepeatedWriteIsNamedWhateverItsCardHolds(t *testing.T) {
 func TestADecisionSaysEachFactOnceAndOnItsOwnSide(t *testing.T) {
 	code := builtin.Code()
 	for _, r := range slow.OneIn(4, code.Rules()) {
-		scenario, exists := lesson.For(r.Name)
+		scenario, exists := rulelesson.For(r.Name)
 		if !exists || r.Kind != raft.Safety {
 			continue
 		}

@@ -3,7 +3,6 @@ package decision
 import (
 	"fmt"
 
-	"raftarium/internal/evidence"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -19,7 +18,7 @@ import (
 func (d *Decision) soundOutcome(view *cluster.View) string {
 	v := &d.Harm.First
 	client, s := view.Client(d.Harm.Client), view.Server(v.Server)
-	repeat, isRepeat := v.Evidence().(evidence.Repeat)
+	repeat, isRepeat := v.Evidence().(check.Repeat)
 	stillWaits := client != nil && client.Busy && client.Since <= d.At
 	switch {
 	case isRepeat:

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/caption/entrytext"
@@ -307,7 +307,7 @@ func TestADemonstrationsDecisiveStepIsMarkedAndNamesItsRule(t *testing.T) {
 		"sessions-in-snapshot", "reset-timer-only-on-grant", "stale-appends-keep-timer", "retry-election",
 	} {
 		t.Run(name, func(t *testing.T) {
-			scenario, _ := lesson.For(name)
+			scenario, _ := rulelesson.For(name)
 			expect.Contains(t, "the first forbidden card", firstForbiddenCard(t, builtin.Code(), scenario), "but "+name+" is off")
 		})
 	}
@@ -315,7 +315,7 @@ func TestADemonstrationsDecisiveStepIsMarkedAndNamesItsRule(t *testing.T) {
 
 func TestACardDoesNotJustifyACommitBeyondTheRequest(t *testing.T) {
 	const name = "commit-up-to-last-new-entry"
-	scenario, _ := lesson.For(name)
+	scenario, _ := rulelesson.For(name)
 	card := firstForbiddenCard(t, faulty{lacks: name}.code(), strings.ReplaceAll(scenario, " "+name, " batching"))
 	expect.Contains(t, "the card", card, "The request only reaches index 1, yet S1 raises its commitIndex to 2", "at most 1.")
 	expect.Equal(t, "the card gives leaderCommit as the reason", strings.Contains(card, "leaderCommit"), false)

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/slow"
 	"raftarium/internal/testutil/subtests"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/tests/secondnode"
@@ -223,7 +223,7 @@ func TestEveryPhraseIsTrueInGeneratedRuns(t *testing.T) {
 	// A rule's demonstration reaches the moment at which its absence shows.
 	code := builtin.Code()
 	for _, rule := range slow.OneIn(8, code.Rules()) {
-		text, ok := lesson.For(rule.Name)
+		text, ok := rulelesson.For(rule.Name)
 		if !ok {
 			continue
 		}

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"raftarium/internal/teach/bug"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/bug"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"

@@ -3,8 +3,8 @@ package bugreport
 import (
 	"fmt"
 
+	"raftarium/internal/teach/bug"
 	"raftarium/internal/words"
-	"raftarium/netsim/cluster/bug"
 	"raftarium/viz/internal/names"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"

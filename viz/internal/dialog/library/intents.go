@@ -1,6 +1,6 @@
 package library
 
-import "raftarium/docs/scenarios"
+import "raftarium/internal/teach/scenarios"
 
 // Intents produced by the library.
 type (

@@ -19,10 +19,10 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 )

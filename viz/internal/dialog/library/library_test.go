@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/internal/testutil/expect"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/widget/widgettest"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"

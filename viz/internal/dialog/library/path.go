@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )

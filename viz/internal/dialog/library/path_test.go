@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget/widgettest"

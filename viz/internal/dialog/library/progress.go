@@ -5,8 +5,8 @@ import (
 	"hash/crc32"
 	"slices"
 
-	"raftarium/docs/scenarios"
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/scenarios"
 )
 
 // Each course has one store key, which holds a bookmark per lesson and puzzle. Several browser tabs can share the

@@ -5,12 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
-	"raftarium/internal/rulelesson"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/rulelesson"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
-	"raftarium/netsim/cluster/lesson"
 	"raftarium/tests/builtin"
 )
 
@@ -30,7 +29,7 @@ func TestTheTitleOfTheResultsMarksAPoorMatch(t *testing.T) {
 // withDemonstrations returns a library of files, set up as in the page.
 func withDemonstrations(files ...scenarios.Scenario) *Library {
 	code := builtin.Code()
-	catalog := rulelesson.Catalog{Rules: code.Rules(), Text: lesson.For}
+	catalog := rulelesson.Catalog{Rules: code.Rules(), Text: rulelesson.For}
 	l := New(files, "")
 	l.FindUnlisted = catalog.Find
 	return &l
@@ -60,7 +59,7 @@ func wantFound(t *testing.T, l *Library, query, name string) {
 
 func TestTheSearchFindsADemonstrationByItsRuleAndItsDamage(t *testing.T) {
 	l := withDemonstrations()
-	for _, rule := range slow.OneIn(4, lesson.Names()) {
+	for _, rule := range slow.OneIn(4, rulelesson.Names()) {
 		wantFound(t, l, rule, rulelesson.FileName(rule))
 	}
 	for _, file := range slow.OneIn(4, rulelesson.Files()) {
@@ -70,7 +69,7 @@ func TestTheSearchFindsADemonstrationByItsRuleAndItsDamage(t *testing.T) {
 
 func TestTheSearchOmitsDemonstrationsOfRulesThatTheCodeLacks(t *testing.T) {
 	l := New(nil, "")
-	l.FindUnlisted = (&rulelesson.Catalog{Text: lesson.For}).Find
+	l.FindUnlisted = (&rulelesson.Catalog{Text: rulelesson.For}).Find
 	if found := namesFound(&l, "session-table"); slices.Contains(found, "without-session-table") {
 		t.Errorf("for code with no rules, \"session-table\" finds %q, want no demonstration", found)
 	}

@@ -3,12 +3,12 @@ package library
 import (
 	"strings"
 
-	"raftarium/docs/scenarios"
-	"raftarium/internal/cases"
 	"raftarium/internal/searchwork"
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 )
 

@@ -3,7 +3,7 @@ package library
 import (
 	"testing"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/denserun"
 	"raftarium/tests/builtin"
 )

@@ -10,7 +10,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -54,7 +53,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	status := e.status(c.Theme)
 	banner := widget.CutTop(&body, bannerHeight(c, body, narrow))
 	rows := float32(max(len(e.Logs), minServers) + 1) // with the new-server row
-	rowHeight := plane.Clamp((body.H-c.Size(minRowHeight+helpHeight))/rows, c.Size(minRowHeight), c.Size(maxRowHeight))
+	rowHeight := draw.Clamp((body.H-c.Size(minRowHeight+helpHeight))/rows, c.Size(minRowHeight), c.Size(maxRowHeight))
 
 	// The banner never grows, so a detail that doesn't fit there replaces the help.
 	note, ink := help(c.Touch), c.Theme.Dim
@@ -181,7 +180,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect, heigh
 	g := grid{names: c.Size(namesWidth), terms: c.Size(termsWidth)}
 	available := r.W - g.names - g.terms - termsGap
 	g.pitch = float32(int(min(max(available/float32(longest+1), c.Size(minCellWidth)), c.Size(maxCellWidth))))
-	g.textSize = plane.Clamp(float32(int(0.42*min(g.pitch, height)/c.Size(1))), ui.SizeBody, 19)
+	g.textSize = draw.Clamp(float32(int(0.42*min(g.pitch, height)/c.Size(1))), ui.SizeBody, 19)
 	columns := max(int(available/g.pitch), 3) // at least the cursor and its two neighbours
 
 	// e.firstColumn scrolls horizontally, in columns. d.ScrollY scrolls vertically, in points, and d.List clamps it.

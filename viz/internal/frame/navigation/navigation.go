@@ -10,7 +10,7 @@ package navigation
 import (
 	"strconv"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"raftarium/internal/glossary"
+	"raftarium/internal/teach/glossary"
 	"raftarium/viz/draw"
 	"raftarium/viz/text"
 )

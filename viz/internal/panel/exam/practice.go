@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strconv"
 
+	"raftarium/internal/teach/history"
+	"raftarium/internal/teach/practice"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/history"
-	"raftarium/netsim/cluster/practice"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )

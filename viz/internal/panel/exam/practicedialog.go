@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/teach/history"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/history"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"

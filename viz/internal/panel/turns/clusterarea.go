@@ -3,7 +3,7 @@ package turns
 import (
 	"slices"
 
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"

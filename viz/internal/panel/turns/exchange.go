@@ -8,7 +8,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -49,9 +48,9 @@ func (x *exchange) drawCentred(c *canvas, area draw.Rect) {
 func (x *exchange) drawInCluster(c *canvas, g *scene.Geometry, v *cluster.View) {
 	asker, _ := g.ServerPos(x.asker)
 	decider, _ := g.ServerPos(x.decider)
-	share := (ringRadius(g) + 4) / plane.Distance(decider, asker) // the arrow ends outside the rings
-	draw.Arrow(c.List, plane.Mix(decider, asker, share), plane.Mix(asker, decider, share), 2, 10, c.Theme.Accent)
-	if r, ok := findFreeRect(g.Area, occupiedRects(c, g, v), x.size(c), plane.Mix(decider, asker, 0.5)); ok {
+	share := (ringRadius(g) + 4) / draw.Distance(decider, asker) // the arrow ends outside the rings
+	draw.Arrow(c.List, draw.Mix(decider, asker, share), draw.Mix(asker, decider, share), 2, 10, c.Theme.Accent)
+	if r, ok := findFreeRect(g.Area, occupiedRects(c, g, v), x.size(c), draw.Mix(decider, asker, 0.5)); ok {
 		x.drawBox(c, r)
 	}
 }
@@ -76,7 +75,7 @@ func occupiedRects(c *canvas, g *scene.Geometry, v *cluster.View) []draw.Rect {
 	taken := g.Headings()
 	for i := range v.Servers {
 		at, _ := g.ServerPos(v.Servers[i].ID)
-		disc := plane.Square(at, ringRadius(g))
+		disc := draw.Square(at, ringRadius(g))
 		disc.H += c.Size(8) // for the label below the server
 		taken = append(taken, disc)
 	}
@@ -96,8 +95,8 @@ func findFreeRect(area draw.Rect, taken []draw.Rect, size, target draw.Point) (b
 	for y := area.Y; y+size.Y <= area.Y+area.H; y += step {
 		for x := area.X + 2; x+size.X <= area.X+area.W; x += step {
 			r := draw.Rect{X: x, Y: y, W: size.X, H: size.Y}
-			nearer := !found || plane.Distance(r.Center(), target) < plane.Distance(best.Center(), target)
-			if nearer && !slices.ContainsFunc(taken, func(t draw.Rect) bool { return plane.Overlap(t, r) }) {
+			nearer := !found || draw.Distance(r.Center(), target) < draw.Distance(best.Center(), target)
+			if nearer && !slices.ContainsFunc(taken, func(t draw.Rect) bool { return draw.Overlap(t, r) }) {
 				best = r
 				found = true
 			}

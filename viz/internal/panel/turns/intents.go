@@ -1,6 +1,6 @@
 package turns
 
-import "raftarium/netsim/cluster/lecture"
+import "raftarium/internal/teach/lecture"
 
 // Intents produced by a turn-based task.
 type (

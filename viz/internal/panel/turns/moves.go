@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/ui"

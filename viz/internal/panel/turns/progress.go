@@ -1,8 +1,8 @@
 package turns
 
 import (
-	"raftarium/internal/puzzle/followup"
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/puzzle/followup"
 )
 
 // progress tracks where the player is in the attempt and in the explanations that follow a win.

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"

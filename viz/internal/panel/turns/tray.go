@@ -3,7 +3,7 @@ package turns
 import (
 	"slices"
 
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"

@@ -1,6 +1,6 @@
 package address
 
-import "raftarium/web/link"
+import "raftarium/internal/format/link"
 
 // maxFragmentBytes limits the URL fragment's length. Longer runs are better saved as files.
 const maxFragmentBytes = 32_000

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
-	"raftarium/web/link"
 )
 
 func TestALongAddressLosesItsReloadStateBeforeItsRun(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"hash/crc32"
 	"slices"
 
-	"raftarium/web/link"
+	"raftarium/internal/format/link"
 )
 
 // RunKeeper is a host that keeps the user's latest runs for the next launch. A page doesn't need to, because its URL

@@ -6,7 +6,8 @@ import (
 	"reflect"
 	"strings"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/format/link"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -14,7 +15,6 @@ import (
 	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
-	"raftarium/web/link"
 )
 
 // Library finds a scenario by its name.

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/kv"
 	"raftarium/netsim"

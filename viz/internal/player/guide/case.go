@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/cases"
+	"raftarium/internal/teach/cases"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 )
 
 // Effects describes an attempt's finished turns. The slices belong to a cache and must not be modified.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"

@@ -1,7 +1,7 @@
 package guide
 
 import (
-	"raftarium/docs/scenarios"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster"
 )
 

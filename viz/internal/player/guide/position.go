@@ -3,7 +3,7 @@ package guide
 import (
 	"slices"
 
-	"raftarium/internal/cases"
+	"raftarium/internal/teach/cases"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"

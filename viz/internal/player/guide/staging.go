@@ -3,8 +3,8 @@ package guide
 import (
 	"slices"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/player/playback"

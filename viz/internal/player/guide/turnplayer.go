@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"raftarium/internal/puzzle/followup"
+	"raftarium/internal/teach/lecture"
+	"raftarium/internal/teach/puzzle/followup"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/internal/player/playback"
 )
 

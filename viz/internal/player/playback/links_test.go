@@ -7,7 +7,6 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/testdata/stale"
-	"raftarium/internal/violation"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/story"
@@ -25,7 +24,7 @@ func playerAfter(t *testing.T, text string, event netsim.EventID) *Player {
 
 // numberIn returns the number of the violation in list that about names, or 0.
 func numberIn(list []check.Violation, about story.Subject) int {
-	return violation.Find(list, about.Violation, about.Event) + 1
+	return check.FindViolation(list, about.Violation, about.Event) + 1
 }
 
 // The run has a stale read in event 233, and two repeated writes in event 282. Up to 0.18.0, the writes came first.

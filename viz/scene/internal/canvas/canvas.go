@@ -15,7 +15,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/translation"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/scene/internal/viewtext"
@@ -297,7 +296,7 @@ func (cv *Canvas) DrawScrollThumb(area draw.Rect, top, height float32) {
 	}
 	track := area.H - 2*margin
 	length := max(track*area.H/height, minLength)
-	y := area.Y + margin + (track-length)*plane.Clamp(top/(height-area.H), 0, 1)
+	y := area.Y + margin + (track-length)*draw.Clamp(top/(height-area.H), 0, 1)
 	cv.List.Rect(draw.Rect{X: area.X + area.W - 6, Y: y, W: 3, H: length}, 1.5, cv.Theme.Dim.Fade(0.5))
 }
 
@@ -355,7 +354,7 @@ func (cv *Canvas) DrawCauseRing(t thing.Thing, c draw.Point, r float32) {
 	if cv.IsCause(t) {
 		cv.List.Circle(c, r, 0, cv.Theme.Danger, 2.5)
 		const upperRight = 0.16 // in turns, clockwise from the top
-		cv.DrawCauseBadge(plane.Polar(c, r, upperRight), max(r*0.24, cv.Pt(8)))
+		cv.DrawCauseBadge(draw.Polar(c, r, upperRight), max(r*0.24, cv.Pt(8)))
 	}
 }
 
@@ -370,7 +369,7 @@ func (cv *Canvas) DrawCauseBox(t thing.Thing, r draw.Rect, radius float32) {
 // DrawDamageFrame marks r as damage, with a red frame and the violation badge on its top right corner. fill may be 0.
 func (cv *Canvas) DrawDamageFrame(r draw.Rect, radius float32, fill draw.Color) {
 	cv.List.Box(r, radius, fill, cv.Theme.Danger, 2)
-	size := plane.Clamp(r.H/4, cv.Pt(5), cv.Pt(9))
+	size := draw.Clamp(r.H/4, cv.Pt(5), cv.Pt(9))
 	if cv.Narrow { // a phone has no margins for the badge to reach into
 		r = r.Inset(size - cv.Pt(3))
 	}
@@ -437,5 +436,5 @@ func (cv *Canvas) AddSymbol(s Symbol) {
 // and may be empty.
 func (cv *Canvas) DrawStar(at draw.Point, r float32, color draw.Color, whole draw.Rect) {
 	draw.Star(cv.List, at, r, color)
-	cv.AddSymbol(Symbol{Kind: LeaderStar, Rect: plane.Square(at, r), Whole: whole})
+	cv.AddSymbol(Symbol{Kind: LeaderStar, Rect: draw.Square(at, r), Whole: whole})
 }

@@ -5,7 +5,6 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 )
 
@@ -79,7 +78,7 @@ func (m *hitMap) PartAt(p draw.Point) (owner thing.Thing) {
 		if !part.rect.Contains(p) {
 			continue
 		}
-		distance := plane.Distance(part.rect.Center(), p)
+		distance := draw.Distance(part.rect.Center(), p)
 		// Ties go to the part added later.
 		if owner.Kind == thing.Nothing || distance <= nearest {
 			owner = part.owner

@@ -2,7 +2,6 @@ package canvas
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 )
 
 // Tooltips find glossary terms by searching the finished drawing, which doesn't work for unlabelled shapes such as the
@@ -46,6 +45,6 @@ func (s *Symbol) isNear(p draw.Point, reach float32) bool {
 	if s.Ring == 0 {
 		return s.Rect.Inset(-reach).Contains(p)
 	}
-	depth := s.Rect.W/2 - plane.Distance(p, s.Rect.Center()) // measured inwards from the ring's outer edge
+	depth := s.Rect.W/2 - draw.Distance(p, s.Rect.Center()) // measured inwards from the ring's outer edge
 	return depth >= -reach && depth <= s.Ring+reach
 }

@@ -2,7 +2,6 @@ package inspector
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/ui"
 )
@@ -17,7 +16,7 @@ type painter struct {
 // draw draws the rows visible at scroll offset top.
 func (p *painter) draw(top float32) {
 	l := p.layout
-	top = plane.Clamp(top, 0, max(l.height-p.area.H, 0))
+	top = draw.Clamp(top, 0, max(l.height-p.area.H, 0))
 
 	p.List.Clip(p.area)
 	p.Tree.Add(ui.Node{ID: "inspector", Role: ui.RoleGroup, Label: l.boxes[0].label, Rect: p.area, Focusable: true})

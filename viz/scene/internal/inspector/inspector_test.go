@@ -10,7 +10,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/scenetest"
@@ -40,7 +39,7 @@ func TestTheInspectorOfEachThingFitsItsPanel(t *testing.T) {
 				if m := text.Missing(p.Text); len(m) > 0 {
 					t.Errorf("the text %q needs %q, want only glyphs that the embedded fonts have", p.Text, m)
 				}
-				if !plane.Inside(p.Rect, area) {
+				if !draw.Inside(p.Rect, area) {
 					t.Errorf("the text %q is at %+v, want it inside the panel %+v", p.Text, p.Rect, area)
 				}
 			}

@@ -15,7 +15,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/ui"
 )
@@ -60,9 +59,9 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect) {
 	room := int((area.H-cv.Pt(axisHeight+bracketHeight))/cv.Pt(lanePitch) + 0.5)
 	p := painter{Canvas: cv, layout: arrange(v, room), now: v.Now, left: area.X + cv.Pt(sideMargin)}
 	p.plot = draw.Rect{X: p.left, Y: area.Y + cv.Pt(axisHeight), W: area.W - cv.Pt(2*sideMargin), H: cv.Pt(lanePitch) * float32(len(p.lanes))}
-	plane.CutLeft(&p.plot, cv.Pt(namesWidth))
+	draw.CutLeft(&p.plot, cv.Pt(namesWidth))
 	if len(v.Servers) > room { // a lane may name several servers
-		plane.CutLeft(&p.plot, cv.Pt(namesWidth/2))
+		draw.CutLeft(&p.plot, cv.Pt(namesWidth/2))
 	}
 
 	cv.Tree.Add(ui.Node{ID: "leases", Role: ui.RoleGroup, Label: "Leases and promises", Rect: area})
@@ -92,7 +91,7 @@ type painter struct {
 
 // x returns the position of a time, clamped to the axis.
 func (p *painter) x(at netsim.Time) float32 {
-	return p.plot.X + p.plot.W*plane.Clamp(float32(at-p.from)/float32(p.to-p.from), 0, 1)
+	return p.plot.X + p.plot.W*draw.Clamp(float32(at-p.from)/float32(p.to-p.from), 0, 1)
 }
 
 // span returns the bounds of a bar between two times, in the lane at y.
@@ -207,10 +206,10 @@ func (p *painter) drawRead(lease *cluster.LeasePeriod, free *draw.Rect) {
 	}
 
 	after := *free
-	before := plane.CutLeft(&after, min(at.X-free.X, free.W))
+	before := draw.CutLeft(&after, min(at.X-free.X, free.W))
 	before.W -= p.Pt(padding)
 	label := p.Texts.Begin().Client(lease.Reader).Str("'s read").End()
-	plane.CutLeft(&after, min(p.Pt(padding), after.W))
+	draw.CutLeft(&after, min(p.Pt(padding), after.W))
 	if before.W >= after.W {
 		p.write(&before, draw.Right, p.Theme.OnTerm, label)
 	} else {
@@ -287,7 +286,7 @@ func (p *painter) drawBracket() {
 		draw.Point{X: r.X, Y: r.Y}, draw.Point{X: r.X, Y: bottom}, draw.Point{X: r.X + r.W, Y: bottom}, draw.Point{X: r.X + r.W, Y: r.Y})
 
 	half := p.Width(label, draw.SansBold, canvas.Small) / 2
-	at := draw.Point{X: plane.Clamp(r.Center().X, p.plot.X+half, p.plot.X+p.plot.W-half), Y: bottom + p.Pt(10)}
+	at := draw.Point{X: draw.Clamp(r.Center().X, p.plot.X+half, p.plot.X+p.plot.W-half), Y: bottom + p.Pt(10)}
 	p.Text(at, label, draw.SansBold, canvas.Small, draw.Center, p.Theme.Warning)
 	times := p.Texts.Begin().Str("from ").Clock(p.lease.UnbackedFrom).Str(" to ").Clock(p.lease.UnbackedUntil).Str(" s").End()
 	p.Tree.Add(ui.Node{ID: "leases/unbacked", Role: ui.RoleText, Label: label, Value: times, Rect: r})

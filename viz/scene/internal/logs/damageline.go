@@ -5,7 +5,6 @@ import (
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/damage"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
@@ -101,7 +100,7 @@ func (d *damageLine) draw(cv *canvas.Canvas) {
 	r := d.rect
 	y := r.Y + cv.Pt(legendLine/2)
 	cv.DrawCauseBadge(draw.Point{X: r.X + cv.Pt(legendMarkSize/2), Y: y}, cv.Pt(7))
-	plane.CutLeft(&r, cv.Pt(legendIndent))
+	draw.CutLeft(&r, cv.Pt(legendIndent))
 	for i, line := range d.lines {
 		if i > 0 {
 			y += cv.Pt(d.fontSize + 5)

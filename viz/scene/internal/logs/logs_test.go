@@ -12,7 +12,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/ui"
@@ -324,7 +323,7 @@ func checkLegible(t *testing.T, name string, fr *scene.Frame, r draw.Rect) {
 	}
 	all := scenetest.TextsOf(fr.List)
 	for i, a := range all {
-		if !plane.Inside(a.Rect, r) {
+		if !draw.Inside(a.Rect, r) {
 			t.Errorf("%s: %q is at %+v, want it inside the area", name, a.Text, a.Rect)
 		}
 		for _, b := range all[:i] {

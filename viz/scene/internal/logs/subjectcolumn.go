@@ -5,7 +5,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
@@ -52,7 +51,7 @@ func placeSubjectColumn(cv *canvas.Canvas, v *cluster.View, in *In, g *geometry,
 	height := min(bottom-top, cv.Pt(g.headingFontSize()*1.5))
 	width := max(cv.Width(c.count, draw.SansBold, g.headingFontSize()), g.pitch) + height*0.7
 	middle := draw.Point{X: c.frame.Center().X, Y: top + height/2}
-	c.badge = plane.CentredWithin(draw.Rect{W: width, H: height}, middle, g.area)
+	c.badge = draw.CentredWithin(draw.Rect{W: width, H: height}, middle, g.area)
 	if hasShortLegend(&cv.Style, in, bottom-g.cells.Y-g.cells.H-below.height) {
 		c.moveBadgeOffLegend(cv, g)
 	}

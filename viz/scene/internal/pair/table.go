@@ -6,7 +6,6 @@ import (
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/ui"
 )
@@ -235,7 +234,7 @@ func (d tablePlot) drawDifference(diff *chart.Difference, row draw.Rect) (height
 
 func (d tablePlot) addDifferenceNodes(diff *chart.Difference, id string, row draw.Rect) {
 	// A row that is scrolled out of view gets a tiny node in a corner, so that a screen reader still reads it.
-	if !plane.Overlap(row, d.clip) {
+	if !draw.Overlap(row, d.clip) {
 		corner := draw.Rect{X: d.clip.X, Y: d.clip.Y + d.clip.H - 1, W: 1, H: 1}
 		values := "A: " + diff.Values[0].Text + ", B: " + diff.Values[1].Text
 		d.Tree.Add(ui.Node{ID: "pair/" + id, Role: ui.RoleText, Label: diff.What, Value: values, Rect: corner})

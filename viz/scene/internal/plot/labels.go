@@ -2,7 +2,6 @@ package plot
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/ui"
 )
@@ -39,7 +38,7 @@ func (pl *Plotter) DrawHeading(area *draw.Rect, id, title, detail string, c draw
 func (pl *Plotter) DrawLabel(p *Plot, at draw.Point, s string, font draw.Font, c draw.Color) bool {
 	r := pl.TextRect(at, pl.Width(s, font, canvas.Small)+6, canvas.Small, draw.Center)
 	r.X = max(min(r.X, p.Area.X+p.Area.W-r.W), p.Area.X)
-	if !plane.Inside(r, p.Area.Inset(-0.5)) || !pl.IsFree(r) {
+	if !draw.Inside(r, p.Area.Inset(-0.5)) || !pl.IsFree(r) {
 		return false
 	}
 	pl.Reserve(r)
@@ -74,7 +73,7 @@ func (pl *Plotter) DrawTip(p *Plot, at draw.Point, title, detail string) {
 	if mid.Y+box.H/2 > p.Area.Y+p.Area.H { // flip it above the point
 		mid.Y = 2*at.Y - mid.Y
 	}
-	box = plane.CentredWithin(box, mid, p.Area.Inset(1))
+	box = draw.CentredWithin(box, mid, p.Area.Inset(1))
 
 	pl.List.Box(box, 6, th.Panel, th.Down, 1)
 	inner.X = box.X + pad

@@ -11,7 +11,6 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 )
 
 // LectureHallScale is the text scale (canvas.Style.Type) for a lecture hall projector. It makes all text in the
@@ -56,7 +55,7 @@ const Overhang = 8
 
 // Edge is like X, but clamps the result to within Overhang of the area. Use it for the ends of long shapes.
 func (p *Plot) Edge(at netsim.Time) float32 {
-	return plane.Clamp(p.X(at), p.Area.X-Overhang, p.Area.X+p.Area.W+Overhang)
+	return draw.Clamp(p.X(at), p.Area.X-Overhang, p.Area.X+p.Area.W+Overhang)
 }
 
 // TimeAt returns the time at x.
@@ -87,7 +86,7 @@ func (t *Target) distance(p draw.Point) float32 {
 	dx := t.b.X - t.a.X
 	dy := t.b.Y - t.a.Y
 	// Project p onto the segment, as a fraction of the way from a to b.
-	along := plane.Clamp(((p.X-t.a.X)*dx+(p.Y-t.a.Y)*dy)/max(dx*dx+dy*dy, 1e-6), 0, 1)
+	along := draw.Clamp(((p.X-t.a.X)*dx+(p.Y-t.a.Y)*dy)/max(dx*dx+dy*dy, 1e-6), 0, 1)
 	return float32(math.Hypot(float64(t.a.X+along*dx-p.X), float64(t.a.Y+along*dy-p.Y))) - t.radius
 }
 

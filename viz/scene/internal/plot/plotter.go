@@ -6,7 +6,6 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
@@ -74,7 +73,7 @@ func (pl *Plotter) drawTimeFlag(p *Plot, area draw.Rect, y float32) draw.Rect {
 	}
 	label := pl.Texts.Begin().Clock(pl.Now).Str(" s").End()
 	flag := draw.Rect{W: pl.Width(label, draw.SansBold, canvas.Small) + pl.Pt(12), H: pl.Pt(18)}
-	flag = plane.CentredWithin(flag, draw.Point{X: p.X(pl.Now), Y: y}, area)
+	flag = draw.CentredWithin(flag, draw.Point{X: p.X(pl.Now), Y: y}, area)
 	pl.List.Rect(flag, 4, pl.Theme.Text)
 	pl.Text(flag.Center(), label, draw.SansBold, canvas.Small, draw.Center, pl.Theme.Background)
 	return flag
@@ -99,7 +98,7 @@ func (pl *Plotter) drawTicks(p *Plot, area draw.Rect, y float32, flag draw.Rect)
 
 		label := strconv.FormatFloat(at.Duration().Seconds(), 'f', digits, 64) + " s"
 		r := pl.TextRect(mid, pl.Width(label, draw.Sans, canvas.Small)+8, canvas.Small, draw.Center)
-		if plane.Inside(r, area) && !plane.Overlap(r, flag) && !plane.Overlap(r, previous) {
+		if draw.Inside(r, area) && !draw.Overlap(r, flag) && !draw.Overlap(r, previous) {
 			previous = r
 			pl.Text(mid, label, draw.Sans, canvas.Small, draw.Center, pl.Theme.Dim)
 		}
@@ -152,7 +151,7 @@ func (pl *Plotter) DrawLaneName(p *Plot, left, y, laneHeight float32, t thing.Th
 	r := draw.Rect{X: left + 6, Y: y - laneHeight/2, W: p.Area.X - left - 10, H: laneHeight}
 
 	if pl.IsSelectedOrHovered(t) {
-		pl.List.Box(plane.CentredWithin(draw.Rect{W: r.W, H: min(laneHeight, pl.Pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
+		pl.List.Box(draw.CentredWithin(draw.Rect{W: r.W, H: min(laneHeight, pl.Pt(40))}, r.Center(), r), 5, th.Raised, th.Dim, 1)
 	}
 
 	if state != "" && laneHeight >= pl.Pt(minHeightForState) && pl.Width(state, draw.Sans, canvas.Small) <= r.W-5 {
@@ -180,7 +179,7 @@ func (pl *Plotter) DrawScrollbar(p *Plot, top float32) {
 // about identifies the explanation it opens.
 func (pl *Plotter) AddListed(p *Plot, about story.Subject, id, label, value string, at draw.Point) {
 	p.Targets = append(p.Targets, Target{About: about, ID: id})
-	r := plane.SquareWithin(at, pl.MinHitSize(), p.Area)
+	r := draw.SquareWithin(at, pl.MinHitSize(), p.Area)
 	pl.Tree.Add(ui.Node{ID: id, Role: ui.RoleImage, Label: label, Value: value, Rect: r, Focusable: true})
 }
 

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/ui"
 )
 
@@ -60,8 +59,8 @@ func markOf(l *draw.List, c *draw.Cmd) (kind string, line []draw.Point) {
 // pointsOn samples line at intervals of at most one point.
 func pointsOn(line []draw.Point) (points []draw.Point) {
 	for i := 1; i < len(line); i++ {
-		for d := float32(0); d < plane.Distance(line[i-1], line[i]); d++ {
-			points = append(points, plane.Toward(line[i-1], line[i], d))
+		for d := float32(0); d < draw.Distance(line[i-1], line[i]); d++ {
+			points = append(points, draw.Toward(line[i-1], line[i], d))
 		}
 	}
 	return points
@@ -72,7 +71,7 @@ func coverOf(cmds []draw.Cmd, p draw.Point) *draw.Cmd {
 	for i := range cmds {
 		c := &cmds[i]
 		inBox := c.Op == draw.OpRect && c.Rect.Contains(p)
-		inDisc := c.Op == draw.OpCircle && plane.Distance(c.Center, p) <= c.Radius
+		inDisc := c.Op == draw.OpCircle && draw.Distance(c.Center, p) <= c.Radius
 		if opaque := c.Fill&0xff == 0xff; opaque && (inBox || inDisc) {
 			return c
 		}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
 )
@@ -80,7 +79,7 @@ func CheckTexts(t *testing.T, name string, fr *scene.Frame, area draw.Rect) {
 	}
 	all := TextsOf(fr.List)
 	for i, a := range all {
-		if !plane.Inside(a.Rect, area) {
+		if !draw.Inside(a.Rect, area) {
 			t.Errorf("%s: %q at %v is outside", name, a.Text, a.Rect)
 		}
 		for _, b := range all[:i] {

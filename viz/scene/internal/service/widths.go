@@ -3,7 +3,6 @@ package service
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 )
 
@@ -53,7 +52,7 @@ func newWidths(style canvas.Style, table draw.Rect) widths {
 	if table.W < style.Pt(wideTable) {
 		names = style.Pt(shortNames)
 	}
-	plane.CutLeft(&table, names)
+	draw.CutLeft(&table, names)
 	return widths{style: style, names: names, columns: table.W}
 }
 
@@ -84,7 +83,7 @@ func (w widths) divide(keys, clients int) (key, session float32) {
 		session = min(w.style.Pt(maxSession), w.columns/2)
 	} else {
 		spare := w.columns - w.style.Pt(ampleKey)*float32(keys)
-		session = plane.Clamp(spare/float32(max(clients, 1)), w.style.Pt(minSession), w.style.Pt(maxSession))
+		session = draw.Clamp(spare/float32(max(clients, 1)), w.style.Pt(minSession), w.style.Pt(maxSession))
 	}
 	return (w.columns - session*float32(clients)) / float32(max(keys, 1)), session
 }

@@ -2,7 +2,6 @@ package stage
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 )
 
@@ -30,7 +29,7 @@ func drawArrivals(pen *messagePen) {
 		}
 		stroke(0, pen.Theme.Accent.Fade(0.3))
 		stroke(max(end-pen.trailLength()/2, 0), pen.Theme.Accent)
-		draw.ArrowHead(pen.List, route.at(end), plane.Direction(route.at(end-head), route.at(end)), head, pen.Theme.Accent)
+		draw.ArrowHead(pen.List, route.at(end), draw.Direction(route.at(end-head), route.at(end)), head, pen.Theme.Accent)
 	}
 }
 

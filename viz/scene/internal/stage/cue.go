@@ -5,7 +5,6 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
@@ -71,7 +70,7 @@ func leastCoveringCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag, dire
 	target := g.boundsOf(cue.Beside)
 	hasTip := !target.Empty()
 	if !hasTip {
-		target = plane.SquareWithin(g.servers.centroid(), 2*g.Radius, g.Area)
+		target = draw.SquareWithin(g.servers.centroid(), 2*g.Radius, g.Area)
 	}
 
 	var leastCovered float32
@@ -86,7 +85,7 @@ func leastCoveringCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag, dire
 			at.X += direction.X * ((target.W+button.W)/2 + gap)
 			at.Y += direction.Y * ((target.H+button.H)/2 + gap)
 
-			place := placedCue{cue: cue, rect: plane.CentredWithin(button, at, g.Area), size: size, target: target.Center()}
+			place := placedCue{cue: cue, rect: draw.CentredWithin(button, at, g.Area), size: size, target: target.Center()}
 			if hasTip {
 				place.towards = draw.Point{X: -direction.X, Y: -direction.Y}
 			} else {
@@ -103,7 +102,7 @@ func leastCoveringCue(cv *canvas.Canvas, g *Geometry, cue *Cue, tags []tag, dire
 // clearOfRestart moves r up or down to avoid the Restart buttons' hit areas, provided that it stays inside area.
 func clearOfRestart(cv *canvas.Canvas, area draw.Rect, tags []tag, r draw.Rect) draw.Rect {
 	for _, t := range tags {
-		if t.kind != restartButton || !plane.Overlap(t.hit, r) {
+		if t.kind != restartButton || !draw.Overlap(t.hit, r) {
 			continue
 		}
 
@@ -112,7 +111,7 @@ func clearOfRestart(cv *canvas.Canvas, area draw.Rect, tags []tag, r draw.Rect) 
 		if r.Center().Y < t.hit.Center().Y {
 			moved.Y = t.hit.Y - r.H - cv.Pt(1)
 		}
-		if plane.Inside(moved, area) {
+		if draw.Inside(moved, area) {
 			r = moved
 		}
 	}
@@ -132,7 +131,7 @@ func coveredArea(cv *canvas.Canvas, g *Geometry, r draw.Rect) (area float32) {
 	}
 	if g.coversServer(r.Inset(-cv.Pt(2)), raft.None) {
 		for _, s := range g.servers {
-			add(plane.SquareWithin(s.at, 2*g.Radius, g.Area))
+			add(draw.SquareWithin(s.at, 2*g.Radius, g.Area))
 		}
 	}
 	return area
@@ -157,10 +156,10 @@ func (p placedCue) draw(cv *canvas.Canvas, hoverID string) {
 
 	if p.towards != (draw.Point{}) {
 		tip := cv.Pt(cueTip * p.size)
-		at := plane.Shifted(r.Center(), p.towards, r.W/2, 0)
+		at := draw.Shifted(r.Center(), p.towards, r.W/2, 0)
 		// A tip at the top or the bottom slides towards the target, but stays off the round ends of the button.
 		if p.towards.Y != 0 {
-			at = plane.Shifted(r.Center(), p.towards, r.H/2, 0)
+			at = draw.Shifted(r.Center(), p.towards, r.H/2, 0)
 			at.X = min(max(p.target.X, r.X+r.H/2), r.X+r.W-r.H/2)
 		}
 		cv.DrawTriangle(at, p.towards, 2*tip, 3.6*tip, fill)

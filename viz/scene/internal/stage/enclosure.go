@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftarium/raft"
-	"raftarium/viz/internal/plane"
+	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 )
 
@@ -29,7 +29,7 @@ func appendEnclosures(list []enclosure, style canvas.Style, servers serverPlaces
 		}
 
 		withMargin := servers.outline(side, radius+r/2)
-		isInTheWay := func(s serverPlace) bool { return !side.has(s.id) && plane.InPolygon(s.home, withMargin[:]) }
+		isInTheWay := func(s serverPlace) bool { return !side.has(s.id) && draw.InPolygon(s.home, withMargin[:]) }
 		if !slices.ContainsFunc(servers, isInTheWay) {
 			list = append(list, enclosure{side: side, inside: side, line: servers.outline(side, radius)})
 			continue
@@ -51,7 +51,7 @@ func (e *enclosure) crossing(route *path, from raft.ID) float32 {
 	before, after := float32(0), route.length
 	for range bisections {
 		middle := (before + after) / 2
-		if plane.InPolygon(route.at(middle), e.line[:]) == e.inside.has(from) {
+		if draw.InPolygon(route.at(middle), e.line[:]) == e.inside.has(from) {
 			before = middle
 		} else {
 			after = middle

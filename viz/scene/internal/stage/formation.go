@@ -6,7 +6,6 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 )
 
 // A formation arranges a region's servers in a ring or in two staggered rows, with one point per slot in a unit square.
@@ -38,7 +37,7 @@ func ring(n int) []draw.Point {
 	points := make([]draw.Point, n)
 	var right, bottom float32
 	for i := range points {
-		points[i] = plane.Polar(draw.Point{}, 1, float64(i)/float64(n))
+		points[i] = draw.Polar(draw.Point{}, 1, float64(i)/float64(n))
 		right = max(right, points[i].X)
 		bottom = max(bottom, points[i].Y)
 	}
@@ -69,7 +68,7 @@ func spanOf(n int, box draw.Rect, r float32) draw.Point {
 	const maxAspect = 0.85                     // maximum height, as a fraction of the maximum width
 	const baseWidth, widthPerServer = 1.4, 1.7 // in radii
 	widest := r * (baseWidth + widthPerServer*float32(n))
-	return draw.Point{X: plane.Clamp(box.W-2*r, 0, widest), Y: plane.Clamp(box.H-2*r, 0, widest*maxAspect)}
+	return draw.Point{X: draw.Clamp(box.W-2*r, 0, widest), Y: draw.Clamp(box.H-2*r, 0, widest*maxAspect)}
 }
 
 // keepsDistance reports whether a formation's points are at least distance apart when stretched to span.
@@ -157,7 +156,7 @@ func pointsInOrder(all serverPlaces, side serverSet, formation []draw.Point, fli
 
 	for i, server := range servers {
 		points[server] = island[i]
-		distance := plane.Distance(ring[server], island[i])
+		distance := draw.Distance(ring[server], island[i])
 		travel += distance * distance
 	}
 	return points, travel

@@ -11,7 +11,6 @@ import (
 	"raftarium/kv"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
 )
@@ -76,12 +75,12 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 				g, name := fr.Stage(area), fmt.Sprintf("sides of %v servers, %d clients (%d shared), area %+v", sizes, clients[0], clients[1], area)
 				scenetest.CheckTexts(t, name, fr, area)
 				for i, p := range g.Servers() {
-					if disc := plane.SquareWithin(p.At, 2*g.Radius-1, area.Inset(-99)); !plane.Inside(disc, p.Island) {
+					if disc := draw.SquareWithin(p.At, 2*g.Radius-1, area.Inset(-99)); !draw.Inside(disc, p.Island) {
 						t.Errorf("%s: %v is at %+v, want it inside its island %+v", name, p.Server, disc, p.Island)
 					}
 					for _, q := range g.Servers()[:i] {
-						if plane.Distance(p.At, q.At) < 2*g.Radius {
-							t.Errorf("%s: %v touches %v: their centres are %v apart, want at least %v", name, p.Server, q.Server, plane.Distance(p.At, q.At), 2*g.Radius)
+						if draw.Distance(p.At, q.At) < 2*g.Radius {
+							t.Errorf("%s: %v touches %v: their centres are %v apart, want at least %v", name, p.Server, q.Server, draw.Distance(p.At, q.At), 2*g.Radius)
 						}
 					}
 					if !f.View.Servers[i].Up && fr.Tree.Find(scene.RestartID(p.Server)) == nil {
@@ -95,7 +94,7 @@ func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
 					if g.Covers(c.Card) {
 						t.Errorf("%s: the card of %v at %+v covers a server, want it clear of all servers", name, c.Client, c.Card)
 					}
-					if !c.Island.Empty() && !plane.Inside(c.Card, c.Island.Inset(-1)) {
+					if !c.Island.Empty() && !draw.Inside(c.Card, c.Island.Inset(-1)) {
 						t.Errorf("%s: the card of %v is at %+v, want it on its island %+v", name, c.Client, c.Card, c.Island)
 					}
 				}
@@ -139,7 +138,7 @@ func TestMessagesPassAroundServers(t *testing.T) {
 						} else if !scenetest.Laptop.Contains(p) {
 							t.Fatalf("the path passes %+v, want it inside the stage %+v", p, scenetest.Laptop)
 						}
-						if step := plane.Distance(at(d), at(d+2)); step > 6 {
+						if step := draw.Distance(at(d), at(d+2)); step > 6 {
 							t.Fatalf("the path jumps by %v points at %+v, want at most 6", step, at(d))
 						}
 					}

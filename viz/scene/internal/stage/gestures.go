@@ -7,7 +7,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 )
 
@@ -47,7 +46,7 @@ func DrawLasso(cv *canvas.Canvas, g *Geometry, line []draw.Point, chosen []raft.
 	red := cv.Theme.Danger
 	cv.List.Clip(g.Area)
 	for _, s := range g.servers {
-		if plane.InPolygon(s.at, line) || slices.Contains(chosen, s.id) {
+		if draw.InPolygon(s.at, line) || slices.Contains(chosen, s.id) {
 			cv.List.DashedCircle(s.at, g.Radius+max(g.Radius*0.12, 4), 0, red, 2, 5, 4)
 		}
 	}

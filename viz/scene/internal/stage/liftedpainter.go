@@ -3,7 +3,6 @@ package stage
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/thing"
 )
@@ -62,7 +61,7 @@ func (lp *liftedPainter) drawOwnSide(side serverSet, at draw.Point) {
 
 	node := sideNode(&lp.Texts, g, side, noRegion)
 	node.Value = disclosure.spoken(verdict)
-	node.Rect = plane.SquareWithin(at, 2*radius, g.Area)
+	node.Rect = draw.SquareWithin(at, 2*radius, g.Area)
 	lp.Tree.Add(node)
 
 	if disclosure == disclosed {

@@ -9,7 +9,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/scene/internal/stage"
@@ -40,7 +39,7 @@ func TestACutLinkIsMarkedWithOnePerpendicularBar(t *testing.T) {
 			continue
 		}
 		pts := fr.List.Points(c)
-		e := plane.Direction(pts[0], pts[len(pts)-1])
+		e := draw.Direction(pts[0], pts[len(pts)-1])
 		if across := e.X*d.X + e.Y*d.Y; across < -0.01 || across > 0.01 {
 			t.Errorf("the cut's mark has the direction %+v, want it at a right angle to the link's %+v", e, d)
 		}
@@ -126,7 +125,7 @@ func TestLabelsSideBySideCanBeToldApart(t *testing.T) {
 			said[l] = true
 		}
 		labels := slices.DeleteFunc(scenetest.TextsOf(&p.List), func(a scenetest.Placed) bool {
-			return !said[a.Text] || !plane.Inside(a.Rect, p.Areas["stage"]) || a.Clip != p.Areas["stage"]
+			return !said[a.Text] || !draw.Inside(a.Rect, p.Areas["stage"]) || a.Clip != p.Areas["stage"]
 		})
 		for i, label := range labels {
 			for _, other := range labels[:i] {

@@ -13,7 +13,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/scene/internal/stage"
@@ -93,8 +92,8 @@ func TestServersGlideSmoothlyToTheirSideOfAPartition(t *testing.T) {
 	for moves := true; moves; moves = glide.Tick() {
 		fr := parted.Staged(scene.Options{Glide: &glide})
 		scenetest.CheckTexts(t, "gliding", fr, scenetest.Laptop)
-		if step := plane.Distance(last, place(fr)); step > plane.Distance(from, to)/10 {
-			t.Errorf("S1 moves by %v points in one tick, want at most a tenth of the whole distance %v", step, plane.Distance(from, to))
+		if step := draw.Distance(last, place(fr)); step > draw.Distance(from, to)/10 {
+			t.Errorf("S1 moves by %v points in one tick, want at most a tenth of the whole distance %v", step, draw.Distance(from, to))
 		}
 		last = place(fr)
 	}
@@ -208,7 +207,7 @@ func TestAGlidingCardCoversNoPartOfAHeading(t *testing.T) {
 		fr = scenetest.Divided(5, 0, 3, 2).Frame(o)
 		g := fr.Stage(scenetest.OnPhone)
 		for _, text := range scenetest.TextsOf(fr.List) {
-			underCard := slices.ContainsFunc(g.Clients(), func(c stage.Place) bool { return plane.Overlap(c.Card, text.Rect) })
+			underCard := slices.ContainsFunc(g.Clients(), func(c stage.Place) bool { return draw.Overlap(c.Card, text.Rect) })
 			isHeading := strings.Contains(text.Text, " of 5")
 			if isHeading && underCard {
 				t.Errorf("a gliding client card covers the heading %q at %+v, want it clear or hidden", text.Text, text.Rect)

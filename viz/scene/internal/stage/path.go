@@ -9,7 +9,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 )
 
 // path is the route that messages take from one endpoint to another. It runs slightly to the right of the straight
@@ -42,16 +41,16 @@ func newPath(g *Geometry, from, to script.Endpoint) (route path, ok bool) {
 		return route, false
 	}
 
-	route.dir = plane.Direction(sender.at, receiver.at)
-	route.length = max(plane.Distance(sender.at, receiver.at)-sender.clearance-receiver.clearance, 1)
+	route.dir = draw.Direction(sender.at, receiver.at)
+	route.length = max(draw.Distance(sender.at, receiver.at)-sender.clearance-receiver.clearance, 1)
 	toRight := min(sender.clearance+receiver.clearance, g.Radius) * laneOffset
-	route.start = plane.Shifted(sender.at, route.dir, sender.clearance, toRight)
+	route.start = draw.Shifted(sender.at, route.dir, sender.clearance, toRight)
 
 	// A shared client (noRegion) isn't on an island, so no line separates it from a server.
 	route.blocked = sender.region != receiver.region && sender.region != noRegion && receiver.region != noRegion
 	if route.blocked {
-		toLine := plane.ExitDistance(route.start, route.dir, linesAround(g, sender.region, receiver.region))
-		route.length = plane.Clamp(toLine, g.Radius*minBlocked, route.length)
+		toLine := draw.ExitDistance(route.start, route.dir, linesAround(g, sender.region, receiver.region))
+		route.length = draw.Clamp(toLine, g.Radius*minBlocked, route.length)
 	}
 	if !g.isCrowded() {
 		bounds := g.Area
@@ -99,8 +98,8 @@ func (route *path) addBends(g *Geometry, from, to raft.ID, bounds draw.Rect) {
 
 		// Take the shorter way around the server, unless only the longer way stays within bounds.
 		offset := float32(math.Copysign(float64(clearance), float64(-right)))
-		shorterLeaves := !bounds.Inset(g.Radius * 0.2).Contains(plane.Shifted(s.at, route.dir, 0, offset))
-		longerStays := bounds.Contains(plane.Shifted(s.at, route.dir, 0, -offset))
+		shorterLeaves := !bounds.Inset(g.Radius * 0.2).Contains(draw.Shifted(s.at, route.dir, 0, offset))
+		longerStays := bounds.Contains(draw.Shifted(s.at, route.dir, 0, -offset))
 		if shorterLeaves && longerStays {
 			offset = -offset
 		}
@@ -124,7 +123,7 @@ func (route *path) at(s float32) draw.Point {
 			right += b.right * (1 - x*x) * (1 - x*x)
 		}
 	}
-	return plane.Shifted(route.start, route.dir, s, right)
+	return draw.Shifted(route.start, route.dir, s, right)
 }
 
 // travelled returns the fraction of the path that m has covered. A lost message stays where it was lost.

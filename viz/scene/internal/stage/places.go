@@ -7,7 +7,6 @@ import (
 	"raftarium/kv"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 )
 
 // serverPlace holds a server's layout.
@@ -89,7 +88,7 @@ type outline = [outlineCorners]draw.Point
 func (servers serverPlaces) outline(set serverSet, radius float32) (line outline) {
 	for i := range line {
 		turn := float64(i) / outlineCorners
-		outwards := plane.Polar(draw.Point{}, 1, turn)
+		outwards := draw.Polar(draw.Point{}, 1, turn)
 
 		// In each direction, the band touches the server that lies farthest out.
 		farthest := float32(-math.MaxFloat32)
@@ -97,7 +96,7 @@ func (servers serverPlaces) outline(set serverSet, radius float32) (line outline
 			// along is the dot product: how far the server lies in this direction.
 			if along := s.home.X*outwards.X + s.home.Y*outwards.Y; set.has(s.id) && along > farthest {
 				farthest = along
-				line[i] = plane.Polar(s.home, radius, turn)
+				line[i] = draw.Polar(s.home, radius, turn)
 			}
 		}
 	}

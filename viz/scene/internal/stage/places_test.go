@@ -10,7 +10,6 @@ import (
 	"raftarium/kv"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/ui"
@@ -29,7 +28,7 @@ func partitionLines(fr *scene.Frame) (lines [][]draw.Point) {
 func nearALine(lines [][]draw.Point, p draw.Point, distance float32) bool {
 	for _, line := range lines {
 		for i := 1; i < len(line); i++ {
-			if plane.SegmentMeets(line[i-1], line[i], plane.Square(p, distance)) {
+			if draw.SegmentMeets(line[i-1], line[i], draw.Square(p, distance)) {
 				return true
 			}
 		}
@@ -60,7 +59,7 @@ func TestTheLineEnclosesTheMinorityWhereServersKeepTheirPlaces(t *testing.T) {
 				if s.At != before[i].At {
 					t.Errorf("%s: the partition moved %v from %+v to %+v, want it to stay", name, s.Server, before[i].At, s.At)
 				}
-				got := slices.ContainsFunc(lines, func(line []draw.Point) bool { return plane.InPolygon(s.At, line) })
+				got := slices.ContainsFunc(lines, func(line []draw.Point) bool { return draw.InPolygon(s.At, line) })
 				if want := slices.Contains(minority, int(s.Server)); got != want {
 					t.Errorf("%s: the partition line encloses %v: got %v, want %v", name, s.Server, got, want)
 				}

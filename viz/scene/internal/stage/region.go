@@ -2,7 +2,6 @@ package stage
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 )
 
@@ -115,7 +114,7 @@ func (f *regionFitter) placeCards(reg *region) {
 	column := draw.Rect{X: reg.serverArea.X, Y: reg.serverArea.Y + 2, W: reg.serverArea.W * share, H: reg.serverArea.H - 2}
 	reg.cards = newCardGrid(f.Style, reg.clients, column, asFewColumns)
 	reg.cards.rect.Y += (column.H - reg.cards.rect.H) / 2
-	plane.CutLeft(&reg.serverArea, reg.cards.rect.W+reg.serverArea.W*gapShare)
+	draw.CutLeft(&reg.serverArea, reg.cards.rect.W+reg.serverArea.W*gapShare)
 }
 
 // chooseFormation picks a region's formation, and returns the radius at which its servers fit. An unpartitioned cluster

@@ -10,7 +10,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/scenetest"
@@ -83,7 +82,7 @@ func TestThumbnailsStayInsideAndHaveNoText(t *testing.T) {
 				t.Errorf("%s: the thumbnail says %q, want no text", s.Name, c.Text)
 			case c.Op == draw.OpClip:
 				t.Errorf("%s: the thumbnail clips to %+v, want no clipping", s.Name, c.Rect)
-			case c.Op == draw.OpRect && !plane.Inside(c.Rect, r):
+			case c.Op == draw.OpRect && !draw.Inside(c.Rect, r):
 				t.Errorf("%s: got the rectangle %+v, want it inside %+v", s.Name, c.Rect, r)
 			case slices.ContainsFunc(l.Points(&c), func(p draw.Point) bool { return !r.Contains(p) }):
 				t.Errorf("%s: got the points %+v, want them inside %+v", s.Name, l.Points(&c), r)

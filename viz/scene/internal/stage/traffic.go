@@ -7,7 +7,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene/internal/canvas"
 )
@@ -73,7 +72,7 @@ func leadsBroadcast(v *cluster.View, g *Geometry, m *cluster.MessageView) bool {
 	for i := range g.servers {
 		s := &g.servers[i]
 		receives := facts.HasVote(&v.Servers[i]) && (s.side == sender.side || sender.isAlone())
-		if distance := plane.Distance(sender.home, s.home); receives && distance > longest+1 { // +1 settles ties
+		if distance := draw.Distance(sender.home, s.home); receives && distance > longest+1 { // +1 settles ties
 			farthest, longest = s.id, distance
 		}
 	}
@@ -184,5 +183,5 @@ func (b *operationBuffer) fill(entries *facts.Entries, m *cluster.MessageView) [
 type obstacles []draw.Rect
 
 func (list obstacles) overlap(r draw.Rect) bool {
-	return slices.ContainsFunc(list, func(taken draw.Rect) bool { return plane.Overlap(r, taken) })
+	return slices.ContainsFunc(list, func(taken draw.Rect) bool { return draw.Overlap(r, taken) })
 }

@@ -5,7 +5,6 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 )
 
@@ -29,7 +28,7 @@ func (lc *laneChart) layOutFlag(area draw.Rect) (draw.Rect, string) {
 	label := lc.Texts.Begin().Clock(lc.now).Str(" s").End()
 	w := lc.Width(label, draw.Sans, canvas.Small) + lc.Pt(10)
 	h := lc.Pt(15)
-	x := plane.Clamp(lc.strip.X(lc.now)-w/2, area.X+margin, area.X+area.W-w-margin)
+	x := draw.Clamp(lc.strip.X(lc.now)-w/2, area.X+margin, area.X+area.W-w-margin)
 	return draw.Rect{X: x, Y: max(lc.strip.Strip.Y-lc.Pt(5)-h, area.Y), W: w, H: h}, label
 }
 

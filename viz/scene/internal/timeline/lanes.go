@@ -5,7 +5,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/outline"
 )
@@ -89,7 +88,7 @@ func (lc *laneChart) arrange(area draw.Rect, end netsim.Time) {
 
 	s := &lc.strip
 	s.End = roundEnd(end)
-	s.laneHeight = plane.Clamp((area.H-above-below)/n, minLaneHeight, lc.Pt(maxLaneHeight))
+	s.laneHeight = draw.Clamp((area.H-above-below)/n, minLaneHeight, lc.Pt(maxLaneHeight))
 	s.Strip = draw.Rect{X: area.X + margin, Y: area.Y + above, W: max(area.W-2*margin, 0), H: s.laneHeight * n}
 	if lc.hasNames() {
 		s.Strip.X += lc.Pt(namesWidth)

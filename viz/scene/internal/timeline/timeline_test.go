@@ -12,7 +12,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/ui"
@@ -165,7 +164,7 @@ func TestAFuturesNameDoesNotCoverItsStrip(t *testing.T) {
 				f.Future(area, &strip, &p.Outline, f.View.Now*tenths/10, name)
 				label := scenetest.TextsOf(&p.List)[0]
 				expect.Equal(t, "the drawn name", label.Text, name)
-				if !plane.Inside(label.Rect, area) {
+				if !draw.Inside(label.Rect, area) {
 					t.Errorf("the name is at %+v, want it inside %+v", label.Rect, area)
 				}
 				for _, c := range p.List.Cmds {

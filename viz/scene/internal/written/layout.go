@@ -3,9 +3,8 @@ package written
 import (
 	"slices"
 
-	"raftarium/netsim/cluster/history"
+	"raftarium/internal/teach/history"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 )
 
@@ -76,7 +75,7 @@ func (p *writtenPlot) placeBar(i int, right float32) {
 	b.to = p.x(o.End)
 	b.label = p.Fit(o.String(), draw.Sans, canvas.Body, right-p.left)
 	w := p.Width(b.label, draw.Sans, canvas.Body)
-	b.labelX = plane.Clamp((b.from+b.to-w)/2, p.left, right-w)
+	b.labelX = draw.Clamp((b.from+b.to-w)/2, p.left, right-w)
 	b.extentEnd = max(b.to, b.labelX+w) + p.Pt(4)
 }
 

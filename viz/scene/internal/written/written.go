@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strconv"
 
+	"raftarium/internal/teach/history"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/history"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/ui"

@@ -15,9 +15,9 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/internal/cpu"
+	"raftarium/internal/host/cpu"
+	"raftarium/internal/host/gotool"
 	"raftarium/netsim/cluster/recording/tape"
-	"raftarium/web/gotool"
 )
 
 // An overlay maps absolute paths in the student's tree to replacement contents. Ours holds the student's files with
@@ -100,14 +100,14 @@ func (b builder) addedFile(pkg, name string) string {
 }
 
 // addProbe copies the probe and the packages that it imports into an overlay, because the student's module cannot
-// import raftarium. In the module 6.5840, for example, raftarium/internal/cpu becomes 6.5840/labrpc/cpu.
+// import raftarium. In the module 6.5840, for example, raftarium/internal/host/cpu becomes 6.5840/labrpc/cpu.
 func (b builder) addProbe(files map[string]string, probe fs.FS) error {
 	labrpc := b.tree.importPrefix + "/labrpc"
 	relocate := strings.NewReplacer(
 		"\npackage probe", "\npackage labrpc",
 		gotool.Module()+"/cmd/raftarium/internal/mitlab/", labrpc+"/", // job and turn
 		gotool.Module()+"/netsim/cluster/recording/tape", labrpc+"/tape",
-		gotool.Module()+"/internal/cpu", labrpc+"/cpu",
+		gotool.Module()+"/internal/host/cpu", labrpc+"/cpu",
 		"LABRPC", labrpc, // this placeholder and the next appear in our 2026 tester files
 		"SOCKRPC", b.tree.importPrefix+"/tester1/sockrpc",
 	)

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/web/gotool"
+	"raftarium/internal/host/gotool"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/internal/cpu"
+	"raftarium/internal/host/cpu"
 	"raftarium/netsim/cluster/recording/tape"
 )
 

@@ -3,7 +3,7 @@ package content
 import (
 	"slices"
 
-	"raftarium/netsim/cluster/lecture"
+	"raftarium/internal/teach/lecture"
 	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/navigation"

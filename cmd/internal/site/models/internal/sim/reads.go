@@ -3,7 +3,7 @@ package sim
 import (
 	"fmt"
 
-	"raftarium/netsim/cluster/history"
+	"raftarium/internal/teach/history"
 )
 
 // Operation times in [Reads]. The fractions ensure that a start never coincides with an end, so their order is always

@@ -1,0 +1,125 @@
+package gotool
+
+import (
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+
+	"golang.org/x/mod/modfile"
+)
+
+// This file looks up the facts that determine a module's build environment: its path, root and workspace.
+
+// packageMarker lets Module find this package's path by reflection.
+type packageMarker struct{}
+
+// Module returns the path of the module that contains this package. It is not a constant, so that a copy of
+// the project with another module path works.
+func Module() string {
+	return strings.TrimSuffix(reflect.TypeFor[packageMarker]().PkgPath(), "/internal/host/gotool")
+}
+
+// Name returns the module path in dir's go.mod, or "" if there is none.
+func Name(dir string) string {
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	if err != nil {
+		return ""
+	}
+	return modfile.ModulePath(text)
+}
+
+// moduleRoot returns the root of the module that contains dir, or dir itself if there is none.
+func moduleRoot(dir string) string {
+	abs, err := filepath.Abs(dir)
+	if err != nil {
+		return dir
+	}
+	for up := abs; ; up = filepath.Dir(up) {
+		if info, err := os.Stat(filepath.Join(up, "go.mod")); err == nil && info.Mode().IsRegular() {
+			return up
+		}
+		if up == filepath.Dir(up) {
+			return abs
+		}
+	}
+}
+
+// readGoEnvFile returns the contents of the `go env -w` file, or "" if there is none.
+func readGoEnvFile() string {
+	name := os.Getenv("GOENV")
+	if name == "off" {
+		return ""
+	}
+	if name == "" {
+		dir, err := os.UserConfigDir()
+		if err != nil {
+			return ""
+		}
+		name = filepath.Join(dir, "go", "env")
+	}
+	text, err := os.ReadFile(name)
+	if err != nil {
+		return "" // the go command ignores it too
+	}
+	return string(text)
+}
+
+// workspace returns GOWORK for the module in dir, given the user's setting goWork. That's the active go.work file if it
+// lists the module, and "off" otherwise. raftarium itself needs no workspace, but another module may use one to import
+// it.
+func workspace(goWork, dir string) string {
+	if goWork == "off" || Name(dir) == Module() {
+		return "off"
+	}
+
+	if goWork == "" || goWork == "auto" {
+		goWork = nearestWorkspace(dir)
+	}
+	if slices.ContainsFunc(workspaceModules(goWork), func(module string) bool { return sameFile(module, dir) }) {
+		return goWork
+	}
+	return "off"
+}
+
+// nearestWorkspace returns the go.work file in or above dir, or "" if there is none.
+func nearestWorkspace(dir string) string {
+	for up := dir; ; up = filepath.Dir(up) {
+		name := filepath.Join(up, "go.work")
+		if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() {
+			return name
+		}
+		if up == filepath.Dir(up) {
+			return ""
+		}
+	}
+}
+
+// workspaceModules returns the module directories that a go.work file lists, or nil if it can't be read.
+func workspaceModules(goWork string) (dirs []string) {
+	text, err := os.ReadFile(goWork)
+	if err != nil {
+		return nil
+	}
+	work, err := modfile.ParseWork(goWork, text, nil)
+	if err != nil {
+		return nil
+	}
+	for _, used := range work.Use {
+		if !filepath.IsAbs(used.Path) {
+			used.Path = filepath.Join(filepath.Dir(goWork), used.Path)
+		}
+		dirs = append(dirs, used.Path)
+	}
+	return dirs
+}
+
+func sameFile(a, b string) bool {
+	x, err := os.Stat(a)
+	if err != nil {
+		return false
+	}
+	y, err := os.Stat(b)
+	return err == nil && os.SameFile(x, y)
+}

@@ -1,0 +1,92 @@
+package history
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"raftarium/internal/plaintext"
+)
+
+// MaxText is the size limit for [Read], in bytes.
+const MaxText = 128 << 10
+
+// MaxLongText is the size limit for [ReadLong], in bytes.
+const MaxLongText = 4 << 20
+
+// Limits on operations per history and bytes per line.
+const (
+	maxOps     = 256
+	maxLongOps = 10_000 // for ReadLong
+	maxLine    = 2000
+)
+
+// Read parses a history written as a table or diagram, in any encoding that package plain supports. Syntax errors
+// include the line number. If the text is ambiguous, Read picks the likeliest meaning, and the answer's notes explain
+// the choice.
+func Read(text string) (*History, error) { return readWithin(text, MaxText, maxOps) }
+
+// ReadLong is like [Read], but accepts 10,000 operations instead of 256, which is too many to draw.
+func ReadLong(text string) (*History, error) { return readWithin(text, MaxLongText, maxLongOps) }
+
+func readWithin(text string, byteLimit, opLimit int) (*History, error) {
+	if len(text) > byteLimit {
+		return nil, fmt.Errorf("the file is too large: a history can have at most %d kB", byteLimit>>10)
+	}
+	if !utf8.ValidString(plaintext.Text([]byte(text))) {
+		return nil, errors.New("the text is not in UTF-8: save the file as UTF-8")
+	}
+	all := decodeLines(text)
+
+	// Resolve three ambiguities. The first step picks a reading, and the others try variants of it.
+	best := readWithOrWithoutKeys(all, opLimit) // is the a of "Rab" a key?
+	if best.err != nil {
+		return nil, best.err
+	}
+	h := resolvePunctuation(best.history, all, best.options) // is the full stop of "1." in the value?
+	addLateAssignmentAlternative(h, all, best.options)       // is a final "x = 0" the initial state?
+	h.Text = strings.Join(all, "\n")
+	return h, nil
+}
+
+// Is reports whether text looks like a history, though not necessarily a valid one.
+func Is(text string) bool {
+	return slices.ContainsFunc(decodeLines(text[:min(len(text), MaxText)]), isRowWithOperation)
+}
+
+// isRowWithOperation reports whether a line begins like "c1 0 4 put" or "C1: |-Wx1".
+func isRowWithOperation(line string) bool {
+	line = line[:min(len(line), maxLine)]
+	if checkTimeNotation(line) != nil {
+		return true
+	}
+	if words, _ := cells(line); isTableRow(words) {
+		operation := wordAt(words, operationColumn)
+		return isVerb(operation) || isKeylessShortForm(operation)
+	}
+	if !isDiagramRow(line) {
+		return false
+	}
+
+	words, _ := split(blankOut(blankOut(line, isStroke), isBar))
+	labelAndVerb := words[:min(len(words), maxLabelWords+1)]
+	if slices.ContainsFunc(labelAndVerb, isVerb) {
+		return true
+	}
+	// "|-R1-|" reads 1, but "| R1 | 1 | 2 |" is a replica's log.
+	return strings.ContainsFunc(line, isStroke) && slices.ContainsFunc(labelAndVerb, isKeylessShortForm)
+}
+
+// decodeLines splits text into lines and strips invisible characters.
+func decodeLines(text string) []string {
+	return strings.Split(strings.Map(dropInvisible, plaintext.Text([]byte(text))), "\n")
+}
+
+func dropInvisible(r rune) rune {
+	if strings.ContainsRune("\ufeff\u200b\u200e\u200f\u2060", r) {
+		return -1
+	}
+	return r
+}
