@@ -39,7 +39,7 @@ func TestCutsListsUnmendedLinks(t *testing.T) {
 	type link struct{ from, to NodeID }
 	random := rand.New(rand.NewPCG(1, 1))
 	nodes := []NodeID{1, 2, 63, 64, MaxNodes}
-	s := New(1, MaxNodes, calm(Exactly(ms)))
+	s := New(1, MaxNodes, reliable(Exactly(ms)))
 	want := map[link]Cut{}
 	for step := range 300 {
 		l := link{nodes[random.IntN(len(nodes))], nodes[random.IntN(len(nodes))]}
@@ -75,7 +75,7 @@ func TestCutsListsUnmendedLinks(t *testing.T) {
 }
 
 func TestLinkLatencyLastsUntilNetworkLatencyChanges(t *testing.T) {
-	s := New(1, 3, calm(Exactly(ms)))
+	s := New(1, 3, reliable(Exactly(ms)))
 	for _, step := range []struct {
 		name               string
 		change             func()
@@ -84,7 +84,7 @@ func TestLinkLatencyLastsUntilNetworkLatencyChanges(t *testing.T) {
 		{"one direction", func() { s.SetLatency(1, 2, Exactly(9*ms)) }, 9 * ms, ms, 9 * ms},
 		{"the same link again", func() { s.SetLatency(1, 2, Exactly(5*ms)) }, 5 * ms, ms, 5 * ms},
 		{"another disk", func() { s.SetNetwork(Network{Latency: Exactly(ms), Disk: time.Second}) }, 5 * ms, ms, 5 * ms},
-		{"another latency", func() { s.SetNetwork(calm(Exactly(2 * ms))) }, 2 * ms, 2 * ms, 2 * ms},
+		{"another latency", func() { s.SetNetwork(reliable(Exactly(2 * ms))) }, 2 * ms, 2 * ms, 2 * ms},
 		{"a faster link", func() { s.SetLatency(2, 1, Exactly(ms)) }, 2 * ms, ms, 2 * ms},
 	} {
 		step.change()
@@ -146,7 +146,7 @@ func TestADuplicateHasItsOwnLatency(t *testing.T) {
 }
 
 func TestEachWayOfSendingNumbersAndDescribesItsMessage(t *testing.T) {
-	s := New(1, 2, calm(Exactly(4*ms)))
+	s := New(1, 2, reliable(Exactly(4*ms)))
 	s.Send(2, 1, nil, 0, 0)
 	s.Send(2, 1, nil, 0, 0)
 	drain(s, far) // the free places of the queue now have another order than the numbers
@@ -175,7 +175,7 @@ func TestEachWayOfSendingNumbersAndDescribesItsMessage(t *testing.T) {
 
 func TestDropOnTheWayLosesAllMessagesWithThePayload(t *testing.T) {
 	dropped, other := new(int), new(int)
-	s := New(1, 3, calm(Exactly(10*ms)))
+	s := New(1, 3, reliable(Exactly(10*ms)))
 	s.Send(1, 2, dropped, 1, 0)
 	s.Send(1, 3, dropped, 1, 0)
 	s.Send(1, 2, other, 2, 0)
@@ -194,7 +194,7 @@ func TestDropOnTheWayLosesAllMessagesWithThePayload(t *testing.T) {
 }
 
 func TestUndeliveredHasTheMessagesThatCanStillArrive(t *testing.T) {
-	s := New(1, 3, calm(Exactly(ms)))
+	s := New(1, 3, reliable(Exactly(ms)))
 	s.Pause(2)
 	s.Send(1, 2, "held", 1, 0)
 	s.Send(3, 2, "held too", 2, 0)
@@ -245,7 +245,7 @@ func TestARecordingDecidesTheFateOfItsMessages(t *testing.T) {
 }
 
 func TestLoseTurnsADeliveryIntoALoss(t *testing.T) {
-	s := New(1, 2, calm(Exactly(ms)))
+	s := New(1, 2, reliable(Exactly(ms)))
 	s.Send(1, 2, "m", 1, 0)
 	ev := drain(s, far)[0]
 	ev.Lose(LostDown, 5)

@@ -14,7 +14,7 @@ func TestPausesKeepTheOrderOfANodesEvents(t *testing.T) {
 	for seed := range uint64(200) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
-			s := New(seed, nodes, calm(Exactly(2)))
+			s := New(seed, nodes, reliable(Exactly(2)))
 			var due []Time // by the cause of an event
 			var last [nodes + 1]EventID
 			happened := 0

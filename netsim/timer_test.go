@@ -11,7 +11,7 @@ import (
 )
 
 func TestATimerFiresOnceAtItsLastSetting(t *testing.T) {
-	s := New(1, 2, calm(Exactly(time.Millisecond)))
+	s := New(1, 2, reliable(Exactly(time.Millisecond)))
 	var ev Event
 	s.SetTimer(1, 0, Exactly(10*time.Millisecond), 1)
 	s.AdvanceTo(Time(5 * time.Millisecond))
@@ -36,7 +36,7 @@ func TestATimerFiresOnceAtItsLastSetting(t *testing.T) {
 }
 
 func TestACancelledTimerDoesNotFireAndCanBeSetAgain(t *testing.T) {
-	s := New(1, 1, calm(Exactly(time.Millisecond)))
+	s := New(1, 1, reliable(Exactly(time.Millisecond)))
 	s.SetTimer(1, 0, Exactly(5*time.Millisecond), 0)
 	s.CancelTimer(1, 0)
 	if all := drain(s, far); len(all) != 0 {
@@ -52,7 +52,7 @@ func TestACancelledTimerDoesNotFireAndCanBeSetAgain(t *testing.T) {
 }
 
 func TestExpireFiresARunningTimerImmediately(t *testing.T) {
-	s := New(1, 1, calm(Exactly(time.Millisecond)))
+	s := New(1, 1, reliable(Exactly(time.Millisecond)))
 	expect.Equal(t, "Expire of a stopped timer", s.Expire(1, 0), false)
 	s.SetTimer(1, 0, Exactly(time.Second), 0)
 	expect.Equal(t, "Expire of a running timer", s.Expire(1, 0), true)
@@ -61,7 +61,7 @@ func TestExpireFiresARunningTimerImmediately(t *testing.T) {
 }
 
 func TestATimerThatExpiresSaysHowLongItWaited(t *testing.T) {
-	s := New(1, 1, calm(Exactly(time.Millisecond)))
+	s := New(1, 1, reliable(Exactly(time.Millisecond)))
 	s.SetTimer(1, 0, Exactly(time.Second), 0)
 	s.AdvanceTo(Time(300 * time.Millisecond))
 	s.Expire(1, 0)
@@ -71,7 +71,7 @@ func TestATimerThatExpiresSaysHowLongItWaited(t *testing.T) {
 }
 
 func TestTimerWithOverflowingDeadlineNeverFires(t *testing.T) {
-	s := New(1, 1, calm(Exactly(time.Millisecond)))
+	s := New(1, 1, reliable(Exactly(time.Millisecond)))
 	s.AdvanceTo(Time(time.Hour))
 	s.SetTimer(1, 0, Exactly(time.Minute), 0)
 	s.SetTimer(1, 0, Exactly(math.MaxInt64), 0)
@@ -97,7 +97,7 @@ func TestDeferredEventsKeepTimeMonotonic(t *testing.T) {
 	// happens at the time of Resume.
 	for _, steps := range [][]Time{{6}, {5, 6}, {1, 2, 3, 4, 5, 6}} {
 		t.Run(fmt.Sprint("paused while advancing to ", steps), func(t *testing.T) {
-			s := New(1, 2, calm(Exactly(5)))
+			s := New(1, 2, reliable(Exactly(5)))
 			s.Send(1, 2, nil, 77, 0)
 			s.SetTimer(2, 0, Exactly(3), 0)
 			s.Pause(2)
@@ -117,7 +117,7 @@ func TestDeferredEventsKeepTimeMonotonic(t *testing.T) {
 }
 
 func TestAdvanceToStopsAtAnEvent(t *testing.T) {
-	s := New(1, 2, calm(Exactly(5)))
+	s := New(1, 2, reliable(Exactly(5)))
 	s.Send(1, 2, nil, 77, 0)
 	s.SetTimer(2, 0, Exactly(2), 0)
 	s.SetTimer(2, 0, Exactly(8), 0) // moved: nothing happens at 2
@@ -128,7 +128,7 @@ func TestAdvanceToStopsAtAnEvent(t *testing.T) {
 }
 
 func TestResumeDeliversDeferredEventsInOrder(t *testing.T) {
-	s := New(1, 2, calm(Exactly(time.Millisecond)))
+	s := New(1, 2, reliable(Exactly(time.Millisecond)))
 	s.SetTimer(1, 1, Exactly(3*time.Millisecond), 0)
 	s.SetTimer(1, 0, Exactly(2*time.Millisecond), 0)
 	s.Send(2, 1, "first", 1, 0)

@@ -9,8 +9,8 @@ import (
 // In this package's names, Narration is the event log, Story is an explanation (the events that led to one result), and
 // Pill is the checkers' verdict in the top bar.
 
-// FeedLine is a line of the event log.
-type FeedLine = eventlog.Line
+// EventLogLine is a line of the event log.
+type EventLogLine = eventlog.Line
 
 // PlayheadHeight is the height of an explanation's playhead divider, in points.
 const PlayheadHeight = eventlog.PlayheadHeight

@@ -5,7 +5,7 @@ import (
 	"raftarium/viz/scene/internal/timeline"
 )
 
-// The timeline summarizes the whole run along a time axis. Its compact form, the track, is a single line. Its expanded
+// The timeline summarizes the whole run along a time axis. Its compact form is a single line. Its expanded
 // form has a lane per server.
 
 // Timeline records what each server did during a run. The zero Timeline is empty.
@@ -16,8 +16,8 @@ type TimeStrip = timeline.TimeStrip
 
 // Node IDs of the compact and expanded timelines.
 const (
-	TrackID = timeline.TrackID
-	LanesID = timeline.LanesID
+	TimelineID = timeline.CompactID
+	LanesID    = timeline.LanesID
 )
 
 // TimelineHeight returns the timeline's preferred height for the given number of servers.

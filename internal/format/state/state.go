@@ -44,7 +44,7 @@ type Client struct {
 	Busy      bool   `json:"busy"` // waiting for Op's result
 	Op        string `json:"op"`   // latest operation, or ""
 	Seq       uint64 `json:"seq"`  // Op's sequence number
-	Try       uint32 `json:"try"`
+	Attempt   uint32 `json:"try"`
 	Completed int    `json:"completed"` // number of completed operations
 }
 
@@ -105,7 +105,7 @@ func Of(v *cluster.View) State {
 	}
 	for i := range v.Clients {
 		x := &v.Clients[i]
-		c := Client{ID: int(x.ID), Busy: x.Busy, Seq: x.Seq, Try: x.Try, Completed: x.Completed}
+		c := Client{ID: int(x.ID), Busy: x.Busy, Seq: x.Seq, Attempt: x.Try, Completed: x.Completed}
 		if x.Seq > 0 {
 			c.Op = x.Op.String()
 		}

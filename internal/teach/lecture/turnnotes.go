@@ -38,7 +38,7 @@ func (notes turnNotes) lastText(statement cluster.Statement) string {
 
 // retries returns client c's repeated requests.
 func (notes turnNotes) retries(c kv.ClientID) []*cluster.Note {
-	return slices.DeleteFunc(notes.filter(cluster.SaysRequest), func(n *cluster.Note) bool { return n.Client != c || n.Try <= 1 })
+	return slices.DeleteFunc(notes.filter(cluster.SaysRequest), func(n *cluster.Note) bool { return n.Client != c || n.Attempt <= 1 })
 }
 
 // failedCandidacies returns the candidacy or pre-vote notes from the turn's last election, or nil if any server won

@@ -60,7 +60,7 @@ func (c *clients) request(s *server, recorded *kv.Command) {
 	op.attempts++
 	s.waiting[recorded.Client] = attempt{op: op, number: op.attempts, realSeq: recorded.Seq, server: s.id}
 
-	o := &tape.Operation{Client: int(op.Client) - 1, Seq: int(op.Seq), Try: op.attempts}
+	o := &tape.Operation{Client: int(op.Client) - 1, Seq: int(op.Seq), Attempt: op.attempts}
 	c.out.tape.emit(s.id, tape.Event{Kind: tape.Request, Op: o, Text: text})
 	c.out.tape.emit(s.id, tape.Event{Kind: tape.RequestArrives, Op: o})
 }
@@ -117,7 +117,7 @@ var (
 // commandOnTape converts a command that has been renumbered for its slot. The tape numbers clients from 0.
 func commandOnTape(c *kv.Command, attemptNumber int) *tape.Operation {
 	return &tape.Operation{
-		Client: int(c.Client) - 1, Seq: int(c.Seq), Try: attemptNumber, Session: int(c.Session),
+		Client: int(c.Client) - 1, Seq: int(c.Seq), Attempt: attemptNumber, Session: int(c.Session),
 		Method: methods[c.Op.Kind], Key: c.Op.Key, Old: c.Op.Old, Value: c.Op.Value,
 	}
 }

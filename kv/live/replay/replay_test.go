@@ -21,7 +21,7 @@ import (
 var seeds = flag.Uint64("seeds", uint64(slow.Count(1, 3)), "number of simulated runs")
 
 // staged merges the records, and plays the recording to its end.
-func (s *simulation) staged() (run *Run, end *cluster.Session, feed string) {
+func (s *simulation) staged() (run *Run, end *cluster.Session, eventLog string) {
 	run, err := Merge(s.t.Context(), s.folder)
 	if err != nil {
 		s.t.Fatalf("merging the records: %v", err)
@@ -147,7 +147,7 @@ func TestGapsAreReportedWithoutAViolation(t *testing.T) {
 			if err := damage(s); err != nil {
 				t.Fatalf("damaging the records: %v", err)
 			}
-			run, end, feed := s.staged()
+			run, end, eventLog := s.staged()
 			expect.Contains(t, "gaps reported for the damaged records", fmt.Sprint(run.Gaps), want)
 			if !run.Verdict.OK() {
 				t.Errorf("the verdict is %+v, want no violation", run.Verdict)
@@ -159,7 +159,7 @@ func TestGapsAreReportedWithoutAViolation(t *testing.T) {
 			expect.Equal(t, "the check of x finished", h.Work(1<<20), true)
 			expect.Equal(t, "x is linearizable", h.Linearizable, check.Unknown)
 			expect.Len(t, "properties judged in the playback", end.Judge().Quick().Judged, 0)
-			if strings.Contains(want, "of S1") && !strings.Contains(feed, "S1 is not recorded") {
+			if strings.Contains(want, "of S1") && !strings.Contains(eventLog, "S1 is not recorded") {
 				t.Error("the event log lacks \"S1 is not recorded\", so the gap looks like a crash")
 			}
 		})

@@ -121,14 +121,14 @@ var memberCases = []violationCase{
 	{
 		name: "joint consensus never ends", want: []Property{ChangeEnds},
 		broken: func(p *play) {
-			p.j.Calm(p.j.now.At, 0)
+			p.j.stabilize(p.j.now.At, 0)
 			p.configure(1, 1, both)
 			p.replicate(1, 1, 2, 4)
 			p.apply(2, 1, 2, 4)
 			p.pass(DefaultBound + time.Second)
 		},
 		legal: func(p *play) {
-			p.j.Calm(p.j.now.At, 0)
+			p.j.stabilize(p.j.now.At, 0)
 			p.configure(1, 1, both)
 			p.replicate(1, 1, 2, 4)
 			p.apply(2, 1)

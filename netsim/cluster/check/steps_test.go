@@ -144,7 +144,7 @@ func TestLogRepairsExcuseAStallForAtMostFourLeadersInARow(t *testing.T) {
 		t.Run(fmt.Sprintf("%d leaders", leaders), func(t *testing.T) {
 			p := ledWith(Config{})
 			p.j.Patient(true)
-			p.j.Calm(p.now, all)
+			p.j.stabilize(p.now, all)
 			p.invoke(1, get("y"))
 			for term := raft.Term(2); term < 2+leaders; term++ {
 				p.elect(1, term, 2)

@@ -105,7 +105,7 @@ func (d *driver) awaitRecovery() {
 
 	for d.session.Now() < end && d.session.Events() < lastEvent {
 		d.passTime(d.nextTick() + pollInterval)
-		progressIsRequired := d.session.Judge().IsCalm()
+		progressIsRequired := d.session.Judge().IsStable()
 		if d.violated() || d.hasRecovered() || !progressIsRequired {
 			return
 		}

@@ -35,7 +35,7 @@ func (t *targets) anyServer() raft.ID {
 // otherServer draws a server other than id. It gives up and returns id after eight retries.
 func (t *targets) otherServer(id raft.ID) raft.ID {
 	other := t.anyServer()
-	for try := 0; other == id && try < 8; try++ {
+	for attempt := 0; other == id && attempt < 8; attempt++ {
 		other = t.anyServer()
 	}
 	return other

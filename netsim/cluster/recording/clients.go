@@ -98,8 +98,8 @@ func (c *clients) add(e *tape.Event, servers []server) {
 		return
 	}
 
-	requestID := messageID{operationID: id, attempt: e.Op.Try}
-	replyID := messageID{operationID: id, attempt: e.Op.Try, reply: true}
+	requestID := messageID{operationID: id, attempt: e.Op.Attempt}
+	replyID := messageID{operationID: id, attempt: e.Op.Attempt, reply: true}
 	switch e.Kind {
 	case tape.Request:
 		c.request(op, requestID, e)

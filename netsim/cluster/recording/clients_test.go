@@ -56,13 +56,13 @@ func playAll(t rapid.TB, text string) (start, end *cluster.Session) {
 	if end.Digest() != clone.Digest() {
 		t.Fatalf("a clone made halfway through playback ends with the event digest %x, want the original's %x", clone.Digest(), end.Digest())
 	}
-	if strings.Contains(feed(end), " stops: ") {
-		t.Fatalf("a machine stopped during playback, want no \"stops:\" note in the event log:\n%s", feed(end))
+	if strings.Contains(eventLog(end), " stops: ") {
+		t.Fatalf("a machine stopped during playback, want no \"stops:\" note in the event log:\n%s", eventLog(end))
 	}
 	return start, end
 }
 
-func feed(s *cluster.Session) (text string) {
+func eventLog(s *cluster.Session) (text string) {
 	notes, _ := s.Notes(0)
 	for _, n := range notes {
 		text += n.Text + "\n"
@@ -117,10 +117,10 @@ func TestALabRecordingShowsTheDoubledAppend(t *testing.T) {
 
 func TestARealRecordingShowsAFailoverAndANewMember(t *testing.T) {
 	start, end := playAll(t, sample(t, "real"))
-	wantInOrder(t, "event log", feed(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `returned "a!bc"`, "is stopped")
+	wantInOrder(t, "event log", eventLog(end), "S1 starts", "starts a pre-vote", "S1 crashes", "becomes leader", "from its session table", "S1 restarts", "S4 starts", `returned "a!bc"`, "is stopped")
 	wantInOrder(t, "explanation of C1's second operation", storyOf(start, end, story.Subject{Client: 1, Seq: 2}), "proposes entry", "(2 of 3)", "committed", `x = "a"`, "answers C1")
-	if strings.Contains(feed(end), "removes") {
-		t.Errorf("the event log says that a server removes entries, want no such note for a restart:\n%s", feed(end))
+	if strings.Contains(eventLog(end), "removes") {
+		t.Errorf("the event log says that a server removes entries, want no such note for a restart:\n%s", eventLog(end))
 	}
 	h := history(end, "x")
 	expect.Equal(t, "key x is linearizable", h.Linearizable, check.Yes)
@@ -135,7 +135,7 @@ func TestVersion3HasCompareAndSwap(t *testing.T) {
 		t.Fatalf("reading the sample recording: %v", err)
 	}
 	_, end := playAll(t, string(text))
-	wantInOrder(t, "event log", feed(end), `cas x "" a succeeded`, `returned "a!bc"`, "cas x a z failed")
+	wantInOrder(t, "event log", eventLog(end), `cas x "" a succeeded`, `returned "a!bc"`, "cas x a z failed")
 	h := history(end, "x")
 	expect.Equal(t, "key x is linearizable", h.Linearizable, check.Yes)
 	expect.Equal(t, "x's final value", h.ValueAfter(len(h.Order)), "a!bc")
@@ -155,7 +155,7 @@ func TestRefusedPutLeavesLinearizabilityUnknown(t *testing.T) {
 		op(tape.Call, "", tape.Operation{Seq: 2, Key: "k"}),
 		op(tape.Return, "ErrNoKey", tape.Operation{Seq: 2, Status: tape.NoKey}),
 	})))
-	wantInOrder(t, "event log", feed(end), "put k v (if version 3: ErrNoKey)")
+	wantInOrder(t, "event log", eventLog(end), "put k v (if version 3: ErrNoKey)")
 	h := history(end, "k")
 	expect.Equal(t, "key k is linearizable", h.Linearizable, check.Unknown)
 	expect.Len(t, "operations on k", h.Calls, 2)

@@ -92,7 +92,7 @@ func TestAnyRunRoundTripsAndPlaysWithoutViolations(t *testing.T) {
 		s.AdvanceTo(rec.End.At / 2)
 		clone := s.Clone()
 		if !s.AdvanceTo(rec.End.At) {
-			t.Fatalf("playback stopped at the violations %v, want none; the notes are\n%s", s.Judge().Violations(), feed(s))
+			t.Fatalf("playback stopped at the violations %v, want none; the notes are\n%s", s.Judge().Violations(), eventLog(s))
 		}
 		if !clone.AdvanceTo(rec.End.At) {
 			t.Fatalf("a clone made halfway stopped at the violations %v, want none", clone.Judge().Violations())

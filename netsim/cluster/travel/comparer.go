@@ -13,11 +13,11 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// Comparison describes the differences between two futures. Parting is their fork point.
+// Comparison describes the differences between two futures.
 type Comparison struct {
-	A       string `json:"a"` // A and B are the futures' names
-	B       string `json:"b"`
-	Parting Moment `json:"parting"`
+	A         string `json:"a"` // A and B are the futures' names
+	B         string `json:"b"`
+	ForkPoint Moment `json:"parting"`
 	// First is the first event that differs, or nil if there is none before the longer future ends.
 	First *Difference `json:"first"`
 	// Differences compares the states at time At.
@@ -56,7 +56,7 @@ func (c *comparer) fillIn(result Comparison, a, b *Future) (Comparison, error) {
 	if err != nil {
 		return Comparison{}, err
 	}
-	result.First = c.firstDifference(a, b, result.Parting)
+	result.First = c.firstDifference(a, b, result.ForkPoint)
 	if c.budget <= 0 {
 		return Comparison{}, errTooFar
 	}

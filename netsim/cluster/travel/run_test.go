@@ -34,7 +34,7 @@ func TestAnActionInThePastStartsAFutureThatCanBeComparedRenamedAndDeleted(t *tes
 	act(t, r, "pause s1 s2")
 	next := r.Current()
 	equal(t, "the new future's steps", lines(r), "pause s1 s2, heal")
-	equal(t, "fork point", r.Parting(old, next), fork)
+	equal(t, "fork point", r.ForkPoint(old, next), fork)
 	equal(t, "the old future's name", r.Name(old), "what if S1 and S2 had not paused at 1s, and S3 had crashed at 2s")
 	goTo(r, 5*second)
 	c, err := r.Compare(old, next)

@@ -18,7 +18,7 @@ func TestTheWheelScrollsAndInterruptedGesturesEndCleanly(t *testing.T) {
 	// Use the full scale, because a browser scrolls further in a page that is zoomed out.
 	r := open(t, View{Width: 1100, Height: 700, Settings: Visited}, start(quiet))
 	r.leader()
-	r.part("the wheel stops at the end of the feed", wheelOnFeed)
+	r.part("the wheel stops at the end of the feed", wheelOnEventLog)
 	r.part("a notch of the wheel moves the logs by two entries", wheelOnLogs)
 	r.part("releasing the mouse outside the page ends a drag", releasedOutside)
 	r.part("losing the focus cancels a press", interruptedPress)
@@ -76,7 +76,7 @@ func wheelOnLogs(t *testing.T, r *rig) {
 	}
 }
 
-func wheelOnFeed(t *testing.T, r *rig) {
+func wheelOnEventLog(t *testing.T, r *rig) {
 	notes := func() (n int) {
 		list, err := r.Nodes()
 		r.ok(err)

@@ -116,16 +116,16 @@ func fireShareAndReopen(w *window) {
 	expect.Equal(w.t, "C1 is busy in the reopened run", reopened.Clients[0].Busy, fired.Clients[0].Busy)
 }
 
-// shareTries is the number of clicks on Share after which a refused copy fails the test. WebKit
+// shareAttempts is the number of clicks on Share after which a refused copy fails the test. WebKit
 // allows a copy for one second after a click, and a frame can take longer on a busy machine.
-const shareTries = 20
+const shareAttempts = 20
 
 // share clicks Share and returns the link on the clipboard.
 func share(w *window) string {
 	w.t.Helper()
 	const copied = "Copied the link"
 	refused := func(r report) bool { return r.node("dialog").Label == "The link was not copied" }
-	for range shareTries {
+	for range shareAttempts {
 		w.click("button/link")
 		r := w.until("the page says whether the link was copied", func(r report) bool { return r.announced(copied) || refused(r) })
 		if r.announced(copied) {
@@ -140,6 +140,6 @@ func share(w *window) string {
 		w.click("dialog/close")
 		w.until("the dialog about the refused copy closes", func(r report) bool { return !refused(r) })
 	}
-	w.t.Fatalf("the browser refused %d copies of the link, want one to succeed", shareTries)
+	w.t.Fatalf("the browser refused %d copies of the link, want one to succeed", shareAttempts)
 	return ""
 }

@@ -109,14 +109,14 @@ func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 			r.until("scrolling the event log reveals a line with `"+text+"`", func() bool {
 				list, err := r.Nodes()
 				r.ok(err)
-				feed := r.node("narration")
+				eventLog := r.node("narration")
 				for _, n := range list {
-					if strings.HasPrefix(n.ID, "note/") && strings.Contains(n.Label, text) && n.H > 10 && n.Y > feed.Y+40 {
+					if strings.HasPrefix(n.ID, "note/") && strings.Contains(n.Label, text) && n.H > 10 && n.Y > eventLog.Y+40 {
 						r.press(n.ID)
 						return true
 					}
 				}
-				x, y := feed.center()
+				x, y := eventLog.center()
 				r.wheel(x, y, 100)
 				return false
 			})

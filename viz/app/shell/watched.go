@@ -32,7 +32,7 @@ func (w watched) isPast(r *travel.Run) bool {
 
 	now := r.Now()
 	for _, f := range r.Futures() {
-		isShared := f == r.Current() || now.At < r.Parting(f, r.Current()).At
+		isShared := f == r.Current() || now.At < r.ForkPoint(f, r.Current()).At
 		if isShared && isEarlier(now, w[f]) {
 			return true
 		}

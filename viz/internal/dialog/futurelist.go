@@ -74,7 +74,7 @@ func (row *futureRow) draw(c widget.Surface, r draw.Rect, run *travel.Run, width
 	current := f == run.Current()
 	forkLabel := "current"
 	if !current {
-		forkLabel = "from " + names.Clock(run.Parting(f, run.Current()).At.Duration())
+		forkLabel = "from " + names.Clock(run.ForkPoint(f, run.Current()).At.Duration())
 	}
 	// A button's Value is only for screen readers.
 	switchTo := widget.Closing{Intent: widget.SwitchFuture{Future: f}}

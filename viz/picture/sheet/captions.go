@@ -272,7 +272,7 @@ func (c *captioner) isRefusal(n cluster.Note) bool {
 // mayQuote reports whether n deserves a caption and mentions nothing that the lesson is hiding.
 func (c *captioner) mayQuote(n *cluster.Note) bool {
 	if n.Kind == cluster.NoteAction || n.Kind == cluster.NoteClient {
-		return n.Says != cluster.SaysRequest || n.Try > 1 // the first attempt immediately follows its action
+		return n.Says != cluster.SaysRequest || n.Attempt > 1 // the first attempt immediately follows its action
 	}
 	// Of the remaining notes, only commits may be quoted while terms are hidden, using their brief text.
 	if hidden := c.options.Hidden; hidden.Has(script.PartTerms) {

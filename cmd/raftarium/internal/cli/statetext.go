@@ -29,7 +29,7 @@ func stateText(st *state.State, view *cluster.View) string {
 		fmt.Fprint(table, "\nclient\tcompleted\toutstanding\n")
 	}
 	for _, c := range st.Clients {
-		outstanding := ifElse(c.Busy, fmt.Sprintf("%s (number %d, try %d)", c.Op, c.Seq, c.Try), "none")
+		outstanding := ifElse(c.Busy, fmt.Sprintf("%s (number %d, try %d)", c.Op, c.Seq, c.Attempt), "none")
 		fmt.Fprintf(table, "C%d\t%d\t%s\n", c.ID, c.Completed, outstanding)
 	}
 	_ = table.Flush() // writing to a strings.Builder can't fail

@@ -46,7 +46,7 @@ func TestCorrectSingleServersPass(t *testing.T) {
 
 func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 	for _, c := range []struct{ pkg, bug, layer, rule, cause, evidence string }{
-		{"kvsrv", "no-sessions", judge.ServiceLayer, judge.ExactlyOnce, judge.BothTries, "with the same arguments"},
+		{"kvsrv", "no-sessions", judge.ServiceLayer, judge.ExactlyOnce, judge.BothAttempts, "with the same arguments"},
 		{"kvsrv", "new-sequence", judge.ServiceLayer, judge.ExactlyOnce, judge.ChangedRetry, "instead of {Number: 1}"},
 		{"kvsrv", "current-value", judge.ServiceLayer, judge.Linearizability, judge.LaterValue, `returned "[1]", not ""`},
 		{"kvsrv", "shared-id", judge.ServiceLayer, judge.Linearizability, judge.LostWrite, "the same identifiers {Clerk: 0, Number: 2}"},
@@ -154,7 +154,7 @@ func TestTheCommandNamesThePartThatItTests(t *testing.T) {
 		want   []string
 	}{
 		{[]string{smallLab + "/kvsrv"}, 3, []string{"only the single server", "FAILED single-retry", "1 server and", "--test single-retry --seed 1", "3 of 3 replays"}},
-		{[]string{smallLab + "/kvsrv", "--for", "10s", "--loss", "10%"}, 3, []string{"FAILED random", judge.BothTries}},
+		{[]string{smallLab + "/kvsrv", "--for", "10s", "--loss", "10%"}, 3, []string{"FAILED random", judge.BothAttempts}},
 		{[]string{smallLab + "/counter", "--for", "1s"}, 0, []string{"note: raftarium's tests don't cover the code in counter; testing only your Raft"}},
 	} {
 		status, out := command(t, c.args...)

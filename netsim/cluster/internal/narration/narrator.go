@@ -339,7 +339,7 @@ func (n *Narrator) Install(s Server, snapshot *raft.Snapshot, own bool) {
 
 // Request narrates a client's request or retry.
 func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
-	n.add(Note{Kind: NoteClient, Says: SaysRequest, Server: snd.To, Client: c, Seq: snd.Req.Seq, Try: snd.Req.Try, Op: snd.Req.Op})
+	n.add(Note{Kind: NoteClient, Says: SaysRequest, Server: snd.To, Client: c, Seq: snd.Req.Seq, Attempt: snd.Req.Try, Op: snd.Req.Op})
 }
 
 // Reply narrates a registration or rejection, unless the client has stopped waiting for it. st is the client's status

@@ -33,10 +33,10 @@ type Note struct {
 	Named  Endpoints // other servers and clients mentioned, such as a winner's voters
 
 	// The operation that the note is about, if there is one.
-	Client kv.ClientID
-	Try    uint32 // attempt number; set only for a request
-	Seq    uint64
-	Op     kv.Op
+	Client  kv.ClientID
+	Attempt uint32 // attempt number; set only for a request
+	Seq     uint64
+	Op      kv.Op
 
 	Action string // the action's verb, for NoteAction
 

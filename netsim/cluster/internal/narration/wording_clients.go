@@ -12,8 +12,8 @@ import (
 )
 
 func requestText(n *Note) string {
-	if n.Try > 1 {
-		return fmt.Sprintf("%s tries again with %s: %s (request %d, try %d)", n.client(), n.server(), OpText(n.Op), n.Seq, n.Try)
+	if n.Attempt > 1 {
+		return fmt.Sprintf("%s tries again with %s: %s (request %d, try %d)", n.client(), n.server(), OpText(n.Op), n.Seq, n.Attempt)
 	}
 	return n.client() + " asks " + n.server() + ": " + OpText(n.Op) + " (request " + words.Digits(n.Seq) + ")"
 }

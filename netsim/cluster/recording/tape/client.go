@@ -40,9 +40,9 @@ const (
 // tape with gaps.
 type Operation struct {
 	// Client is zero-based. It's None in a Propose, Execute or Holds whose operation is unknown.
-	Client int
-	Seq    int // the client's operation number, from 1
-	Try    int // attempt number, from 1; 0 in Call and Return
+	Client  int
+	Seq     int // the client's operation number, from 1
+	Attempt int // attempt number, from 1; 0 in Call and Return
 
 	Method     Method
 	Key, Value string
@@ -91,7 +91,7 @@ func (c *codec) operation(e *Event) {
 	}
 	o.Client = c.within(o.Client, lowestClient, MaxEvents)
 	o.Seq = c.within(o.Seq, 0, maxInt)
-	o.Try = c.within(o.Try, 0, maxInt)
+	o.Attempt = c.within(o.Attempt, 0, maxInt)
 	c.text(&e.Text)
 	c.text(&e.Site)
 

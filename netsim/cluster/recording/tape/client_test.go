@@ -9,13 +9,13 @@ import (
 )
 
 func TestClientEventsSurviveEncodingAndRequestsNeedAServer(t *testing.T) {
-	try := &tape.Operation{Client: 2, Seq: 7, Try: 3}
+	try := &tape.Operation{Client: 2, Seq: 7, Attempt: 3}
 	events := []tape.Event{
 		{Kind: tape.Call, Server: tape.None, Op: &tape.Operation{Client: 2, Seq: 7, Method: tape.PutIf, Key: "k", Value: "x", Version: 4}},
 		{Kind: tape.Request, Server: 1, Op: try, Text: "Seq: 7", Site: "client.go:1"},
 		{Kind: tape.RequestArrives, Server: 1, Op: try},
 		{Kind: tape.Propose, Server: 1, Op: &tape.Operation{Client: tape.None, Index: 9, Term: 2}, Text: "k,x"},
-		{Kind: tape.Reply, Server: 1, Op: &tape.Operation{Client: 2, Seq: 7, Try: 3, Status: tape.OK, Index: 9}},
+		{Kind: tape.Reply, Server: 1, Op: &tape.Operation{Client: 2, Seq: 7, Attempt: 3, Status: tape.OK, Index: 9}},
 		{Kind: tape.ReplyArrives, Server: 1, Op: try},
 		{Kind: tape.Return, Server: tape.None, Op: &tape.Operation{Client: 2, Seq: 7, Status: tape.Maybe, Value: "y", Version: 5}, Text: "ErrMaybe"},
 		{Kind: tape.Call, Server: tape.None, Op: &tape.Operation{Client: 2, Seq: 8, Method: tape.CompareAndSwap, Key: "k", Old: "x", Value: "y"}},

@@ -186,8 +186,8 @@ func lateRefusal(r *lab.T) {
 	log := terms{1, 1, 2}
 	var refusals []*raft.AppendEntriesReply
 	var match raft.Index
-	for tries := 0; int(match) <= len(leaderLog); tries++ {
-		if m == nil || tries == 50 {
+	for attempts := 0; int(match) <= len(leaderLog); attempts++ {
+		if m == nil || attempts == 50 {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a new leader did not repair a follower's short log",
 				Had:      fmt.Sprintf("a log with the terms %v", leaderLog),

@@ -98,15 +98,15 @@ func waitsForOK(r *lab.T) {
 // repeatsRequest checks that retries carry the same command. It cycles two operations through the servers twice,
 // alternating timeouts and refusals.
 func repeatsRequest(r *lab.T) {
-	const tries = 7
+	const attempts = 7
 	c := spy.FreshClient(r.Code.Client)
 	for range 2 {
 		earlier := len(c.Requests)
 		first := invoke(c)
 		latest := first
-		for try := range tries - 1 {
+		for attempt := range attempts - 1 {
 			expectAttempts(c, first, c.Requests[earlier:])
-			if try%2 == 1 {
+			if attempt%2 == 1 {
 				c.Reply(latest, kv.NotLeader, "")
 			}
 			c.Wait()
@@ -125,11 +125,11 @@ func expectAttempts(c *spy.Client, first kv.ClientSend, requests []kv.ClientSend
 		Got:     "timeouts and refusals",
 		Rule:    "Every try of an operation must have the same command. If a client counts its tries, Try must be 1, 2, 3 and so on, starting again for each operation.",
 	}
-	countsTries := slices.ContainsFunc(c.Requests, func(s kv.ClientSend) bool { return s.Req.Try > 0 })
+	countsAttempts := slices.ContainsFunc(c.Requests, func(s kv.ClientSend) bool { return s.Req.Try > 0 })
 	for i, request := range requests {
 		owner := fmt.Sprintf("request %d of the operation", i+1)
 		m.Compare(owner, spy.Is("Client", request.Req.Client, 1), spy.Is("Seq", request.Req.Seq, first.Req.Seq), spy.Is("Op", request.Req.Op, getX))
-		if countsTries {
+		if countsAttempts {
 			m.Compare(owner, spy.Is("Try", request.Req.Try, uint32(i+1)))
 		}
 	}
@@ -152,8 +152,8 @@ func clientRetries(r *lab.T) {
 		c := spy.FreshClient(r.Code.Client)
 		asked := map[raft.ID]bool{invoke(c).To: true}
 
-		const enoughTries = 40 // even for a client that picks its servers at random
-		for try := 0; try < enoughTries && len(asked) < 3; try++ {
+		const enoughAttempts = 40 // even for a client that picks its servers at random
+		for attempt := 0; attempt < enoughAttempts && len(asked) < 3; attempt++ {
 			before := len(c.Requests)
 			if refused {
 				c.Reply(c.Requests[before-1], kv.NotLeader, "")

@@ -318,7 +318,7 @@ func inSnapshots(r *lab.T) {
 
 	// A compaction during a change must store the configuration before that change.
 	leader := r.Elected(waitLimit)
-	for tries := 0; tries < 3 && r.Server(leader).Raft.Snapshot.Index == r.Server(leader).KV.Applied; tries++ {
+	for attempts := 0; attempts < 3 && r.Server(leader).Raft.Snapshot.Index == r.Server(leader).KV.Applied; attempts++ {
 		r.Ask(1, waitLimit, "put", "y v")
 	}
 	awaitCatchUp(r)

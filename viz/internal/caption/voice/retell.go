@@ -55,7 +55,7 @@ func retellOperation(run *diagnosis.Run, n *cluster.Note) phrase {
 	op := operationNoun(n.Client, n.Seq, n.Op)
 	switch n.Says {
 	case cluster.SaysRequest:
-		if n.Try > 1 {
+		if n.Attempt > 1 {
 			return compose("%v has sent %v again, to %v.", n.Client, op.possessive(), n.Server)
 		}
 		return compose("%v has sent %v to %v.", n.Client, op.possessive(), n.Server)

@@ -70,12 +70,12 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 }
 
 // lines returns the lines that pass the filter, oldest first. They are valid until the next call.
-func (p *Panel) lines(in In) []scene.FeedLine {
+func (p *Panel) lines(in In) []scene.EventLogLine {
 	lines := p.folder.fold(in.Past, &p.filter, p.expanded)
 	end := len(lines) + linesAhead
 	for i := 0; i < len(in.Ahead) && len(lines) < end; i++ {
 		if p.filter.passes(&in.Ahead[i]) {
-			lines = append(lines, scene.FeedLine{Note: in.Ahead[i], Ahead: true})
+			lines = append(lines, scene.EventLogLine{Note: in.Ahead[i], Ahead: true})
 		}
 	}
 	return lines

@@ -43,7 +43,7 @@ func TestRetriesDoNotBuryAnElection(t *testing.T) {
 		if l.Kind == cluster.NoteLeader {
 			break
 		}
-		if len(texts) > 1 && (l.Try > 0 || l.Kind == cluster.NoteOther) {
+		if len(texts) > 1 && (l.Attempt > 0 || l.Kind == cluster.NoteOther) {
 			t.Errorf("%q is above the election, want retries and minor notes below it", l.Text)
 		}
 	}
@@ -89,8 +89,8 @@ func TestNoLineIncludesEventsLaterThanItsTimestamp(t *testing.T) {
 				for _, line := range (&Panel{filter: filter}).lines(In{Past: notes}) {
 					end := max(line.At, line.Until)
 					known := slices.DeleteFunc(slices.Clone(notes), func(n cluster.Note) bool { return n.At > end })
-					isSame := func(l scene.FeedLine) bool {
-						return l.ID == line.ID && l.Text == line.Text && l.Try == line.Try && l.Folds == line.Folds
+					isSame := func(l scene.EventLogLine) bool {
+						return l.ID == line.ID && l.Text == line.Text && l.Attempt == line.Attempt && l.Folds == line.Folds
 					}
 					if !slices.ContainsFunc((&Panel{filter: filter}).lines(In{Past: known}), isSame) {
 						t.Fatalf("filter %+v: the line %q with %d folded notes changes or vanishes if the run ends at its timestamp %v, want it unchanged", filter, line.Text, line.Folds, end)

@@ -69,7 +69,7 @@ type noteFolder struct {
 	byText      map[string]int
 	groups      []group // groups[neverFolded] stays empty, so it is too small to fold
 	groupOfNote []int   // for each note, the index of its group
-	lines       []scene.FeedLine
+	lines       []scene.EventLogLine
 }
 
 // neverFolded is the group index for notes with the zero foldKey.
@@ -101,7 +101,7 @@ func (f *noteFolder) groupNotes(notes []cluster.Note, filter *Filter) {
 		}
 
 		g := &f.groups[groupIndex]
-		if n.Try > 0 { // show the latest attempt, even if the filter hides its note
+		if n.Attempt > 0 { // show the latest attempt, even if the filter hides its note
 			g.lastAttempt = n
 			g.until = n.At
 		}
@@ -118,7 +118,7 @@ func (f *noteFolder) groupNotes(notes []cluster.Note, filter *Filter) {
 // fold returns lines for the notes that pass filter, oldest first. A folded line appears at its oldest note's position,
 // so that repetitions don't bury later events, but shows its newest note's time. The very last note always gets its own
 // line. The result is valid until the next call.
-func (f *noteFolder) fold(notes []cluster.Note, filter *Filter, expanded []foldKey) []scene.FeedLine {
+func (f *noteFolder) fold(notes []cluster.Note, filter *Filter, expanded []foldKey) []scene.EventLogLine {
 	f.groupNotes(notes, filter)
 	f.lines = slices.Grow(f.lines[:0], len(notes)+linesAhead+1)
 	for i := range notes {
@@ -129,7 +129,7 @@ func (f *noteFolder) fold(notes []cluster.Note, filter *Filter, expanded []foldK
 		g := &f.groups[f.groupOfNote[i]]
 		switch {
 		case !g.folds(notes):
-			f.lines = append(f.lines, scene.FeedLine{Note: *n})
+			f.lines = append(f.lines, scene.EventLogLine{Note: *n})
 		case g.first == i:
 			open := slices.Contains(expanded, foldKeyOf(n))
 			if open { // the panel shows the lines in reverse, so these appear below the folded line
@@ -138,7 +138,7 @@ func (f *noteFolder) fold(notes []cluster.Note, filter *Filter, expanded []foldK
 			f.lines = append(f.lines, g.foldedLine(n, open))
 		// The folded line covers the rest of its group, except for the very last note.
 		case i == len(notes)-1:
-			f.lines = append(f.lines, scene.FeedLine{Note: *n})
+			f.lines = append(f.lines, scene.EventLogLine{Note: *n})
 		}
 	}
 	return f.lines
@@ -148,7 +148,7 @@ func (f *noteFolder) fold(notes []cluster.Note, filter *Filter, expanded []foldK
 func (f *noteFolder) addInnerLines(notes []cluster.Note, first int, filter *Filter) {
 	for i := first; i < len(notes); i++ {
 		if f.groupOfNote[i] == f.groupOfNote[first] && filter.passes(&notes[i]) {
-			f.lines = append(f.lines, scene.FeedLine{Note: notes[i], Inner: true})
+			f.lines = append(f.lines, scene.EventLogLine{Note: notes[i], Inner: true})
 		}
 	}
 }
@@ -163,11 +163,11 @@ type group struct {
 }
 
 // foldedLine returns the group's summary line. For an operation, it uses the latest attempt's text.
-func (g *group) foldedLine(oldest *cluster.Note, open bool) scene.FeedLine {
-	line := scene.FeedLine{Note: *oldest, Folds: g.notes, Until: g.until, Open: open}
-	line.Try = 0 // show an attempt number only if one is known
+func (g *group) foldedLine(oldest *cluster.Note, open bool) scene.EventLogLine {
+	line := scene.EventLogLine{Note: *oldest, Folds: g.notes, Until: g.until, Open: open}
+	line.Attempt = 0 // show an attempt number only if one is known
 	if g.lastAttempt != nil {
-		line.Try = g.lastAttempt.Try
+		line.Attempt = g.lastAttempt.Attempt
 		line.Text = g.lastAttempt.Text
 		line.Op = g.lastAttempt.Op
 	} else if isVote(oldest) {
@@ -182,7 +182,7 @@ func (g *group) folds(notes []cluster.Note) bool {
 	if g.notes < minFolded {
 		return false
 	}
-	retried := g.lastAttempt != nil && g.lastAttempt.Try >= 2
+	retried := g.lastAttempt != nil && g.lastAttempt.Attempt >= 2
 	return retried || notes[g.first].Kind != cluster.NoteClient
 }
 

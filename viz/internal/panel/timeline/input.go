@@ -37,8 +37,8 @@ func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 		return widget.Gesture{}
 	}
 	d := &drag{scale: p.lanes, top: n.Rect.Y, lastX: in.Start.X, lastScrub: -1}
-	if n.ID == scene.TrackID {
-		d.scale = p.track
+	if n.ID == scene.TimelineID {
+		d.scale = p.compact
 	}
 
 	// Start at the pointer, or snap to a nearby diamond.

@@ -218,7 +218,7 @@ func (p *Picture) userHasPartitioned() bool {
 		return false
 	}
 	scripted := p.stops.Future(max(p.pos.Current(), 0))
-	fork := p.player.Travel.Parting(p.player.Travel.Current(), scripted)
+	fork := p.player.Travel.ForkPoint(p.player.Travel.Current(), scripted)
 	for _, step := range p.player.World.Performed() { // newest first
 		if step.At < fork.At {
 			break

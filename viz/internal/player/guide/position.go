@@ -206,5 +206,5 @@ func (p *Position) leadsTo(stop int) bool {
 
 // forkTo returns the last position that the current future shares with stop's future.
 func (p *Position) forkTo(stop int) travel.Moment {
-	return p.player.Travel.Parting(p.stops.Future(stop), p.player.Travel.Current())
+	return p.player.Travel.ForkPoint(p.stops.Future(stop), p.player.Travel.Current())
 }

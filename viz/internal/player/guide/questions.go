@@ -64,7 +64,7 @@ func (q *Questions) RevealedBy(f *travel.Future) bool {
 	// f is only safe to show if the playhead isn't at the question, f's own stops don't come after it, and f forks
 	// before it. A later fork would continue the very run that the user has to predict.
 	asked := q.stops.playheadAt(q.open)
-	forksEarlier := q.player.Travel.Parting(f, asked.Future).Before(asked.At)
+	forksEarlier := q.player.Travel.ForkPoint(f, asked.Future).Before(asked.At)
 	return q.player.AtQuestion() || q.stops.firstIn(f) > q.open || !forksEarlier
 }
 

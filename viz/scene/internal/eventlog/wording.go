@@ -14,8 +14,8 @@ import (
 // A".
 func lineText(t *viewtext.Builder, v *cluster.View, n *Line) string {
 	switch {
-	case n.Folds > 0 && n.Try > 0: // retries of one request; Try is the latest attempt
-		t.Begin().Client(n.Client).Str(" tried ").Num(uint64(n.Try)).Str(" times")
+	case n.Folds > 0 && n.Attempt > 0: // retries of one request; Try is the latest attempt
+		t.Begin().Client(n.Client).Str(" tried ").Num(uint64(n.Attempt)).Str(" times")
 		if word := appendedWord(&n.Op); word != "" {
 			return t.Str(" to append ").Str(word).End()
 		}

@@ -59,7 +59,7 @@ func (d tablePlot) drawParagraph(r *draw.Rect, id, s string, font draw.Font, c d
 // drawFirstEvents describes each future's first event after the fork, and advances r.
 func (d tablePlot) drawFirstEvents(r *draw.Rect) {
 	d.drawParagraph(r, "pair/first", "First event that differs", draw.SansBold, d.Theme.Text)
-	if d.in.First == [2]chart.Happening{} {
+	if d.in.First == [2]chart.DescribedEvent{} {
 		status := "None so far."
 		if d.in.Searching {
 			status = "Searching…"

@@ -180,12 +180,12 @@ func (f *Cluster) Lose(from, to string, done, age int, why string, payload any) 
 }
 
 // Busy makes client c wait for a reply from server.
-func (f *Cluster) Busy(c int, op kv.Op, seq uint64, try uint32, server int) {
+func (f *Cluster) Busy(c int, op kv.Op, seq uint64, attempt uint32, server int) {
 	v := f.Client(c)
 	v.Busy = true
 	v.Op = op
 	v.Seq = seq
-	v.Try = try
+	v.Try = attempt
 	v.Server = raft.ID(server)
 	v.Since = f.View.Now - 14*Ms
 }

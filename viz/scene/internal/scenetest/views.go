@@ -312,8 +312,8 @@ func Notes() []cluster.Note {
 }
 
 // EventLogLines returns an event log line for each note.
-func EventLogLines(notes []cluster.Note) []scene.FeedLine {
-	lines := make([]scene.FeedLine, len(notes))
+func EventLogLines(notes []cluster.Note) []scene.EventLogLine {
+	lines := make([]scene.EventLogLine, len(notes))
 	for i := range notes {
 		lines[i].Note = notes[i]
 	}

@@ -8,7 +8,7 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// TimeStrip maps virtual times to x coordinates and back. DrawTrack and DrawLanes return it, so that their caller can
+// TimeStrip maps virtual times to x coordinates and back. DrawCompact and DrawLanes return it, so that their caller can
 // find the time under the pointer.
 type TimeStrip struct {
 	Strip          draw.Rect   // the area of the lanes

@@ -1,6 +1,6 @@
 // Package timeline draws a run's summary (outline.Timeline) along a time axis.
 //
-// There are three forms. [DrawTrack] draws the compact timeline as a single line, [DrawLanes] draws a lane per server,
+// There are three forms. [DrawCompact] draws the compact timeline as a single line, [DrawLanes] draws a lane per server,
 // and [DrawFuture] draws a strip for another future (a branch of the same run). A [TimeStrip] converts between times
 // and x coordinates.
 package timeline
@@ -25,8 +25,8 @@ type timeChart struct {
 
 // Node IDs of the compact and expanded timelines.
 const (
-	TrackID = "timeline"
-	LanesID = "lanes"
+	CompactID = "timeline"
+	LanesID   = "lanes"
 )
 
 // addSlider adds the tree node for moving the playhead.

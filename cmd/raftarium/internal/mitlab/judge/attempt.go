@@ -32,7 +32,7 @@ type attempt struct {
 
 // String formats the attempt like "C1's try 2".
 func (a *attempt) String() string {
-	return fmt.Sprintf("C%d's try %d", a.request.Op.Client+1, a.request.Op.Try)
+	return fmt.Sprintf("C%d's try %d", a.request.Op.Client+1, a.request.Op.Attempt)
 }
 
 // arguments returns the request's fields. It parses them lazily, because most runs pass and never need them.

@@ -50,14 +50,14 @@ func DescribeCause(cause string) string { return cmp.Or(causeTexts[cause], cause
 
 // Causes specific to the single server.
 const (
-	BothTries  = "two tries of one operation both took effect"
-	NoArrival  = "success, but no try has reached the server"
-	LostWrite  = "a completed write is missing from the result"
-	LaterValue = "a retry returns a later value than the first try"
+	BothAttempts = "two tries of one operation both took effect"
+	NoArrival    = "success, but no try has reached the server"
+	LostWrite    = "a completed write is missing from the result"
+	LaterValue   = "a retry returns a later value than the first try"
 )
 
 // singleServerCauses rewords the causes that mention entries, because the single server has no log.
-var singleServerCauses = map[string]string{BothEntries: BothTries, NoEntry: NoArrival, NoEffect: LostWrite}
+var singleServerCauses = map[string]string{BothEntries: BothAttempts, NoEntry: NoArrival, NoEffect: LostWrite}
 
 // Causes specific to a sharded service.
 const (

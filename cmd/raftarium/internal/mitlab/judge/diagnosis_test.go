@@ -30,7 +30,7 @@ func (s *session) add(kind tape.Kind, o tape.Operation) {
 // begin lets a new clerk call an operation, and applies its entry.
 func (s *session) begin(method tape.Method, value string) tape.Operation {
 	s.index++
-	o := tape.Operation{Client: s.index, Seq: 1, Try: 1, Index: s.index, Method: method, Key: "k", Value: value}
+	o := tape.Operation{Client: s.index, Seq: 1, Attempt: 1, Index: s.index, Method: method, Key: "k", Value: value}
 	for _, kind := range []tape.Kind{tape.Call, tape.Request, tape.RequestArrives, tape.Propose, tape.Apply} {
 		s.add(kind, o)
 	}
@@ -48,14 +48,14 @@ func (s *session) end(o tape.Operation, value string) {
 func (s *session) putIf(value string, version, tries int, status tape.Status) {
 	o := tape.Operation{Client: s.index + 1, Seq: 1, Method: tape.PutIf, Key: "k", Value: value, Version: version}
 	s.add(tape.Call, o)
-	for o.Try = 1; o.Try <= tries; o.Try++ {
+	for o.Attempt = 1; o.Attempt <= tries; o.Attempt++ {
 		s.index++
 		o.Index = s.index
 		for _, kind := range []tape.Kind{tape.Request, tape.RequestArrives, tape.Propose, tape.Apply} {
 			s.add(kind, o)
 		}
 	}
-	o.Try, o.Status, o.Value, o.Version = tries, status, "", 0
+	o.Attempt, o.Status, o.Value, o.Version = tries, status, "", 0
 	for _, kind := range []tape.Kind{tape.Reply, tape.ReplyArrives, tape.Return} {
 		s.add(kind, o)
 	}

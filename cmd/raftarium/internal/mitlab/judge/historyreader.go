@@ -174,7 +174,7 @@ func (r *historyReader) addAttemptEvent(op *operation, e *tape.Event, inc *incar
 		op.attempts = append(op.attempts, &attempt{request: e, auxiliary: firstAttemptCarriesWrite && !carries(e, op.call.Op)})
 	}
 
-	t := op.attempts[e.Op.Try-1]
+	t := op.attempts[e.Op.Attempt-1]
 	switch e.Kind {
 	case tape.RequestArrives:
 		inc.arrivals++

@@ -21,7 +21,7 @@ func (s *session) put(value string, status tape.Status, tries ...putAttempt) {
 	s.add(tape.Call, o)
 	for _, t := range tries {
 		s.index++
-		o.Index, o.Try = s.index, o.Try+1
+		o.Index, o.Attempt = s.index, o.Attempt+1
 		for _, kind := range []tape.Kind{tape.Request, tape.RequestArrives, tape.Propose, tape.Apply} {
 			s.add(kind, o)
 			s.events[len(s.events)-1].Text = fmt.Sprintf(`Key: "k", Value: %q, Version: %d`, value, t.version)

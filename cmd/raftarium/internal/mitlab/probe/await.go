@@ -20,7 +20,7 @@ const (
 // idle. It returns at the exact time of that Start, so that the next job.Step can act before the entry commits.
 func (w *workload) awaitStart(client int) {
 	started := make(chan struct{})
-	setOnStart(func(t *try) {
+	setOnStart(func(t *attempt) {
 		if t == nil || t.op.call.Client == client { // an unattributed entry might be this client's
 			clerks.onStart = nil
 			close(started)
@@ -39,7 +39,7 @@ func (w *workload) awaitStart(client int) {
 }
 
 // setOnStart installs f as the callback for new entries. f runs with mu held.
-func setOnStart(f func(*try)) {
+func setOnStart(f func(*attempt)) {
 	mu.Lock()
 	defer mu.Unlock()
 	clerks.onStart = f

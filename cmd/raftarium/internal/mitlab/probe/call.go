@@ -40,8 +40,8 @@ type call struct {
 	snapshot      *snapshotTransfer // set only for an InstallSnapshot
 
 	// These fields are for client RPCs.
-	try         *try // nil if the probe isn't tracking this request
-	ofOperation bool // the RPC is part of a clerk operation
+	attempt     *attempt // nil if the probe isn't tracking this request
+	ofOperation bool     // the RPC is part of a clerk operation
 }
 
 // failAfter makes the sender's Call return false after baseLatency plus d. The caller holds mu.
@@ -93,7 +93,7 @@ func (c *call) send(at site, duplicate bool) {
 // new maximum, because the delay could make the test miss a deadline. The caller holds mu.
 func (c *call) addedLatency() time.Duration {
 	fromRaft := c.sender != nil
-	added := paceLatency(fromRaft, c.ofOperation, c.net.requests) + c.try.backoff()
+	added := paceLatency(fromRaft, c.ofOperation, c.net.requests) + c.attempt.backoff()
 	if ms := int(added.Milliseconds()); thisJob.Course && ms > pacing.recordedLatency {
 		pacing.recordedLatency = ms
 		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: ms, Text: job.LatencyRemark})
@@ -166,7 +166,7 @@ func (c *call) deliver() {
 	}
 
 	server.requests++
-	c.try.recordArrival(receiver, c.method)
+	c.attempt.recordArrival(receiver, c.method)
 	c.recordHandler(receiver)
 	recordDelivery(receiver, c.messageNumber)
 	if receiver != nil {
@@ -243,8 +243,8 @@ func (c *call) watchServer(server *Server) {
 // handle calls the student's handler. It runs on a new goroutine, which it assigns to receiver. receiver may be nil.
 func (c *call) handle(server *Server, receiver *incarnation) {
 	receiver.adoptGoroutine()
-	if receiver != nil && c.try != nil {
-		owner := &goroutineOwner{labels: receiver.owner.labels, incarnation: receiver, try: c.try}
+	if receiver != nil && c.attempt != nil {
+		owner := &goroutineOwner{labels: receiver.owner.labels, incarnation: receiver, attempt: c.attempt}
 		owner.adoptGoroutine()
 	}
 	began := now()
@@ -264,7 +264,7 @@ func (c *call) handle(server *Server, receiver *incarnation) {
 	}
 
 	afterStep(func() {
-		c.try.recordReply(reply)
+		c.attempt.recordReply(reply)
 		c.recordMove(receiver, reply, now() > began)
 
 		latency := lostReply
@@ -339,6 +339,6 @@ func (c *call) deliverReply(reply reflect.Value, number int, heldBack bool) {
 		return
 	}
 	recordDelivery(c.sender, number)
-	c.try.record(tape.ReplyArrives, "", "")
+	c.attempt.record(tape.ReplyArrives, "", "")
 	c.finish(reply)
 }

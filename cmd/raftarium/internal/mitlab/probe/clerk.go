@@ -9,18 +9,18 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A clerk is the student's key-value client. This file records the call and result of each Get, Put and Append. try.go
+// A clerk is the student's key-value client. This file records the call and result of each Get, Put and Append. attempt.go
 // tracks the RPCs in between.
 
 // clerkTable holds the run's clerks and their unfinished work.
 type clerkTable struct {
 	byObject map[any]*clerk // keyed by the student's *Clerk
 	pending  []*operation   // operations that haven't returned, oldest first
-	handling []*try         // attempts whose handlers are running
+	handling []*attempt     // attempts whose handlers are running
 
 	// The driver sets these two fields.
-	delayHandlers bool       // see delayUntilApplied
-	onStart       func(*try) // if set, called with mu held for each new entry; the argument may be nil
+	delayHandlers bool           // see delayUntilApplied
+	onStart       func(*attempt) // if set, called with mu held for each new entry; the argument may be nil
 }
 
 // clerks is guarded by mu.
@@ -45,7 +45,7 @@ type operation struct {
 	began    time.Duration
 	returned bool
 
-	tries             int           // number of RPCs so far
+	attempts          int           // number of RPCs so far
 	lastUnreachable   time.Duration // when it last sent an RPC to an unreachable server
 	delayedAfterStart bool          // delayUntilApplied has delayed one of its handlers
 }

@@ -44,7 +44,7 @@ func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate
 		commands.noteRequest(&c.request, copied)
 		e.sender.mayHaveChanged.Store(true)
 	} else if thisJob.Service {
-		c.try = e.beginTry(copied, at)
+		c.attempt = e.beginAttempt(copied, at)
 		c.ofOperation = currentOwner().currentOperation() != nil
 	}
 	afterStep(func() { c.send(at, duplicate) })
@@ -109,10 +109,10 @@ func (e *ClientEnd) reachableServer() *Server {
 	return e.net.servers[e.serverName]
 }
 
-// beginTry records a client request as an attempt at the calling goroutine's operation. It returns nil if there is no
+// beginAttempt records a client request as an attempt at the calling goroutine's operation. It returns nil if there is no
 // operation or the receiver is unknown. Whenever the receiver is known, it also sets e.clerk and e.receiverID for
 // reachableServer. The caller holds mu.
-func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
+func (e *ClientEnd) beginAttempt(args reflect.Value, at site) *attempt {
 	op := currentOwner().currentOperation()
 	server := e.unshardedReceiver()
 	if thisJob.Sharded {
@@ -129,14 +129,14 @@ func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	}
 
 	op.triggerPlannedLoss(job.LoseRequest)
-	op.tries++
+	op.attempts++
 	if e.reachableServer() == nil {
 		op.lastUnreachable = now()
 		if thisJob.Single { // the other clerks may be waiting for a Lock that this one holds
 			servers.lastFault = now()
 		}
 	}
-	t := &try{op: op, number: op.tries, server: server}
+	t := &attempt{op: op, number: op.attempts, server: server}
 	t.record(tape.Request, fieldsText(args), at.String())
 	return t
 }

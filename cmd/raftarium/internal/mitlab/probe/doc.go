@@ -27,7 +27,7 @@
 //
 //   - An incarnation is one life of a server, from Make to its crash.
 //   - An end is a ClientEnd, labrpc's connection to one server.
-//   - A clerk is the student's key-value client. Each RPC that it sends for an operation is an attempt (type try).
+//   - A clerk is the student's key-value client. Each RPC that it sends for an operation is an attempt.
 //   - A site is a source location, with its nearest callers.
 //
 // # Virtual time and steps

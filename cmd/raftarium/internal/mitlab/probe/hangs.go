@@ -93,9 +93,9 @@ func checkClerksForHangs() {
 		if now()-undisturbedSince <= stuckAfter {
 			continue
 		}
-		waiting := op.waitingTry()
+		waiting := op.waitingAttempt()
 		waitsInMajority := waiting != nil && 2*connectedTo(waiting.server) > clusterSize
-		allConnected := op.tries > 0 && connectedTo(0) == clusterSize
+		allConnected := op.attempts > 0 && connectedTo(0) == clusterSize
 		if waitsInMajority || allConnected {
 			failWithStuckOperation(op)
 		}
@@ -134,7 +134,7 @@ func failWithStuckOperation(op *operation) {
 	f.Text = fmt.Sprintf("%s didn't return within %v, although the clerk could reach %s.", call, stuckAfter, reached)
 
 	server := tape.None
-	if waiting := op.waitingTry(); waiting != nil {
+	if waiting := op.waitingAttempt(); waiting != nil {
 		server = waiting.server
 	}
 	held := heldLocks(stuckAfter/2, server)

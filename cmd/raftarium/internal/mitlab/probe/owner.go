@@ -22,7 +22,7 @@ type goroutineOwner struct {
 	labels [][2]string
 
 	incarnation *incarnation // the goroutine belongs to this server
-	try         *try         // it's handling this clerk request
+	attempt     *attempt     // it's handling this clerk request
 	clerk       *clerk       // it belongs to this clerk
 	operation   *operation   // it's performing this clerk operation
 	lockCall    *lockCall    // it's inside this Lock call

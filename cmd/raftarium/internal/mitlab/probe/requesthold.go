@@ -42,7 +42,7 @@ func (h *requestHold) release() {
 // holdClerkRequest holds the next request that c sends to one of the given servers, a bitmask. The caller holds mu.
 func (h *requestHold) holdClerkRequest(c *clerk, servers int) {
 	h.selects = func(request *call) bool {
-		isWanted := request.try != nil && request.clerk == c && inSet(servers, request.receiverID)
+		isWanted := request.attempt != nil && request.clerk == c && inSet(servers, request.receiverID)
 		return isWanted && len(h.held) == 0
 	}
 }

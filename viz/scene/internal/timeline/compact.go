@@ -7,10 +7,10 @@ import (
 	"raftarium/viz/scene/internal/outline"
 )
 
-// DrawTrack draws the timeline as a single line coloured by the leader's term, with marks for actions and violations.
+// DrawCompact draws the timeline as a single line coloured by the leader's term, with marks for actions and violations.
 // The axis extends at least to end. It returns the mapping between times and x coordinates. Its lengths are in points,
 // and don't grow with the text.
-func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.Timeline, end netsim.Time) TimeStrip {
+func DrawCompact(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.Timeline, end netsim.Time) TimeStrip {
 	const margin, height = 12, 6
 	const playheadRadius = 8
 	th := cv.Theme
@@ -37,6 +37,6 @@ func DrawTrack(cv *canvas.Canvas, now netsim.Time, area draw.Rect, run *outline.
 	tc.drawDiamonds(outline.Actions(run), y-12, actions)
 	tc.drawDiamonds(outline.Violations(run), y-13, violations)
 	cv.List.Circle(draw.Point{X: s.X(now), Y: y}, playheadRadius, th.Text, 0, 0)
-	tc.addSlider(TrackID, area)
+	tc.addSlider(CompactID, area)
 	return s
 }

@@ -10,11 +10,11 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// try is one attempt at an operation: a single RPC from a clerk. The probe records its request, its arrival, the entry
+// attempt is a single RPC that a clerk sends for an operation. The probe records its request, its arrival, the entry
 // that its handler appends with Start, and its reply. The checkers use these events to explain a wrong result.
 //
-// Other RPCs have a nil *try, whose methods record nothing. A try is guarded by mu.
-type try struct {
+// Other RPCs have a nil *attempt, whose methods record nothing. An attempt is guarded by mu.
+type attempt struct {
 	op      *operation
 	number  int          // 1-based, within the operation
 	server  int          // the receiver's global ID
@@ -27,15 +27,15 @@ type try struct {
 }
 
 // tapeID returns the numbers that identify t in an event. The caller holds mu.
-func (t *try) tapeID() *tape.Operation {
+func (t *attempt) tapeID() *tape.Operation {
 	if t == nil {
 		return &tape.Operation{Client: tape.None}
 	}
-	return &tape.Operation{Client: t.op.call.Client, Seq: t.op.call.Seq, Try: t.number}
+	return &tape.Operation{Client: t.op.call.Client, Seq: t.op.call.Seq, Attempt: t.number}
 }
 
 // record emits an event for t with the given text and site, either of which may be "". The caller holds mu.
-func (t *try) record(kind tape.Kind, text, at string) {
+func (t *attempt) record(kind tape.Kind, text, at string) {
 	if t != nil {
 		emit(tape.Event{Kind: kind, Server: t.server, Op: t.tapeID(), Text: text, Site: at})
 	}
@@ -44,7 +44,7 @@ func (t *try) record(kind tape.Kind, text, at string) {
 // backoff returns extra latency that grows with the attempt number. Many clerks retry without sleeping, and would fill
 // the tape while there is no leader. A course test keeps its timing until the operation has taken progressBound. The
 // caller holds mu.
-func (t *try) backoff() time.Duration {
+func (t *attempt) backoff() time.Duration {
 	if t == nil {
 		return 0
 	}
@@ -57,7 +57,7 @@ func (t *try) backoff() time.Duration {
 }
 
 // recordArrival records that t's handler is starting. The caller holds mu.
-func (t *try) recordArrival(receiver *incarnation, method string) {
+func (t *attempt) recordArrival(receiver *incarnation, method string) {
 	if t == nil || !receiver.isRecorded() {
 		return
 	}
@@ -71,7 +71,7 @@ func (t *try) recordArrival(receiver *incarnation, method string) {
 }
 
 // recordReply records that t's handler has returned. The caller holds mu.
-func (t *try) recordReply(reply reflect.Value) {
+func (t *attempt) recordReply(reply reflect.Value) {
 	if t == nil {
 		return
 	}
@@ -80,13 +80,13 @@ func (t *try) recordReply(reply reflect.Value) {
 	}
 	t.handler = nil
 	// Remove t, along with any attempts whose servers have crashed.
-	clerks.handling = slices.DeleteFunc(clerks.handling, func(other *try) bool { return !other.handler.isRecorded() })
+	clerks.handling = slices.DeleteFunc(clerks.handling, func(other *attempt) bool { return !other.handler.isRecorded() })
 }
 
-// waitingTry returns op's latest attempt if its handler is still running, or nil. op may be nil. The caller holds mu.
-func (op *operation) waitingTry() *try {
+// waitingAttempt returns op's latest attempt if its handler is still running, or nil. op may be nil. The caller holds mu.
+func (op *operation) waitingAttempt() *attempt {
 	for _, t := range clerks.handling {
-		if t.op == op && t.number == op.tries && t.handler.isRecorded() {
+		if t.op == op && t.number == op.attempts && t.handler.isRecorded() {
 			return t
 		}
 	}
@@ -120,7 +120,7 @@ func Propose(raft, command any) func(index, term int, isLeader bool) {
 func recordProposal(leader *incarnation, command reflect.Value, index, term int, at site) {
 	mu.Lock()
 	defer mu.Unlock()
-	t := proposingTry(leader, command)
+	t := proposingAttempt(leader, command)
 	entry := t.tapeID()
 	entry.Index = index
 	entry.Term = term
@@ -136,11 +136,11 @@ func recordProposal(leader *incarnation, command reflect.Value, index, term int,
 	}
 }
 
-// proposingTry returns the attempt that command is being appended for, or nil if that's unclear. Usually the handler
+// proposingAttempt returns the attempt that command is being appended for, or nil if that's unclear. Usually the handler
 // calls Start itself. If a worker goroutine does, the command must contain the key and value of exactly one waiting
 // attempt. The caller holds mu.
-func proposingTry(leader *incarnation, command reflect.Value) (found *try) {
-	if t := currentOwner().try; t != nil && t.handler == leader {
+func proposingAttempt(leader *incarnation, command reflect.Value) (found *attempt) {
+	if t := currentOwner().attempt; t != nil && t.handler == leader {
 		return t
 	}
 
@@ -164,7 +164,7 @@ func proposingTry(leader *incarnation, command reflect.Value) (found *try) {
 // the server holds no mutex, so it's called after Start and after each Unlock. Each operation is delayed only once, so
 // that the service can recover by retrying. stacks.go matches this function by name.
 func delayUntilApplied() {
-	t := currentOwner().try
+	t := currentOwner().attempt
 	server := currentServer()
 	if t == nil || raceDetectorOn || thisJob.Course || server.locksHeld.Load() > 0 {
 		return
