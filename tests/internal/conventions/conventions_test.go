@@ -116,7 +116,13 @@ var clockNames = []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc"
 // floatNames contains functions that compute in floating point without naming such a type.
 var floatNames = []string{"ParseFloat", "FormatFloat", "AppendFloat", "Seconds", "Minutes", "Hours"}
 
-// A run is a pure function of its configuration, its seed and its actions. Code below viz therefore
+// simulatedFolders hold the code that decides a run, a verdict or an answer.
+var simulatedFolders = []string{
+	"raft", "kv", "netsim", "internal/plaintext", "internal/rulename", "internal/words", "internal/teach/bug",
+	"internal/teach/history", "internal/teach/lecture", "internal/teach/practice", "internal/teach/puzzle", "internal/teach/rulelesson",
+}
+
+// A run is a pure function of its configuration, its seed and its actions. Simulated code therefore
 // has no clock, no goroutine, no global randomness and no floating point. The files listed here may
 // use math for its integer limits, runtime for the line of a panic, and context in an interface.
 // kv/live is no part of a run: it is the driver for real clocks, disks and sockets.
@@ -124,8 +130,7 @@ func TestSimulatedCodeUsesNothingNondeterministic(t *testing.T) {
 	set, all := files(t)
 	mathForLimits := []string{"netsim/sim.go", "netsim/cluster/blame/worker.go", "netsim/cluster/world.go", "netsim/cluster/check/internal/progress/run.go"}
 	for _, f := range all {
-		if f.test || under(f.dir, "kv/live") || !under(f.dir, "raft", "kv", "netsim", "internal/plaintext", "internal/teach/bug",
-			"internal/teach/history", "internal/teach/lecture", "internal/teach/practice") {
+		if f.test || !under(f.dir, simulatedFolders...) || under(f.dir, "kv/live") {
 			continue
 		}
 		at := func(n ast.Node) string { p := set.Position(n.Pos()); return f.path + ":" + strconv.Itoa(p.Line) }
@@ -134,15 +139,15 @@ func TestSimulatedCodeUsesNothingNondeterministic(t *testing.T) {
 			if slices.Contains(impureImports, path) && !(path == "math" && slices.Contains(mathForLimits, f.path)) &&
 				!(path == "context" && (f.path == "kv/service.go" || f.path == "netsim/cluster/blame/lastchance.go")) &&
 				!(path == "runtime" && (f.path == "netsim/cluster/panicstack.go" || f.path == "netsim/cluster/goexit.go")) {
-				t.Errorf("%s imports %s, which is forbidden in raft, kv and netsim because a seed must always give the same run", at(imp), path)
+				t.Errorf("%s imports %s, which is forbidden in simulated code because a seed must always give the same run", at(imp), path)
 			}
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.GoStmt:
-				t.Errorf("%s starts a goroutine, which is forbidden in raft, kv and netsim because a seed must always give the same run", at(n))
+				t.Errorf("%s starts a goroutine, which is forbidden in simulated code because a seed must always give the same run", at(n))
 			case *ast.SelectStmt, *ast.ChanType:
-				t.Errorf("%s uses a channel, which is forbidden in raft, kv and netsim because a seed must always give the same run", at(n))
+				t.Errorf("%s uses a channel, which is forbidden in simulated code because a seed must always give the same run", at(n))
 			case *ast.BasicLit:
 				if n.Kind == token.FLOAT || n.Kind == token.IMAG {
 					t.Errorf("%s has the floating-point number %s, want only integers, so that runs are identical on all platforms", at(n), n.Value)
