@@ -9,8 +9,8 @@ import (
 // This file reports a call of runtime.Goexit in a user's code. Unlike a panic, such a call can't be recovered and
 // prints nothing, so whoever waits for the goroutine would wait forever.
 
-// NoticeGoexit calls report if runtime.Goexit is ending the goroutine, with an error that names the calling line. It does
-// nothing after a return or during a panic. Defer it directly, as in `defer cluster.NoticeGoexit(report)`.
+// NoticeGoexit calls report if runtime.Goexit is ending the goroutine, with an error that names the calling line. It
+// does nothing after a return or during a panic. Defer it directly, as in `defer cluster.NoticeGoexit(report)`.
 func NoticeGoexit(report func(error)) {
 	const ownFrames = 2 // runtime.Callers and NoticeGoexit
 	var addresses [16]uintptr

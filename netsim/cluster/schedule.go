@@ -26,7 +26,7 @@ const (
 	forLinks   = 32 // likewise, with 64 numbers for each link
 )
 
-// faultKind implements one of the kinds of random fault in package keywords.
+// faultKind implements one of the kinds of random fault that script.FaultNames lists.
 type faultKind struct {
 	name script.Fault
 	// draw returns the actions that start and end one fault. They may be empty.

@@ -145,7 +145,8 @@ func (c *TestCluster) Do(format string, args ...any) {
 }
 
 // Partition separates a group of servers (raft.ID) and clients from the other servers. It replaces
-// an earlier partition of the servers. Clients outside the group keep their links.
+// an earlier partition of the servers. Clients outside the group keep their links as they are, so a
+// client that an earlier partition cut off stays cut off.
 func (c *TestCluster) Partition(group ...fmt.Stringer) {
 	c.t.Helper()
 	c.Do("partition %s", formatIDs(group))

@@ -1,8 +1,6 @@
 package draw
 
-import (
-	"math"
-)
+import "math"
 
 // This file provides the 2D geometry helpers that views and panels share. The y axis points down.
 

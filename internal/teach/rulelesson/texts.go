@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// This file contains a scenario for each safety and liveness rule. With the rule off, the scenario violates the
+// This file embeds a scenario for each safety and liveness rule. With the rule off, the scenario violates the
 // property that the rule protects. With the rule on, it passes all checkers.
 //
 // Each scenario is a demonstration with notes and two futures. The first, which a plain run plays, shows the damage.

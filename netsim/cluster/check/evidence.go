@@ -8,7 +8,7 @@ import (
 
 // This file holds the facts behind a violation, so that the visualizer can draw its damage.
 //
-// The checkers attach one of these values to a check.Violation. They hold no slices or pointers, because programs compare
+// The checkers attach one of these values to a Violation. They hold no slices or pointers, because programs compare
 // violations with ==.
 
 // Divergence means that the violation's server applied an entry at an index where a different one was applied earlier.

@@ -12,8 +12,8 @@ import (
 // and so raise the later numbers (see [Judge.Settled]). Its event never changes, so the visualizer names both, as
 // in "violation:2@282".
 
-// FindViolation returns a violation's index in a verdict's list, or -1. If event isn't 0, it decides, and number only chooses
-// among that event's violations. A number that is none of them selects the first.
+// FindViolation returns a violation's index in a verdict's list, or -1. If event isn't 0, it decides, and number only
+// chooses among that event's violations. A number that is none of them selects the first.
 func FindViolation(list []Violation, number int, event netsim.EventID) int {
 	matches := func(v Violation) bool { return event == 0 || v.Event == event || RevealedBy(&v) == event }
 	if number >= 1 && number <= len(list) && matches(list[number-1]) {

@@ -67,7 +67,7 @@ type Violation struct {
 	named        uint32 // the set of servers in Text and Against.Text
 	afterOwnVote bool
 	ackedInTerm  raft.Term // the term of an acknowledgement that goes beyond the disk, or 0; see blameMissingEntries
-	evidence     any       // a value from package evidence, or nil
+	evidence     any       // one of the types in evidence.go, or nil
 	source       source
 	order        int // orders the violations of one source
 }

@@ -42,7 +42,7 @@ func TestFaultAndWorkloadConstantsMatchTheKeywords(t *testing.T) {
 	for typ, names := range map[string][]string{"Fault": FaultNames, "Workload": WorkloadNames} {
 		got, want := slices.Sorted(slices.Values(declared[typ])), slices.Sorted(slices.Values(names))
 		if !slices.Equal(got, want) {
-			t.Errorf("config.go declares the %s constants %q, want those that internal/keywords lists: %q", typ, got, want)
+			t.Errorf("config.go declares the %s constants %q, want those that keywords.go lists: %q", typ, got, want)
 		}
 	}
 }

@@ -22,6 +22,8 @@ func layerOf(file string) string {
 		return "The system"
 	case folder == "netsim":
 		return "The laboratory"
+	case strings.HasPrefix(file, "internal/teach/"):
+		return "Teaching"
 	}
 	return "Built on them"
 }

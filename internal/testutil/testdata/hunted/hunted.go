@@ -1,5 +1,5 @@
 // Package hunted gives tests minimised hunt results, each of which fails because its header switches off one rule.
-// Unlike the demonstrations in package lesson, they have workloads and random faults, and a single future.
+// Unlike the demonstrations in package rulelesson, they have workloads and random faults, and a single future.
 package hunted
 
 import (
