@@ -92,6 +92,15 @@ func (st *Status) FirstIndex() Index { return max(st.First, 1) }
 // return FirstIndex()-1.
 func (st *Status) Last() Index { return st.FirstIndex() + Index(len(st.Log)) - 1 }
 
+// LastTerm returns the term of the last entry or, if Log is empty, of the snapshot. If NoLog is set, it may always
+// return the snapshot's term.
+func (st *Status) LastTerm() Term {
+	if e := st.Entry(st.Last()); e != nil {
+		return e.Term
+	}
+	return st.Snapshot.Term
+}
+
 // Entry returns the entry at index i, or nil if i is before FirstIndex or after Last. If NoLog is set, it may always
 // return nil.
 func (st *Status) Entry(i Index) *Entry {

@@ -88,15 +88,8 @@ func (servers serverList) mostUpToDate() (best *server) {
 
 // isMoreUpToDate reports whether a's log is more up to date than b's (§5.4.1).
 func isMoreUpToDate(a, b *raft.Status) bool {
-	if lastTerm(a) != lastTerm(b) {
-		return lastTerm(a) > lastTerm(b)
+	if a.LastTerm() != b.LastTerm() {
+		return a.LastTerm() > b.LastTerm()
 	}
 	return a.Last() > b.Last()
-}
-
-func lastTerm(st *raft.Status) raft.Term {
-	if e := st.Entry(st.Last()); e != nil {
-		return e.Term
-	}
-	return st.Snapshot.Term
 }

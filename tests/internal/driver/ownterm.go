@@ -14,11 +14,7 @@ func NoEntryOfItsTerm(v *cluster.View) string {
 		return ""
 	}
 	st := &leader.Raft
-	lastTerm := st.Snapshot.Term
-	if e := st.Entry(st.Last()); e != nil {
-		lastTerm = e.Term
-	}
-	if lastTerm == 0 || lastTerm >= st.Term {
+	if lastTerm := st.LastTerm(); lastTerm == 0 || lastTerm >= st.Term {
 		return ""
 	}
 	return fmt.Sprintf("%v has no entry of term %d, which it leads: a new leader opens its term with one of its own (raft.EntryNoOp, §8), "+

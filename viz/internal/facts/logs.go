@@ -50,17 +50,9 @@ func Stores(s *cluster.ServerView, e *raft.Entry) bool {
 	return own != nil && own.Term == e.Term
 }
 
-// LastTerm returns the term of s's last entry, or its snapshot's term if the log is empty.
-func LastTerm(s *cluster.ServerView) raft.Term {
-	if e := s.Raft.Entry(s.Raft.Last()); e != nil {
-		return e.Term
-	}
-	return s.Raft.Snapshot.Term
-}
-
 // CompareLogs returns a positive number if a's log is more up-to-date than b's (section 5.4.1).
 func CompareLogs(a, b *cluster.ServerView) int {
-	return cmp.Or(cmp.Compare(LastTerm(a), LastTerm(b)), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
+	return cmp.Or(cmp.Compare(a.Raft.LastTerm(), b.Raft.LastTerm()), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
 }
 
 // Overwritten returns the entry that s most recently lost at index i, or nil.

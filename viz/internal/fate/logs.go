@@ -55,7 +55,7 @@ func isProvedSafe(v *cluster.View, entry EntryID) bool {
 	return lacking < raft.Quorum(len(v.Config.Voters)) && v.IsSafe(entry.Index, entry.Term)
 }
 
-func endOfLog(s *cluster.ServerView) EntryID { return EntryID{s.Raft.Last(), facts.LastTerm(s)} }
+func endOfLog(s *cluster.ServerView) EntryID { return EntryID{s.Raft.Last(), s.Raft.LastTerm()} }
 
 // endOnDisk returns the last entry in s's log that would survive a crash.
 func endOnDisk(v *cluster.View, s *cluster.ServerView) EntryID {

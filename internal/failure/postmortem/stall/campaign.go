@@ -74,15 +74,7 @@ func (c *campaign) isBetterThan(other *campaign) bool {
 
 // compareLogs is positive if x's log is more up to date (§5.4.1).
 func compareLogs(x, y *cluster.ServerView) int {
-	return cmp.Or(cmp.Compare(lastTerm(&x.Raft), lastTerm(&y.Raft)), cmp.Compare(x.Raft.Last(), y.Raft.Last()))
-}
-
-// lastTerm returns the term of the last entry, which may be in the snapshot.
-func lastTerm(st *raft.Status) raft.Term {
-	if e := st.Entry(st.Last()); e != nil {
-		return e.Term
-	}
-	return st.Snapshot.Term
+	return cmp.Or(cmp.Compare(x.Raft.LastTerm(), y.Raft.LastTerm()), cmp.Compare(x.Raft.Last(), y.Raft.Last()))
 }
 
 func (c *campaign) voteExchange(voter raft.ID) exchange {
@@ -166,12 +158,12 @@ func (c *campaign) describeLastRequest() Row {
 		index, term = request.LastIndex, request.LastTerm
 	}
 	st := &c.server.Raft
-	agrees := index == st.Last() && term == lastTerm(st)
+	agrees := index == st.Last() && term == st.LastTerm()
 	conjunction := ". Its"
 	if !agrees {
 		conjunction = ", but its"
 	}
 	text := fmt.Sprintf("%s's last request had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
-		words.Upper(c.server.ID), index, term, conjunction, st.Last(), lastTerm(st))
+		words.Upper(c.server.ID), index, term, conjunction, st.Last(), st.LastTerm())
 	return Row{Text: text, Optional: agrees}
 }

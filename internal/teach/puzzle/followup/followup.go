@@ -219,13 +219,7 @@ func (r *runner) elect() raft.ID {
 
 // compareLogs orders servers by their last entries, as a voter does (§5.4.1).
 func compareLogs(a, b cluster.ServerView) int {
-	lastTerm := func(s *raft.Status) raft.Term {
-		if e := s.Entry(s.Last()); e != nil {
-			return e.Term
-		}
-		return s.Snapshot.Term
-	}
-	return cmp.Or(cmp.Compare(lastTerm(&a.Raft), lastTerm(&b.Raft)), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
+	return cmp.Or(cmp.Compare(a.Raft.LastTerm(), b.Raft.LastTerm()), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
 }
 
 // cutOff plays the standard "Cut off" move.

@@ -125,7 +125,7 @@ func (r *Run) electionsKeepFailing(candidates []*cluster.ServerView) bool {
 	var term, lastLedTerm raft.Term // a term with a log entry must have had a leader
 	for _, s := range candidates {
 		term = max(term, s.Raft.Term)
-		lastLedTerm = max(lastLedTerm, facts.LastTerm(s))
+		lastLedTerm = max(lastLedTerm, s.Raft.LastTerm())
 	}
 	// Each term after lastLedTerm probably had an election that nobody won. Right after an action, those failures may
 	// have had a different cause, so wait for at least one timeout.

@@ -337,11 +337,11 @@ var voteClaims = map[string]claim{
 	},
 	`ME's log is more up-to-date: it ends in term #, and PEER's in term #`: func(w *witness, m []string) bool {
 		_, lastTerm := w.candidateEnd()
-		return facts.LastTerm(w.was) == term(m[0]) && lastTerm == term(m[1]) && !w.candidateIsUpToDate()
+		return w.was.Raft.LastTerm() == term(m[0]) && lastTerm == term(m[1]) && !w.candidateIsUpToDate()
 	},
 	`ME's log is more up-to-date: both end in term #, but PEER's is shorter`: func(w *witness, m []string) bool {
 		_, lastTerm := w.candidateEnd()
-		return facts.LastTerm(w.was) == term(m[0]) && lastTerm == term(m[0]) && !w.candidateIsUpToDate()
+		return w.was.Raft.LastTerm() == term(m[0]) && lastTerm == term(m[0]) && !w.candidateIsUpToDate()
 	},
 	`is the leader`:                       func(w *witness, _ []string) bool { return w.was.Raft.Role == raft.Leader },
 	`believes that a leader may be alive`: func(w *witness, _ []string) bool { return w.was.Raft.Sticky },

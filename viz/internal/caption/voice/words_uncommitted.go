@@ -143,7 +143,7 @@ func describeOldEntries(run *diagnosis.Run, omit bool) fact {
 
 // lacksOwnEntry reports whether a leader has no entry from its own term, and no client is about to give it one.
 func lacksOwnEntry(run *diagnosis.Run, leader *cluster.ServerView) bool {
-	return facts.LastTerm(leader) < leader.Raft.Term && !query.HasWaitingClient(run, leader) && !run.HasWorkload()
+	return leader.Raft.LastTerm() < leader.Raft.Term && !query.HasWaitingClient(run, leader) && !run.HasWorkload()
 }
 
 // ownTermRemedy returns the step that gives a leader an entry from its own term, if it needs one.
