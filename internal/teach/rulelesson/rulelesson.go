@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"raftarium/internal/teach/scenarios"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -32,12 +31,6 @@ func Files() (files []scenarios.Scenario) {
 		files = append(files, scenarios.New(FileName(rule), text))
 	}
 	return files
-}
-
-// IsCustomCode reports whether the Raft, server or client is the user's own implementation.
-func IsCustomCode(c *cluster.Code) bool {
-	const ours = "raftarium"
-	return c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours
 }
 
 // Catalog finds the demonstrations of an implementation's rules.

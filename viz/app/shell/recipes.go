@@ -3,7 +3,6 @@ package shell
 import (
 	"slices"
 
-	"raftarium/internal/teach/rulelesson"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -30,7 +29,7 @@ const (
 // for code other than ours, which may not break in the same way.
 func testedRule(m *model) string {
 	isDamaged := slices.ContainsFunc(m.view.Verdict.Violations, rule.IsDamage)
-	if isDamaged || m.isScripted() || m.presenting || rulelesson.IsCustomCode(&m.code) {
+	if isDamaged || m.isScripted() || m.presenting || m.code.Custom().Any() {
 		return ""
 	}
 

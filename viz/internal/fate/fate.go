@@ -109,15 +109,12 @@ const (
 	Violation
 )
 
-// ourRaft is the name of the Raft that is known to follow the paper.
-const ourRaft = "raftarium"
-
 // DoubtIn returns the doubt that applies to v's run. If several apply, it picks the likely root cause.
 func DoubtIn(v *cluster.View) Doubt {
 	switch {
 	case !facts.CoversFaults(v):
 		return Recording
-	case v.RaftName != ourRaft || v.Bug != "":
+	case v.HasCustomRaft() || v.Bug != "":
 		return OtherCode
 	case v.BrokenAssumptions:
 		return BrokenAssumption

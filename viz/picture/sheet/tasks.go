@@ -73,7 +73,7 @@ func describeSettings(task *lecture.Task, v *cluster.View) string {
 	}
 
 	// Another Raft may lack a rule altogether, so only a rule that is off tells us anything about it.
-	isOurs := v.RaftName == "raftarium"
+	isOurs := !v.HasCustomRaft()
 	switch {
 	case rule.IsOff(v, rule.NoOp):
 		text += "A new leader doesn't add a no-op entry. "

@@ -27,7 +27,7 @@ func findBuiltIn(p *Program, name string) (scenarios.Scenario, bool) {
 // demonstration returns the demonstration with a name such as "without-session-table", exactly as the visualizer plays
 // it. It returns nil if there is none, or if p lacks the rule.
 func demonstration(p *Program, name string) *scenarios.Scenario {
-	catalog := rulelesson.Catalog{Rules: p.Code.Rules(), Text: rulelesson.For, CustomCode: rulelesson.IsCustomCode(&p.Code)}
+	catalog := rulelesson.Catalog{Rules: p.Code.Rules(), Text: rulelesson.For, CustomCode: p.Code.Custom().Any()}
 	return catalog.Find(name)
 }
 

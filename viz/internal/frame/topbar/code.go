@@ -13,7 +13,7 @@ import (
 // nobody mistakes their behaviour for raftarium's. As the bar narrows, the badge is shortened, and eventually it
 // replaces the program name.
 
-// Program is the name of both the program and its built-in implementations.
+// Program is the program's name.
 const Program = "raftarium"
 
 // Code names the components that aren't raftarium's own. The zero value means that there are none.
@@ -34,16 +34,17 @@ func (p part) String() string { return p.kinds + ": " + p.name }
 // reference".
 func CodeOf(code *cluster.Code) Code {
 	var parts []part
-	previous := Program
-	for _, p := range [...]part{{"Raft", code.Raft.Name}, {"server", code.Server.Name}, {"client", code.Client.Name}} {
-		isCustom := p.name != Program
-		if isCustom && p.name == previous {
+	add := func(isCustom, sharesName bool, p part) {
+		if isCustom && sharesName {
 			parts[len(parts)-1].kinds += " + " + p.kinds
 		} else if isCustom {
 			parts = append(parts, p)
 		}
-		previous = p.name
 	}
+	custom := code.Custom()
+	add(custom.Raft, false, part{"Raft", code.Raft.Name})
+	add(custom.Server, code.Server.Name == code.Raft.Name, part{"server", code.Server.Name})
+	add(custom.Client, code.Client.Name == code.Server.Name, part{"client", code.Client.Name})
 	if parts == nil {
 		return Code{}
 	}

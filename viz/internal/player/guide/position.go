@@ -88,9 +88,6 @@ func (p *Position) lessonStyle() (style lessonStyle, ok bool) {
 	return style, ok
 }
 
-// ourRaft is the name of the Raft implementation whose runs the beats describe.
-const ourRaft = "raftarium"
-
 // beats returns the beats of the stretch that is playing, after either Next or Play, or nil. A student's Raft gets none,
 // because its events happen at other times.
 func (p *Position) beats() []beat {
@@ -103,7 +100,7 @@ func (p *Position) beats() []beat {
 // stretchBeats is like beats, but also returns them while the run is paused.
 func (p *Position) stretchBeats() []beat {
 	style, _ := p.lessonStyle()
-	if style.beats == nil || p.player.View.RaftName != ourRaft {
+	if style.beats == nil || p.player.View.HasCustomRaft() {
 		return nil
 	}
 	if p.PlaysToStop() {
