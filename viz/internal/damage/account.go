@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -11,7 +12,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/rule"
 )
 
 // Account tells in plain words what a missing rule has done to a run. The caption, the violation's card and Two futures
@@ -169,15 +169,15 @@ func clientOfResult(view *cluster.View, v *check.Violation) kv.ClientID {
 // lapses says what a server does without a rule, where the first violation only shows the consequence. A run can't go
 // wrong until a server has done this, so the clause is true of any damaged run that lacks only that rule.
 var lapses = map[string]string{
-	rule.ConsistencyCheck:   "a follower accepted entries although its log didn't match",
-	rule.TruncateOnConflict: "a follower kept an entry that conflicted with the leader's",
-	rule.MajorityToCommit:   "a leader committed an entry without a majority",
-	rule.CurrentTermCommit:  "a leader committed an earlier term's entry by counting copies",
-	rule.SessionTable:       "no server recognized the duplicate",
-	rule.ReadsThroughLog:    "a server answered from its own store, without asking the others",
-	rule.ConfirmBeforeRead:  "a leader answered without checking that it still led",
-	rule.AnswerAfterCommit:  "a leader confirmed a write before committing it",
-	rule.PersistentLog:      "the servers didn't save their entries to disk",
+	rulename.ConsistencyCheck:   "a follower accepted entries although its log didn't match",
+	rulename.TruncateOnConflict: "a follower kept an entry that conflicted with the leader's",
+	rulename.MajorityToCommit:   "a leader committed an entry without a majority",
+	rulename.CurrentTermCommit:  "a leader committed an earlier term's entry by counting copies",
+	rulename.SessionTable:       "no server recognized the duplicate",
+	rulename.ReadsThroughLog:    "a server answered from its own store, without asking the others",
+	rulename.ConfirmBeforeRead:  "a leader answered without checking that it still led",
+	rulename.AnswerAfterCommit:  "a leader confirmed a write before committing it",
+	rulename.PersistentLog:      "the servers didn't save their entries to disk",
 }
 
 // describeMisstep returns two clauses: what v was, and what could follow from it. Either may be "".
@@ -188,7 +188,7 @@ func describeMisstep(view *cluster.View, v *check.Violation, missing string) (mi
 	case check.DoubleVote:
 		return fmt.Sprintf("%s voted twice in term %d", server, e.Term), secondLeader
 	case check.NoMajority, check.UnelectedRival:
-		if missing == rule.StepDown {
+		if missing == rulename.StepDownOnHigherTerm {
 			return server + " didn't step down, and led a newer term without being elected", secondLeader
 		}
 		return server + " acted as leader without a majority of votes", secondLeader
@@ -216,13 +216,13 @@ func describeUnsafePromise(view *cluster.View, v *check.Violation, missing strin
 		return nameConfirmedWrite(view, v) + " was confirmed, although it wasn't committed", erased
 	case v.Index != 0 && v.Against.Event != 0: // it contradicts the entry's commit
 		return fmt.Sprintf("%s removed committed entry %d from its disk", server, v.Index), erased
-	case v.Index != 0 && missing == rule.PersistentLog && len(view.Config.Voters) > 1: // a lone voter acknowledges nothing
+	case v.Index != 0 && missing == rulename.PersistentLog && len(view.Config.Voters) > 1: // a lone voter acknowledges nothing
 		return fmt.Sprintf("%s acknowledged entry %d without saving it to disk", server, v.Index), "a crash can erase a confirmed write"
-	case v.Index != 0 && missing == rule.MajorityToCommit:
+	case v.Index != 0 && missing == rulename.MajorityToCommit:
 		return fmt.Sprintf("%s committed entry %d before a majority had stored it", server, v.Index), erased
 	case v.Index != 0:
 		return "", erased // only the checker's text says which copy is missing
-	case missing == rule.PersistentVote:
+	case missing == rulename.PersistentVote:
 		return server + " voted without saving its vote", "it could vote again after a crash, and the term could get two leaders"
 	}
 	return server + " replied before its disk had its term and vote", "it could vote twice after a crash, and a term could get two leaders"

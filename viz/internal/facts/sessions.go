@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/rulename"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -21,7 +22,7 @@ func SessionAt(s *cluster.ServerView, client kv.ClientID) *kv.Session {
 }
 
 // SessionsOff reports whether servers ignore their session tables.
-func SessionsOff(v *cluster.View) bool { return rule.IsOff(v, rule.SessionTable) }
+func SessionsOff(v *cluster.View) bool { return rule.IsOff(v, rulename.SessionTable) }
 
 // duplicateDisplayTime is how long a duplicate stays on screen, in virtual time.
 const duplicateDisplayTime = time.Second

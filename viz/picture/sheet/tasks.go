@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -75,17 +76,17 @@ func describeSettings(task *lecture.Task, v *cluster.View) string {
 	// Another Raft may lack a rule altogether, so only a rule that is off tells us anything about it.
 	isOurs := !v.HasCustomRaft()
 	switch {
-	case rule.IsOff(v, rule.NoOp):
+	case rule.IsOff(v, rulename.LeaderNoop):
 		text += "A new leader doesn't add a no-op entry. "
-	case isOurs && rule.Holds(v, rule.NoOp):
+	case isOurs && rule.Holds(v, rulename.LeaderNoop):
 		text += "A new leader adds a no-op entry. "
 	}
-	if isOurs && rule.Holds(v, rule.PreVote) && rule.Holds(v, rule.Stickiness) {
+	if isOurs && rule.Holds(v, rulename.PreVote) && rule.Holds(v, rulename.LeaderStickiness) {
 		text += "A server that still hears from a leader refuses pre-votes. "
 	}
 
 	mayBeCutOff := len(v.Network.Cuts) > 0 || slices.ContainsFunc(task.Moves(), cutsLinks)
-	if mayBeCutOff && rule.IsOff(v, rule.CheckQuorum) {
+	if mayBeCutOff && rule.IsOff(v, rulename.CheckQuorum) {
 		text += "Being cut off doesn't make a leader step down. "
 	}
 	return text

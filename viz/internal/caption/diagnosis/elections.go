@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -117,7 +118,7 @@ func (r *Run) termsKeepRising() bool {
 		_, isVote := m.Payload.(*raft.RequestVoteReply)
 		return isVote && isDown(m.From.Server)
 	})
-	return campaigns && !voteInFlight && r.FollowsRaft() && rule.IsOff(r.View, rule.PreVote)
+	return campaigns && !voteInFlight && r.FollowsRaft() && rule.IsOff(r.View, rulename.PreVote)
 }
 
 // electionsKeepFailing reports whether there is still no leader after enough time for several elections.

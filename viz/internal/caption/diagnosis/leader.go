@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -93,7 +94,7 @@ func (r *Run) Challenger(leader *cluster.ServerView) *cluster.ServerView {
 		}
 	}
 	// With pre-vote, a late server raises its term only if a majority has missed the heartbeats too.
-	if !rule.IsOff(r.View, rule.PreVote) && !IsMajority(late, len(voters)) {
+	if !rule.IsOff(r.View, rulename.PreVote) && !IsMajority(late, len(voters)) {
 		return nil
 	}
 	return first
@@ -195,5 +196,5 @@ func (r *Run) OldLeaders() (ids []raft.ID) {
 
 // ChecksQuorum reports whether s is a leader that will step down unless it hears from a majority.
 func ChecksQuorum(v *cluster.View, s *cluster.ServerView) bool {
-	return facts.Leads(s) && s.CheckQuorum.Running && !rule.IsOff(v, rule.CheckQuorum)
+	return facts.Leads(s) && s.CheckQuorum.Running && !rule.IsOff(v, rulename.CheckQuorum)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -271,8 +272,8 @@ func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison
 // count may fall short for an innocent reason, such as a later change of the voters.
 func isForbiddenCommit(v *cluster.View, count *cluster.Count) bool {
 	lacksMajority := facts.Count(count.Voters, count.Confirmed) < raft.Quorum(len(count.Voters))
-	tooFew := lacksMajority && rule.IsOff(v, rule.MajorityToCommit)
-	tooOld := count.LogTerm != count.Term && rule.IsOff(v, rule.CurrentTermCommit)
+	tooFew := lacksMajority && rule.IsOff(v, rulename.MajorityToCommit)
+	tooOld := count.LogTerm != count.Term && rule.IsOff(v, rulename.CurrentTermCommit)
 	return count.Committed && (tooFew || tooOld)
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/rule"
@@ -69,7 +70,7 @@ func tellCheck(s *serverStep, d *cluster.RequestDecision) (passes bool) {
 	default:
 		s.state("The request's prevLogIndex is %d, but %s's entry %[1]d is from term %[3]d, not %d", d.Index, s.name, d.OwnLogTerm, d.LogTerm)
 	}
-	s.pointOutMissingRefusal(d, rule.ConsistencyCheck)
+	s.pointOutMissingRefusal(d, rulename.ConsistencyCheck)
 	return false
 }
 
@@ -144,11 +145,11 @@ func tellLeaderCommit(s *serverStep, m *raft.AppendEntries, passes bool) {
 // tellCommitBeyondRequest tells that a follower commits entries after last, the request's last index. leaderCommit is no
 // reason for that. But a Raft may know from earlier requests that those entries match, so it isn't always forbidden.
 func tellCommitBeyondRequest(s *serverStep, m *raft.AppendEntries, last raft.Index) {
-	if !rule.IsOff(s.view, rule.CommitUpToLastNewEntry) && !s.contradictsSender(m, s.now.Raft.Commit) {
+	if !rule.IsOff(s.view, rulename.CommitUpToLastNewEntry) && !s.contradictsSender(m, s.now.Raft.Commit) {
 		return
 	}
 	s.does(s.untold.take(onLog)...)
 	s.despite(fmt.Sprint("The request only reaches index ", last), s.untold.take(onCommit, onService)...)
 	limit := fmt.Sprint("a commitIndex of at most ", max(last, s.was.commit))
-	s.forbid(breach{deed: "commits too far", noun: limit, rules: []string{rule.CommitUpToLastNewEntry}})
+	s.forbid(breach{deed: "commits too far", noun: limit, rules: []string{rulename.CommitUpToLastNewEntry}})
 }

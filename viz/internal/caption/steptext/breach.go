@@ -1,6 +1,7 @@
 package steptext
 
 import (
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/rule"
 )
@@ -35,75 +36,75 @@ func (b breach) objection(v *cluster.View, server string) string {
 
 // Breaches in elections.
 var (
-	keptRole      = breach{deed: "keeps its role", duty: "step down", rules: []string{rule.StepDown}}
-	outdatedVote  = breach{deed: "counts an outdated vote", noun: "a vote from the current term", rules: []string{rule.VotesCountForTheirTerm}}
-	forgottenVote = breach{deed: "forgets its vote", duty: "keep its vote", rules: []string{rule.KeepVoteWithinTerm}, needsSwitch: true}
-	lonelyWin     = breach{deed: "wins alone", noun: "a majority", rules: []string{rule.MajorityToWin}, needsSwitch: true}
+	keptRole      = breach{deed: "keeps its role", duty: "step down", rules: []string{rulename.StepDownOnHigherTerm}}
+	outdatedVote  = breach{deed: "counts an outdated vote", noun: "a vote from the current term", rules: []string{rulename.VotesCountForTheirTerm}}
+	forgottenVote = breach{deed: "forgets its vote", duty: "keep its vote", rules: []string{rulename.KeepVoteWithinTerm}, needsSwitch: true}
+	lonelyWin     = breach{deed: "wins alone", noun: "a majority", rules: []string{rulename.MajorityToWin}, needsSwitch: true}
 )
 
 // Breaches of the election timer's rules.
 var (
-	abandonedElection = breach{deed: "doesn't try again", duty: "start another election", rules: []string{rule.RetryElection}, needsSwitch: true}
-	restartOnRefusal  = breach{duty: "leave its timer alone", rules: []string{rule.ResetTimerOnlyOnGrant}, needsSwitch: true}
+	abandonedElection = breach{deed: "doesn't try again", duty: "start another election", rules: []string{rulename.RetryElection}, needsSwitch: true}
+	restartOnRefusal  = breach{duty: "leave its timer alone", rules: []string{rulename.ResetTimerOnlyOnGrant}, needsSwitch: true}
 	// Without refuse-stale-appends, a server follows the old leader even if the consistency check then fails.
 	restartForOldLeader = breach{
 		duty: "leave its timer alone", needsSwitch: true,
-		rules: []string{rule.RefuseStaleAppends, rule.StaleAppendsKeepTimer},
+		rules: []string{rulename.RefuseStaleAppends, rulename.StaleAppendsKeepTimer},
 	}
 )
 
 // Breaches in replication.
 var (
-	keptConflict   = breach{noun: "a deletion here", rules: []string{rule.TruncateOnConflict}}
-	outdatedReply  = breach{deed: "counts an outdated reply", noun: "a reply from the current term", rules: []string{rule.IgnoreStaleReplies}}
-	oldEntryCommit = breach{noun: "an entry from the current term", rules: []string{rule.CurrentTermCommit}}
+	keptConflict   = breach{noun: "a deletion here", rules: []string{rulename.TruncateOnConflict}}
+	outdatedReply  = breach{deed: "counts an outdated reply", noun: "a reply from the current term", rules: []string{rulename.IgnoreStaleReplies}}
+	oldEntryCommit = breach{noun: "an entry from the current term", rules: []string{rulename.CurrentTermCommit}}
 
 	needlessDeletion = breach{
 		deed: "deletes too much", duty: "keep its entries", needsSwitch: true,
-		rules: []string{rule.TruncateOnlyOnConflict, rule.CompactedPrefixMatches},
+		rules: []string{rulename.TruncateOnlyOnConflict, rulename.CompactedPrefixMatches},
 	}
 	deletionAfterSnapshot = breach{
 		deed: "deletes too much", duty: "keep its entries", needsSwitch: true,
-		rules: []string{rule.SnapshotKeepsLaterEntries},
+		rules: []string{rulename.SnapshotKeepsLaterEntries},
 	}
-	outdatedSnapshot = breach{duty: "ignore an outdated snapshot", rules: []string{rule.RefuseOlderSnapshot}, needsSwitch: true}
+	outdatedSnapshot = breach{duty: "ignore an outdated snapshot", rules: []string{rulename.RefuseOlderSnapshot}, needsSwitch: true}
 )
 
 // Messages that leave before the disk has their state.
 var (
 	unsavedVote = breach{
 		deed: "sends an unsaved vote", duty: "save its vote first",
-		rules: []string{rule.PersistentVote, rule.SaveBeforeSend, rule.PersistentTerm},
+		rules: []string{rulename.PersistentVote, rulename.SaveBeforeSend, rulename.PersistentTerm},
 	}
 	voteInUnsavedTerm = breach{
 		deed: "votes in an unsaved term", duty: "save its term first",
-		rules: []string{rule.PersistentTerm, rule.SaveBeforeSend},
+		rules: []string{rulename.PersistentTerm, rulename.SaveBeforeSend},
 	}
 	unsavedEntries = breach{
 		deed: "confirms unsaved entries", duty: "save the entries first", needsSwitch: true,
-		rules: []string{rule.PersistentLog, rule.SaveBeforeSend},
+		rules: []string{rulename.PersistentLog, rulename.SaveBeforeSend},
 	}
 	unsavedTerm = breach{
 		deed: "uses an unsaved term", duty: "save its term first", needsSwitch: true,
-		rules: []string{rule.SaveBeforeSend, rule.PersistentTerm},
+		rules: []string{rulename.SaveBeforeSend, rulename.PersistentTerm},
 	}
 )
 
 // Breaches by the service.
 var (
-	earlyAnswer = breach{deed: "answers too early", duty: "commit the entry first", rules: []string{rule.AnswerAfterCommit}}
+	earlyAnswer = breach{deed: "answers too early", duty: "commit the entry first", rules: []string{rulename.AnswerAfterCommit}}
 
 	unconfirmedRead = breach{
 		deed: "answers on its own", duty: "hear from a majority first", needsSwitch: true,
-		rules: []string{rule.ReadsThroughLog, rule.ConfirmBeforeRead},
+		rules: []string{rulename.ReadsThroughLog, rulename.ConfirmBeforeRead},
 	}
 	wrongConfirmation = breach{
 		deed: "confirms a lost command", duty: "check whose entry it has applied", needsSwitch: true,
-		rules: []string{rule.CheckAppliedEntry},
+		rules: []string{rulename.CheckAppliedEntry},
 	}
 	// If a client's retry has a new sequence number, the server can't know that it's a duplicate.
 	repeatedWrite = breach{
 		deed: "repeats a write", duty: "skip a duplicate", needsSwitch: true,
-		rules: []string{rule.SessionTable, rule.DedupAtApply, rule.SessionsInSnapshot},
+		rules: []string{rulename.SessionTable, rulename.DedupAtApply, rulename.SessionsInSnapshot},
 	}
 )

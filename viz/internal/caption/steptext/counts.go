@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene"
 )
 
@@ -153,7 +153,7 @@ func tellCommit(s *serverStep) {
 		s.does(raises...)
 	case !c.isMajority():
 		s.state("Entry %d is confirmed on only %s, yet commitIndex becomes %[1]d", commit, c.share("server"))
-		s.forbid(breach{noun: c.majorityNoun(), rules: []string{rule.MajorityToCommit, rule.BothMajorities, rule.CountOwnDisk}})
+		s.forbid(breach{noun: c.majorityNoun(), rules: []string{rulename.MajorityToCommit, rulename.BothMajorities, rulename.CountOwnDisk}})
 		s.comparison.Forbidden = true
 	default:
 		s.state("Entry %d is from an earlier term, yet commitIndex becomes %[1]d", commit)

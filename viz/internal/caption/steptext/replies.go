@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -109,10 +110,10 @@ func tellConfirmation(s *serverStep, m *raft.AppendEntriesReply, was, now *raft.
 		s.state("The reply is from the old term %d, yet %s counts it", m.Term, s.name)
 		s.forbid(outdatedReply)
 	}
-	if now.Match > m.Index && rule.IsOff(s.view, rule.MatchOnlyWhatWasSent) {
+	if now.Match > m.Index && rule.IsOff(s.view, rulename.MatchOnlyWhatWasSent) {
 		s.despite(fmt.Sprint("The reply only confirms entry ", m.Index), fmt.Sprintf("counts %s up to entry %d", s.peer, now.Match))
 		limit := fmt.Sprint("a matchIndex of at most ", max(m.Index, was.Match))
-		s.forbid(breach{deed: "counts too much", noun: limit, rules: []string{rule.MatchOnlyWhatWasSent}})
+		s.forbid(breach{deed: "counts too much", noun: limit, rules: []string{rulename.MatchOnlyWhatWasSent}})
 	}
 	if s.now.Raft.Commit > s.was.commit {
 		return // the commit is the news, and its comparison shows this follower

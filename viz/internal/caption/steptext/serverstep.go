@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -151,7 +152,7 @@ func (s *serverStep) tellTerm(term raft.Term) (isNewer bool) {
 		s.does(fmt.Sprintf("stays in term %d, although the message is from term %d", st.Term, term))
 	case st.Term != term || s.startsElection() || s.wins():
 		// The server went further, which the remaining effects tell.
-	case s.stepsDown() && rule.IsOff(s.view, rule.StepDown): // it follows the sender, which is another rule
+	case s.stepsDown() && rule.IsOff(s.view, rulename.StepDownOnHigherTerm): // it follows the sender, which is another rule
 		s.does(s.untold.take(onRole)...)
 	case st.Role != raft.Follower:
 		s.untold.take(onRole)
@@ -189,7 +190,7 @@ func (s *serverStep) tellOldTerm(d *cluster.RequestDecision) (isOld bool) {
 		return false
 	}
 	s.state("Term %d is old: %s is in term %d", d.Term, s.name, d.OwnTerm)
-	s.pointOutMissingRefusal(d, either(d.Kind == raft.KindAppendEntries, rule.RefuseStaleAppends, ""))
+	s.pointOutMissingRefusal(d, either(d.Kind == raft.KindAppendEntries, rulename.RefuseStaleAppends, ""))
 	return true
 }
 

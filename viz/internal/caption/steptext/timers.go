@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/rule"
@@ -107,7 +108,7 @@ func tellQuorumTimer(s *serverStep) {
 	case s.now.Raft.Yielding:
 		s.becauseIt("is held up by stalled disks", "sends no heartbeats")
 		s.routine = false
-	case rule.IsOff(s.view, rule.CheckQuorum):
+	case rule.IsOff(s.view, rulename.CheckQuorum):
 		s.because("The rule check-quorum is off", "remains the leader in any case")
 	case tallyOf(s, replied).isMajority():
 		s.becauseIt("has heard from a majority lately", "remains the leader")
@@ -124,7 +125,7 @@ func tellStickinessTimer(s *serverStep) {
 	case s.now.Raft.Sticky && s.now.Raft.Role == raft.Leader:
 		s.becauseIt("is the leader", "keeps ignoring vote requests")
 		s.routine = true
-	case s.isIdle && rule.IsOff(s.view, rule.Stickiness):
+	case s.isIdle && rule.IsOff(s.view, rulename.LeaderStickiness):
 		s.state("This matters only for the rule leader-stickiness, which is off")
 		s.routine = true
 	}

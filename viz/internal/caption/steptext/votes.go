@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/rule"
 )
 
 // This file tells the messages of an election.
@@ -29,7 +29,7 @@ func tellVoteRequest(s *serverStep, term raft.Term) {
 	case d.OtherVote != raft.None:
 		rival := either(d.OtherVote == d.Server, "itself", words.Name(d.OtherVote))
 		s.does(fmt.Sprintf("has already voted for %s in term %d", rival, d.Term))
-		s.pointOutMissingRefusal(&d, rule.OneVotePerTerm)
+		s.pointOutMissingRefusal(&d, rulename.OneVotePerTerm)
 	case tellBetterLog(s, &d):
 	case d.Yes:
 		s.does(freeVote(s, &d) + ", and " + s.peer + "'s log is at least as up-to-date as its own")
@@ -64,7 +64,7 @@ func tellBetterLog(s *serverStep, d *cluster.RequestDecision) bool {
 	default:
 		return false
 	}
-	s.pointOutMissingRefusal(d, rule.ElectionRestriction, rule.CompareLastTerms)
+	s.pointOutMissingRefusal(d, rulename.ElectionRestriction, rulename.CompareLastTerms)
 	return true
 }
 
@@ -153,7 +153,7 @@ func tellWin(s *serverStep, granted bool) {
 			s.does("has " + t.share("vote") + ", a majority")
 		} else {
 			s.does("has only " + t.share("vote"))
-			s.forbid(breach{noun: t.majorityNoun(), rules: []string{rule.MajorityToWin, rule.BothMajorities}})
+			s.forbid(breach{noun: t.majorityNoun(), rules: []string{rulename.MajorityToWin, rulename.BothMajorities}})
 		}
 	}
 

@@ -3,6 +3,7 @@ package voice
 import (
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -42,7 +43,7 @@ var recipes = map[string]recipe{
 // the cluster that free play begins with. With leader stickiness, for example, the others would ignore a timeout.
 func recipeFor(run *diagnosis.Run, name string) recipe {
 	const servers, minClients = 5, 2
-	off := []string{name, rule.PreVote, rule.Stickiness, rule.CheckQuorum}
+	off := []string{name, rulename.PreVote, rulename.LeaderStickiness, rulename.CheckQuorum}
 	hasUsualRules := len(run.Without) == len(off) && len(rule.Except(off, run.Without)) == 0
 	hasUsualServers := len(run.Servers) == servers && len(run.Config.Voters) == servers && len(run.Changes) == 0
 	hasUsualClients := run.Active >= minClients && !run.HasWorkload() && run.Reads == kv.ReadsByLog
@@ -78,7 +79,7 @@ func minorityMayElect(run *diagnosis.Run) bool {
 	awaitsVotes := func(s cluster.ServerView) bool {
 		return s.Raft.Role == raft.Candidate && len(query.ReachedVoters(run, &s)) > 0 && query.VotesArePending(run, s.Raft.Term)
 	}
-	return rule.IsOff(run.View, rule.MajorityToWin) && slices.ContainsFunc(run.Servers, awaitsVotes)
+	return rule.IsOff(run.View, rulename.MajorityToWin) && slices.ContainsFunc(run.Servers, awaitsVotes)
 }
 
 // experiment is the input of a recipe: a settled cluster with a working leader.

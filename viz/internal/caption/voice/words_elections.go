@@ -3,6 +3,7 @@ package voice
 import (
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -356,7 +357,7 @@ func winningVotes(run *diagnosis.Run, win *cluster.Note) (votes, voters int) {
 	if len(s.Raft.Config.Outgoing) > 0 || len(run.Changes) > 0 { // joint consensus, or the voters may have changed
 		return 0, 0
 	}
-	if rule.IsOff(run.View, rule.VotesCountForTheirTerm) { // the winner may have counted votes of earlier terms
+	if rule.IsOff(run.View, rulename.VotesCountForTheirTerm) { // the winner may have counted votes of earlier terms
 		return 0, 0
 	}
 	all := run.Voters(s)
@@ -393,7 +394,7 @@ func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
 	f := noteFact(rankMajor, t, n)
 	switch n.Because {
 	case cluster.BecauseLeaderFound:
-		if !rule.IsOff(run.View, rule.StepDown) {
+		if !rule.IsOff(run.View, rulename.StepDownOnHigherTerm) {
 			return fact{} // two leaders in one term are a violation, which has its own caption
 		}
 		f = newsFact(rankMajor, t, compose("%v gets a message from another leader, %v, and follows it.", id, n.Peer))

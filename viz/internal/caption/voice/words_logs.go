@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -32,7 +33,7 @@ func tellCommit(run *diagnosis.Run, n *cluster.Note, before beforeNote, single s
 		return n.Named.Has(script.Endpoint{Server: id}) && storesDurably(run.Server(id), e)
 	})
 	// Without these rules, a leader can count a follower that has the entry, but has yet to confirm it.
-	countsReplies := !rule.IsOff(run.View, rule.MatchOnlyWhatWasSent) && !rule.IsOff(run.View, rule.IgnoreStaleReplies)
+	countsReplies := !rule.IsOff(run.View, rulename.MatchOnlyWhatWasSent) && !rule.IsOff(run.View, rulename.IgnoreStaleReplies)
 	if countsReplies && n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && diagnosis.IsMajority(confirmed, len(voters)) {
 		c.confirmed = confirmed
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/caption/voice/internal/query"
@@ -63,7 +64,7 @@ func describeManualElection(run *diagnosis.Run, s *cluster.ServerView, hasButton
 	isSticky := func(other cluster.ServerView) bool {
 		return other.ID != s.ID && other.Sticky.Running && run.Connected(s, &other)
 	}
-	isIgnored := !rule.IsOff(run.View, rule.Stickiness) && slices.ContainsFunc(run.Servers, isSticky)
+	isIgnored := !rule.IsOff(run.View, rulename.LeaderStickiness) && slices.ContainsFunc(run.Servers, isSticky)
 	if isIgnored || !hasButton {
 		return f
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/teach/lecture"
 	"raftarium/internal/words"
 	"raftarium/kv"
@@ -12,7 +13,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/internal/rule"
 )
 
 // The logs don't show votes, or what a crash would erase. Puzzles about those replace the logs with a table that has
@@ -40,19 +40,19 @@ func stateColumns(task *lecture.Task, v *cluster.View, h runHistory) (title stri
 	// as soon as there is one.
 	isOff := func(name string) bool { return task.IsPuzzle() && slices.Contains(task.Rules, name) }
 	switch {
-	case isOff(rule.PersistentLog) && longest <= maxChips:
+	case isOff(rulename.PersistentLog) && longest <= maxChips:
 		return "Logs", []column{
 			{title: "in memory", cell: logInMemory, share: 0.41},
 			{title: "on disk", cell: logOnDisk, share: 0.41},
 			{title: "lost", cell: h.lostWrites, share: 0.18, optional: true},
 		}
-	case isOff(rule.PersistentVote) && longest == 0:
+	case isOff(rulename.PersistentVote) && longest == 0:
 		return "Votes", []column{
 			{title: "has voted for", cell: h.votesCast, share: 1.0 / 3},
 			{title: "in memory", cell: voteInMemory, share: 1.0 / 3},
 			{title: "on disk", cell: voteOnDisk, share: 1.0 / 3},
 		}
-	case isOff(rule.OneVotePerTerm) && longest == 0:
+	case isOff(rulename.OneVotePerTerm) && longest == 0:
 		return "Votes", []column{{title: "in its current term, voted for", cell: h.votesCast, share: 1}}
 	}
 	return "", nil

@@ -3,6 +3,7 @@ package stage
 import (
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -122,7 +123,7 @@ func deposesLeader(v *cluster.View, m *cluster.MessageView) bool {
 		return false
 	case raft.Message:
 		to := v.Server(m.To.Server)
-		ignoresIt := asksForVote(m) && !rule.IsOff(v, rule.Stickiness)
+		ignoresIt := asksForVote(m) && !rule.IsOff(v, rulename.LeaderStickiness)
 		return facts.Leads(to) && payload.MessageTerm() > to.Raft.Term && !ignoresIt && !v.IsCut(m.From, m.To)
 	}
 	return false
