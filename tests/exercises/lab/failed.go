@@ -295,7 +295,7 @@ func (f *failedTest) scenarioTimeout() *timeoutError {
 
 // runReport builds the report, without commands, for a failure in a cluster run.
 func (f *failedTest) runReport(res *Result, d description) *details {
-	report := details{Report: res.bareReport()}
+	report := details{TestReport: res.bareReport()}
 	if !d.reproducible {
 		return &report
 	}
@@ -319,9 +319,9 @@ func (f *failedTest) probeReport(res *Result) *details {
 	if m == nil || f.cause != "" {
 		return nil
 	}
-	return &details{RuleExercise: m.Exercise, RuleStep: m.Step, Report: failure.Report{
+	return &details{RuleExercise: m.Exercise, RuleStep: m.Step, TestReport: failure.TestReport{
 		Text: fmt.Sprintf("In the test “%s”, %s.", res.Name, m.Mistake),
-		Facts: []failure.Fact{
+		Facts: []failure.Field{
 			{Label: "it had", Text: m.Had},
 			{Label: "it got", Text: m.Got},
 			{Label: "expected", Text: m.Expected},

@@ -56,7 +56,7 @@ func Print(w io.Writer, res *Result) {
 		return
 	}
 	const indent = "      "
-	report := failure.Report{Title: "reason", Text: res.Reason, Indent: len(indent)}
+	report := failure.TestReport{Title: "reason", Text: res.Reason, Indent: len(indent)}
 	if res.Seed != 0 {
 		report.Title = fmt.Sprintf("seed %d", res.Seed)
 	}
@@ -120,7 +120,7 @@ func (res *Result) Details() string {
 }
 
 // fullReport returns the failure report, including commands, with space reserved for the total score.
-func (res *Result) fullReport() failure.Report {
+func (res *Result) fullReport() failure.TestReport {
 	report := res.bareReport()
 	if res.report != nil {
 		report = res.report.withPassages(res.report.Passages)
@@ -131,8 +131,8 @@ func (res *Result) fullReport() failure.Report {
 }
 
 // bareReport returns a report with just the test's name, seed and reason.
-func (res *Result) bareReport() failure.Report {
-	report := failure.Report{Title: "FAIL " + res.Name, Text: res.Reason}
+func (res *Result) bareReport() failure.TestReport {
+	report := failure.TestReport{Title: "FAIL " + res.Name, Text: res.Reason}
 	if res.Seed != 0 {
 		report.Place = fmt.Sprintf(", seed %d", res.Seed)
 	}
@@ -140,7 +140,7 @@ func (res *Result) bareReport() failure.Report {
 }
 
 // addCommands adds the failure's commands and link to report.
-func (res *Result) addCommands(report *failure.Report) {
+func (res *Result) addCommands(report *failure.TestReport) {
 	report.Open, report.Explain, report.Captured = res.Replay, res.explainCommand(), nil
 	if offer := res.Offer(); offer != "" {
 		report.Captured = append(report.Captured, offer)

@@ -63,7 +63,7 @@ type Result struct {
 
 // details is a failure report without its commands, as sent from worker to supervisor.
 type details struct {
-	failure.Report
+	failure.TestReport
 	// Passages shows the failing machine's last turns.
 	Passages []passage
 	// RuleExercise and RuleStep are the results of [Result.RuleStep].
@@ -71,8 +71,8 @@ type details struct {
 }
 
 // withPassages returns the report with passages appended to its facts.
-func (d *details) withPassages(passages []passage) failure.Report {
-	report := d.Report
+func (d *details) withPassages(passages []passage) failure.TestReport {
+	report := d.TestReport
 	report.Facts = slices.Concat(report.Facts, slices.Concat(passages...))
 	return report
 }

@@ -17,7 +17,7 @@ const (
 )
 
 // passage holds the report rows for one turn, or for a stretch of repeated turns.
-type passage []failure.Fact
+type passage []failure.Field
 
 // passagesOf formats as many of the most recent turns as fit in a report.
 func passagesOf(turns []spy.Turn) (passages []passage) {
@@ -86,7 +86,7 @@ func reaction(turn spy.Turn) (rows passage) {
 	}
 	for i, phrase := range turn.Did {
 		if left := len(turn.Did) - i; i == maxPhrases-1 && left > 1 {
-			rows = append(rows, failure.Fact{Text: fmt.Sprintf("and %d more", left)})
+			rows = append(rows, failure.Field{Text: fmt.Sprintf("and %d more", left)})
 			break
 		}
 		rows = append(rows, wrapRows("", phrase)...)
@@ -101,7 +101,7 @@ func wrapRows(label, text string) passage {
 	for part := range strings.SplitAfterSeq(text, ",") {
 		last := &rows[len(rows)-1]
 		if last.Text != "" && len(last.Text)+len(part) > rowWidth {
-			rows = append(rows, failure.Fact{Text: strings.TrimSpace(part)})
+			rows = append(rows, failure.Field{Text: strings.TrimSpace(part)})
 		} else {
 			last.Text += part
 		}

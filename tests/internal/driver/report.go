@@ -67,7 +67,7 @@ func (t failedTest) report(v check.Violation) string {
 		return fmt.Sprintf("the scenario could not be saved: %v", err)
 	}
 
-	report := failure.Report{Hint: t.hint, Indent: testIndent}
+	report := failure.TestReport{Hint: t.hint, Indent: testIndent}
 	start := link.Start{Scenario: text.String(), At: sc.Config.For}
 	at := start.At.String()
 	switch {

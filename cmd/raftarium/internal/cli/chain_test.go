@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -73,7 +73,7 @@ func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 		r.Verdict.Violations = append(r.Verdict.Violations, violationJSON{Text: end, Causes: causes})
 		r.checked.Violations = append(r.checked.Violations, check.Violation{})
 	}
-	if err := r.print(&b, postmortem.Style{}); err != nil {
+	if err := r.print(&b, failure.Style{}); err != nil {
 		t.Fatalf("printing the report: %v", err)
 	}
 	if n := strings.Count(b.String(), "2s  b"); n != 1 {

@@ -12,7 +12,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
@@ -24,13 +24,13 @@ import (
 var update = flag.Bool("update", false, "write the reports in testdata")
 
 var (
-	onScreen = postmortem.Style{Terminal: true}
-	inColor  = postmortem.Style{Terminal: true, Color: true}
+	onScreen = failure.Style{Terminal: true}
+	inColor  = failure.Style{Terminal: true, Color: true}
 	headline = regexp.MustCompile(`(?m)^(\x1b\[1;31m)?(expected )?violation of `)
 )
 
 // runStyled runs a command for a destination, and returns both of its outputs.
-func runStyled(t *testing.T, style postmortem.Style, stdin string, args ...string) (stdout, stderr string) {
+func runStyled(t *testing.T, style failure.Style, stdin string, args ...string) (stdout, stderr string) {
 	var out, diag bytes.Buffer
 	p := program()
 	p.Code.Bugs = catalog.Bugs()
@@ -60,13 +60,13 @@ func TestReportsMatchTheirGoldenFiles(t *testing.T) {
 	duplicate := hunted.Without(t, "session-table")
 	const twoLeaders = "servers 4\nclients 0\nfor 1s\nwithout one-vote-per-term pre-vote\nat 1ms timeout s1 s2\n"
 	for name, c := range map[string]struct {
-		style       postmortem.Style
+		style       failure.Style
 		stdin, args string
 	}{
 		"logs":      {onScreen, "", "election-restriction"},
 		"colors":    {inColor, "", "election-restriction"},
 		"history":   {onScreen, "", "stale-read"},
-		"captured":  {postmortem.Style{}, "", "stale-read"},
+		"captured":  {failure.Style{}, "", "stale-read"},
 		"stall":     {onScreen, "", "bug:cod"},
 		"bug":       {onScreen, "", "bug:perch --explain"},
 		"duplicate": {onScreen, duplicate, "-"},
@@ -161,7 +161,7 @@ func TestOnlyCapturedOutputHasTheLinesForScripts(t *testing.T) {
 		"run --for 1s --clients 1 --without majority-to-commit",
 		"hunt --for 4s --seeds 1 --without majority-to-commit",
 	} {
-		captured, _ := runStyled(t, postmortem.Style{}, "", strings.Fields(args)...)
+		captured, _ := runStyled(t, failure.Style{}, "", strings.Fields(args)...)
 		screen, _ := runStyled(t, onScreen, "", strings.Fields(args)...)
 		for _, line := range []string{`link, which works while .*http`, `run it again: raftarium`, `violation of .* at .*: S\d applied .* a majority$`} {
 			pattern := regexp.MustCompile("(?m)^" + line)
@@ -231,7 +231,7 @@ func checkNoControlCodes(t *testing.T, key, value string) {
 			"", "--explain", "--explain --json", "--explain --about operation:c1:1", "--explain --about entry:2",
 			"--explain --about violation:1", "--until violation", "--at 425ms", "--at 2s", "--at 2s --json",
 		} {
-			for _, style := range []postmortem.Style{{}, onScreen} {
+			for _, style := range []failure.Style{{}, onScreen} {
 				out, diag := runStyled(t, style, text, strings.Fields("run - "+flags)...)
 				isCode := func(r rune) bool { return r != '\n' && unicode.IsControl(r) || r == '\u202e' }
 				if out == "" {
@@ -258,7 +258,7 @@ func TestCapturedFailurePrintsItsLinkOnce(t *testing.T) {
 		"run bug:trout",
 		"hunt --for 4s --seeds 1 --without majority-to-commit",
 	} {
-		out, _ := runStyled(t, postmortem.Style{}, "for 1s\nwithout majority-to-commit\n", strings.Fields(args)...)
+		out, _ := runStyled(t, failure.Style{}, "for 1s\nwithout majority-to-commit\n", strings.Fields(args)...)
 		if got := strings.Count(out, "http://"); got != 1 {
 			t.Errorf("%s: got %d links, want 1:\n%s", args, got, out)
 		}

@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/teach/scenarios"
 )
 
-const helpColumns = postmortem.Columns
+const helpColumns = failure.Columns
 
 // statusesAnnotation is the cobra annotation that holds a command's exit status table.
 const statusesAnnotation = "exit statuses"
@@ -151,7 +151,7 @@ func reflow(text string) string {
 
 // hangingIndent returns label followed by text, wrapped so that continuation lines start where the label ends.
 func hangingIndent(label, text string) string {
-	indent := postmortem.Width(label)
-	rows := postmortem.Wrap(strings.Join(strings.Fields(text), " "), helpColumns-indent)
+	indent := failure.Width(label)
+	rows := failure.Wrap(strings.Join(strings.Fields(text), " "), helpColumns-indent)
 	return label + strings.Join(rows, "\n"+strings.Repeat(" ", indent)) + "\n"
 }

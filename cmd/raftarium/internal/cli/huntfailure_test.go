@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/check"
 )
@@ -24,7 +24,7 @@ func TestHuntReportNamesLaterViolationsAndRemainingSteps(t *testing.T) {
 			Tried:      9,
 		}
 		var got strings.Builder
-		f.print(&got, []string{"session-table"}, postmortem.Style{})
+		f.print(&got, []string{"session-table"}, failure.Style{})
 		want := "\nlater on, the original run also violates linearizability\n\n" + heading + "\n"
 		expect.Contains(t, fmt.Sprintf("the report with %d steps left", stepsLeft), got.String(), want)
 	}

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
@@ -290,7 +290,7 @@ func (hr *huntRunner) printJSONLine(v any) error {
 	if err != nil {
 		return fmt.Errorf("writing JSON: %w", err)
 	}
-	_, err = fmt.Fprintln(hr.streams.Out, postmortem.Sanitize(string(text)))
+	_, err = fmt.Fprintln(hr.streams.Out, failure.Sanitize(string(text)))
 	return err
 }
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
@@ -13,7 +13,7 @@ import (
 // This file holds the warning about a leader that commits an earlier term's entry by counting replicas.
 
 // oldTermAdvice follows the description of such a commit.
-const oldTermAdvice = postmortem.OldTermRule + " A later leader can still overwrite such an entry, but few runs show that."
+const oldTermAdvice = failure.OldTermRule + " A later leader can still overwrite such an entry, but few runs show that."
 
 // oldTermCommitJSON is a [cluster.OldTermCommit].
 type oldTermCommitJSON struct {
@@ -29,7 +29,7 @@ func newOldTermCommitJSON(c *cluster.OldTermCommit) oldTermCommitJSON {
 
 // likelyCauseOf returns the commit that v is blamed on, or nil.
 func likelyCauseOf(commits []cluster.OldTermCommit, v *check.Violation) *oldTermCommitJSON {
-	cause := postmortem.FindLikelyCause(commits, v)
+	cause := failure.FindLikelyCause(commits, v)
 	if cause == nil {
 		return nil
 	}
@@ -57,7 +57,7 @@ func (w *oldTermSteps) String() string {
 	if w.Count > 1 {
 		later = fmt.Sprintf(" %s did the same.", count(w.Count-1, "later step"))
 	}
-	return fmt.Sprintf("at %s, in event %d: %s.%s %s", postmortem.FormatTime(w.firstAt.At), w.firstAt.Event, w.First.Text, later, oldTermAdvice)
+	return fmt.Sprintf("at %s, in event %d: %s.%s %s", failure.FormatTime(w.firstAt.At), w.firstAt.Event, w.First.Text, later, oldTermAdvice)
 }
 
 // oldTermSeeds sums up the seeds of a hunt that have an old-term commit.
@@ -93,7 +93,7 @@ func (w *oldTermSeeds) plus(other *oldTermSeeds) *oldTermSeeds {
 }
 
 // format returns the warning's lines, or "" if w is nil.
-func (w *oldTermSeeds) format(style postmortem.Style) string {
+func (w *oldTermSeeds) format(style failure.Style) string {
 	if w == nil {
 		return ""
 	}

@@ -3,12 +3,12 @@ package cli
 import (
 	"slices"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/netsim/cluster/check"
 )
 
 // omissionNote points from a violation to the caveats before it, which may have scrolled off the screen.
-var omissionNote = postmortem.Field{Label: "note", Text: "the cause may be something that your code leaves out: see above"}
+var omissionNote = failure.Field{Label: "note", Text: "the cause may be something that your code leaves out: see above"}
 
 var (
 	stallProperties   = []check.Property{check.Progress, check.ChangeEnds}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 )
@@ -57,7 +57,7 @@ type textDetails struct {
 	program       string   // the program name to use in suggested commands
 	replay        string   // the command that repeats the run
 	explained     bool     // the text lists all violations, with their causes
-	evidence      postmortem.Evidence
+	evidence      failure.Evidence
 	// checked is the checkers' raw verdict. report.Verdict lists the same violations in the same order.
 	checked       check.Verdict
 	verdictStatus int // the verdict's exit status, ignoring expected violations

@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 )
 
@@ -19,7 +19,7 @@ func TestWrappingKeepsEachWordWhole(t *testing.T) {
 
 		expect.DeepEqual(t, "the printed words", strings.Fields(out.String()), words)
 		for line := range strings.SplitSeq(out.String(), "\n") {
-			if postmortem.Width(line) > lineWidth && len(strings.Fields(line)) > 1 {
+			if failure.Width(line) > lineWidth && len(strings.Fields(line)) > 1 {
 				t.Fatalf("the line %q has several words, want at most %d columns", line, lineWidth)
 			}
 		}

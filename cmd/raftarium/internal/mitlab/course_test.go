@@ -9,7 +9,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster"
@@ -128,7 +128,7 @@ func TestAFailedCourseTestGetsAShorterRun(t *testing.T) {
 				t.Fatalf("concluding the search: %v", err)
 			}
 			long := s.report.Tests[0].Failure
-			text := s.report.text(t.Context(), postmortem.Style{})
+			text := s.report.text(t.Context(), failure.Style{})
 			f := long.Shorter
 			if f == nil {
 				t.Fatalf("want a shorter run in the report:\n%v", text)

@@ -9,7 +9,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/slow"
 )
 
@@ -133,7 +133,7 @@ func TestReportShowsTheStateAtTheFailure(t *testing.T) {
 			o := requireFailure(t, r, c.rule)
 			expectPlayback(t, r, o)
 
-			text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
+			text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, failure.Style{})
 			oneLine := strings.Join(strings.Fields(text), " ")
 			for _, want := range c.want {
 				if !regexp.MustCompile(want).MatchString(oneLine) {

@@ -10,7 +10,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 )
@@ -199,7 +199,7 @@ func (l waitingLab) testLockedStates(t *testing.T) {
 	if len(o.Failure.OutdatedStates) == 0 {
 		t.Fatalf("second-vote: the failure %q has no OutdatedStates, want some, because the servers sleep with their locks", o.rule())
 	}
-	text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, postmortem.Style{})
+	text := must(newExaminer(r).describe(t.Context(), o)).format(t.Context(), "FAILED", false, failure.Style{})
 	expectTexts(t, text, "is shown as it was before 1.", "while this lock is held: "+nap)
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 )
 
@@ -70,15 +70,15 @@ func TestAFailureWithPrintsFitsBelowItsHeading(t *testing.T) {
 	report := expectReport(t, small(t, "minority", 1, "partitions"), cli.StatusUnsafe)
 	report.Tests[0].Failure.Prints = slices.Repeat([]string{"0.500s S1: " + strings.Repeat("宽", 100)}, maxShownPrints)
 	for _, rows := range []int{24, 40} {
-		text := report.text(t.Context(), postmortem.Style{Terminal: true, Rows: rows})
-		_, failure, _ := strings.Cut(text, "\nFAILED ")
+		text := report.text(t.Context(), failure.Style{Terminal: true, Rows: rows})
+		_, failed, _ := strings.Cut(text, "\nFAILED ")
 		for _, want := range []string{"\n  reduced  ", "\n  fails    ", "宽...\n", "has matchIndex ["} {
-			if !strings.Contains(failure, want) {
+			if !strings.Contains(failed, want) {
 				t.Errorf("a terminal of %d rows: want %q below FAILED:\n%s", rows, want, text)
 			}
 		}
-		expect.Equal(t, fmt.Sprintf("a terminal of %d rows: the logs' ^^^ mark appears in\n%s", rows, failure), strings.Contains(failure, "^^^"), rows > 24)
-		if got := strings.Count(failure, "\n"); got > rows-2 {
+		expect.Equal(t, fmt.Sprintf("a terminal of %d rows: the logs' ^^^ mark appears in\n%s", rows, failed), strings.Contains(failed, "^^^"), rows > 24)
+		if got := strings.Count(failed, "\n"); got > rows-2 {
 			t.Errorf("a terminal of %d rows: the failure takes %v lines, want at most %v:\n%v", rows, got, rows-2, text)
 		}
 	}

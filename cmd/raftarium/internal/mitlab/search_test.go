@@ -9,7 +9,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
@@ -62,7 +62,7 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 		"not judged: progress (not tested in these runs)\n" +
 		"in some or all runs, `lab` skipped some checks, because it couldn't read these fields or confirm their values from your messages: nextIndex\n" +
 		"`lab` finds fewer bugs when it can't read your Raft log; if a field just has an unusual name, tell `lab` with --field\n"
-	expect.Contains(t, "the report with commitIndex, log and nextIndex unread", r.text(t.Context(), postmortem.Style{}), want)
+	expect.Contains(t, "the report with commitIndex, log and nextIndex unread", r.text(t.Context(), failure.Style{}), want)
 }
 
 func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
@@ -71,7 +71,7 @@ func TestTheRaceDetectorIsNamedAsTheReasonForAnUnreadLog(t *testing.T) {
 			Status: status, Layers: []string{judge.RaftLayer}, NotJudged: []string{judge.Persistence},
 			Unread: []string{"commitIndex", "log"}, race: true,
 		}
-		text := r.text(t.Context(), postmortem.Style{})
+		text := r.text(t.Context(), failure.Style{})
 		expect.Contains(t, fmt.Sprintf("the report with status %v", namedStatus(status)), text, "with --race, `lab` can't read your Raft log")
 		for _, otherReason := range []string{"--field", "cannot read", "couldn't read"} {
 			if strings.Contains(text, otherReason) {

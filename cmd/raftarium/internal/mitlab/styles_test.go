@@ -14,7 +14,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/internal/failure/postmortem"
+	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
 )
 
@@ -27,7 +27,7 @@ func variant(t *testing.T, dir, pkg string, tests ...string) *runner {
 }
 
 // plainText returns a report as a file gets it.
-func plainText(t *testing.T, r *Report) string { return r.text(t.Context(), postmortem.Style{}) }
+func plainText(t *testing.T, r *Report) string { return r.text(t.Context(), failure.Style{}) }
 
 // containsWrapped reports whether a report contains want, even if a long line was wrapped in the middle of it.
 func containsWrapped(report, want string) bool {

@@ -1,4 +1,4 @@
-package postmortem
+package failure
 
 // Facts reports a failure with no run to replay: a single state machine mishandled a single event.
 type Facts struct {

@@ -1,4 +1,4 @@
-package postmortem
+package failure
 
 import (
 	"encoding/json"
@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"raftarium/internal/failure/postmortem/stall"
+	"raftarium/internal/failure/stall"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 )

@@ -1,10 +1,10 @@
-package postmortem
+package failure
 
 import (
 	"fmt"
 	"slices"
 
-	"raftarium/internal/failure/postmortem/stall"
+	"raftarium/internal/failure/stall"
 )
 
 const (

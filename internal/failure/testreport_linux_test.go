@@ -19,9 +19,9 @@ func TestATerminalGetsTextsAtItsWidthAndCommandsOnOneLine(t *testing.T) {
 	screen, terminal := ttytest.Open(t)
 	long := strings.Repeat("word ", 60)
 	command := "go run " + strings.Repeat("folder/ ", 30) + "end"
-	report := Report{Title: "FAIL a", Text: long, Hint: long, Open: command}
+	report := TestReport{Title: "FAIL a", Text: long, Hint: long, Open: command}
 	report.Examine(builtin.Code(), &script.Scenario{Config: script.DefaultConfig()}, check.Violation{At: netsim.Time(time.Second)})
-	facts := Report{Text: long, Facts: []Fact{{Label: "found", Text: long}}, Conclusion: long}
+	facts := TestReport{Text: long, Facts: []Field{{Label: "found", Text: long}}, Conclusion: long}
 
 	for _, width := range []int{50, 80, 130} {
 		ttytest.Resize(t, screen, width)

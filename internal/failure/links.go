@@ -1,7 +1,3 @@
-// Package failure builds the links and reports that explain a violation. It's shared by run, hunt, grade and the tests.
-//
-// [First] and [Before] replay a scenario to find the position just before a violation, and [Link] turns that position
-// into a URL. [Report] describes the failure in text, and [Draw] illustrates it.
 package failure
 
 import (

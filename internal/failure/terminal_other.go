@@ -1,6 +1,6 @@
 //go:build !windows
 
-package postmortem
+package failure
 
 import "os"
 

@@ -1,11 +1,11 @@
-package postmortem
+package failure
 
 import (
 	"context"
 	"slices"
 	"time"
 
-	"raftarium/internal/failure/postmortem/stall"
+	"raftarium/internal/failure/stall"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"

@@ -1,11 +1,11 @@
-package postmortem
+package failure
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
-	"raftarium/internal/failure/postmortem/stall"
+	"raftarium/internal/failure/stall"
 	"raftarium/internal/testutil/expect"
 	"raftarium/raft"
 	"raftarium/tests/builtin"

@@ -1,11 +1,11 @@
-package postmortem
+package failure
 
 import (
 	"cmp"
 	"context"
 	"slices"
 
-	"raftarium/internal/failure/postmortem/stall"
+	"raftarium/internal/failure/stall"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/blame"
