@@ -16,9 +16,9 @@ import (
 )
 
 const (
-	// MaxReplay limits a replay without a Progress callback to about 2 seconds' worth of events. Unlike a timeout,
+	// maxReplay limits a replay without a Progress callback to about 2 seconds' worth of events. Unlike a timeout,
 	// an event count gives the same report on every machine.
-	MaxReplay = 1_000_000
+	maxReplay = 1_000_000
 	// lookbackEvents is how far before the failure we look for causes.
 	lookbackEvents = 1 << 15
 	// eventsPerBatch is how many events run between calls to collectNotes. The session only buffers a few thousand
@@ -40,14 +40,14 @@ type Subject struct {
 	CutOff []raft.ID
 	// Width is the figure's width, or 0 for Columns.
 	Width int
-	// Progress, if set, is called periodically during the replay, and lifts the MaxReplay limit.
+	// Progress, if set, is called periodically during the replay, and lifts the maxReplay limit.
 	Progress func(now netsim.Time, events netsim.EventID)
 }
 
 // Examine replays a run up to its failure and returns the evidence. The evidence is empty if the replay is too long,
 // ctx is cancelled, or the run isn't reproducible.
 func Examine(ctx context.Context, s Subject) Evidence {
-	if s.Violation.Event > MaxReplay && s.Progress == nil {
+	if s.Violation.Event > maxReplay && s.Progress == nil {
 		return Evidence{}
 	}
 	r := replay{Subject: s}
@@ -90,7 +90,7 @@ func (r *replay) run(ctx context.Context) bool {
 		return false
 	}
 	for done := false; !done; {
-		if ctx.Err() != nil || r.session.Events() > MaxReplay && r.Progress == nil {
+		if ctx.Err() != nil || r.session.Events() > maxReplay && r.Progress == nil {
 			return false
 		}
 		done = r.advance()

@@ -71,11 +71,11 @@ func TestNoEvidenceWithoutAFaithfulAndShortReplay(t *testing.T) {
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
 	long, other := lastViolation(t, twoLeaders), lastViolation(t, twoLeaders)
-	long.Violation.Event = MaxReplay + 1
+	long.Violation.Event = maxReplay + 1
 	other.Violation.At--
 	for name, e := range map[string]Evidence{
 		"an interrupted replay":        Examine(canceled, lastViolation(t, twoLeaders)),
-		"a violation beyond MaxReplay": Examine(t.Context(), long),
+		"a violation beyond maxReplay": Examine(t.Context(), long),
 		"a violation from another run": Examine(t.Context(), other),
 	} {
 		expect.Len(t, name+": the figure's lines", e.Figure, 0)

@@ -252,7 +252,7 @@ func TestReportOfFigure8NamesTheCommitAndFits(t *testing.T) {
 
 	onScreen := fullReport(t, subject, Style{Terminal: true})
 	expect.Contains(t, "the report on a terminal", onScreen, "likely cause at ", "index")
-	if rows := strings.Count(onScreen, "\n"); rows > MaxRows {
-		t.Errorf("the report has %d rows, want at most %d:\n%s", rows, MaxRows, onScreen)
+	if rows := strings.Count(onScreen, "\n"); rows > standardRows {
+		t.Errorf("the report has %d rows, want at most %d:\n%s", rows, standardRows, onScreen)
 	}
 }

@@ -24,10 +24,10 @@ import (
 )
 
 const (
-	// MaxRows is the tallest report, including Report.Closing, that fits a 24-row terminal along with the shell
+	// standardRows is the tallest report, including Report.Closing, that fits a 24-row terminal along with the shell
 	// prompt. Taller terminals allow more; see Style.maxRows.
-	MaxRows    = 24 - promptRows
-	promptRows = 2
+	standardRows = 24 - promptRows
+	promptRows   = 2
 
 	// maxEvents is the event count at which we stop adding optional events. A stall's required events don't count.
 	maxEvents = 5

@@ -81,7 +81,7 @@ func (s *Subject) makesProgressWith(ctx context.Context, code cluster.Code) bool
 	// Only the final verdict detects a stall that lasts to the end of the run, so check it at both times.
 	for _, end := range []time.Duration{0, gracePeriod} {
 		for !session.AdvanceWithin(at.Add(end), eventsPerBatch) {
-			if ctx.Err() != nil || session.Events() > s.Violation.Event+MaxReplay {
+			if ctx.Err() != nil || session.Events() > s.Violation.Event+maxReplay {
 				return false
 			}
 		}

@@ -23,7 +23,7 @@ type Style struct {
 	Rows int
 }
 
-func (s Style) maxRows() int { return max(s.Rows-promptRows, MaxRows) }
+func (s Style) maxRows() int { return max(s.Rows-promptRows, standardRows) }
 
 func (s Style) width() int { return cmp.Or(s.Width, Columns) }
 

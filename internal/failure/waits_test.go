@@ -97,12 +97,12 @@ func TestASafetyViolationGetsNoStallDescription(t *testing.T) {
 func TestOnlyASmallTerminalOmitsAStallsSecondarySections(t *testing.T) {
 	r := Report{Title: "failure", Text: "text"}
 	r.Waits = []stall.Section{{Heading: "first"}, {Heading: "second", Secondary: true}}
-	for range MaxRows {
+	for range standardRows {
 		r.Waits[1].Rows = append(r.Waits[1].Rows, stall.Row{Text: "row"})
 	}
 	for style, want := range map[Style]bool{{}: true, {Terminal: true}: false, {Terminal: true, Rows: 50}: true} {
 		text := r.Format(style)
 		expect.Contains(t, fmt.Sprintf("the report in style %+v", style), text, "first")
-		expect.Equal(t, fmt.Sprintf("style %+v shows a secondary section of %d rows", style, MaxRows), strings.Contains(text, "second"), want)
+		expect.Equal(t, fmt.Sprintf("style %+v shows a secondary section of %d rows", style, standardRows), strings.Contains(text, "second"), want)
 	}
 }
