@@ -169,15 +169,15 @@ func clientOfResult(view *cluster.View, v *check.Violation) kv.ClientID {
 // lapses says what a server does without a rule, where the first violation only shows the consequence. A run can't go
 // wrong until a server has done this, so the clause is true of any damaged run that lacks only that rule.
 var lapses = map[string]string{
-	rulename.ConsistencyCheck:   "a follower accepted entries although its log didn't match",
-	rulename.TruncateOnConflict: "a follower kept an entry that conflicted with the leader's",
-	rulename.MajorityToCommit:   "a leader committed an entry without a majority",
-	rulename.CurrentTermCommit:  "a leader committed an earlier term's entry by counting copies",
-	rulename.SessionTable:       "no server recognized the duplicate",
-	rulename.ReadsThroughLog:    "a server answered from its own store, without asking the others",
-	rulename.ConfirmBeforeRead:  "a leader answered without checking that it still led",
-	rulename.AnswerAfterCommit:  "a leader confirmed a write before committing it",
-	rulename.PersistentLog:      "the servers didn't save their entries to disk",
+	rulename.AppendConsistencyCheck: "a follower accepted entries although its log didn't match",
+	rulename.TruncateOnConflict:     "a follower kept an entry that conflicted with the leader's",
+	rulename.MajorityToCommit:       "a leader committed an entry without a majority",
+	rulename.CurrentTermCommit:      "a leader committed an earlier term's entry by counting copies",
+	rulename.SessionTable:           "no server recognized the duplicate",
+	rulename.ReadsThroughLog:        "a server answered from its own store, without asking the others",
+	rulename.ConfirmBeforeRead:      "a leader answered without checking that it still led",
+	rulename.AnswerAfterCommit:      "a leader confirmed a write before committing it",
+	rulename.PersistentLog:          "the servers didn't save their entries to disk",
 }
 
 // describeMisstep returns two clauses: what v was, and what could follow from it. Either may be "".

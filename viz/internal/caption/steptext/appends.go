@@ -70,7 +70,7 @@ func tellCheck(s *serverStep, d *cluster.RequestDecision) (passes bool) {
 	default:
 		s.state("The request's prevLogIndex is %d, but %s's entry %[1]d is from term %[3]d, not %d", d.Index, s.name, d.OwnLogTerm, d.LogTerm)
 	}
-	s.pointOutMissingRefusal(d, rulename.ConsistencyCheck)
+	s.pointOutMissingRefusal(d, rulename.AppendConsistencyCheck)
 	return false
 }
 

@@ -153,7 +153,7 @@ func tellCommit(s *serverStep) {
 		s.does(raises...)
 	case !c.isMajority():
 		s.state("Entry %d is confirmed on only %s, yet commitIndex becomes %[1]d", commit, c.share("server"))
-		s.forbid(breach{noun: c.majorityNoun(), rules: []string{rulename.MajorityToCommit, rulename.BothMajorities, rulename.CountOwnDisk}})
+		s.forbid(breach{noun: c.majorityNoun(), rules: []string{rulename.MajorityToCommit, rulename.BothMajorities, rulename.LeaderCountsOwnDisk}})
 		s.comparison.Forbidden = true
 	default:
 		s.state("Entry %d is from an earlier term, yet commitIndex becomes %[1]d", commit)
