@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/cases"
 	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
@@ -59,4 +60,13 @@ func TestSettingsAndActionsEnableSessionsAndLeases(t *testing.T) {
 	} {
 		expect.Equal(t, "the topics of `"+lines+"`", topicsOf(t, "servers 3\n"+lines+"\n"), want)
 	}
+}
+
+// A scenario about leases tags the servers whose clocks drift, which could point at the culprit.
+func TestFindTheBugTagsNoClocks(t *testing.T) {
+	for _, c := range cases.All() {
+		expect.Equal(t, c.Name+" is about leases", topicsOf(t, c.Text).AboutLeases, false)
+	}
+	seeded := "servers 3\nbug tench\nreads lease\nat 0s clock s2 -4%\n"
+	expect.Equal(t, "a seeded bug's run is about leases", topicsOf(t, seeded).AboutLeases, false)
 }
