@@ -1,11 +1,9 @@
 package history
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"raftarium/internal/plaintext"
 )
@@ -23,7 +21,7 @@ const (
 	maxLine    = 2000
 )
 
-// Read parses a history written as a table or diagram, in any encoding that package plain supports. Syntax errors
+// Read parses a history written as a table or diagram, in any encoding that package plaintext supports. Syntax errors
 // include the line number. If the text is ambiguous, Read picks the likeliest meaning, and the answer's notes explain
 // the choice.
 func Read(text string) (*History, error) { return readWithin(text, MaxText, maxOps) }
@@ -35,8 +33,8 @@ func readWithin(text string, byteLimit, opLimit int) (*History, error) {
 	if len(text) > byteLimit {
 		return nil, fmt.Errorf("the file is too large: a history can have at most %d kB", byteLimit>>10)
 	}
-	if !utf8.ValidString(plaintext.Text([]byte(text))) {
-		return nil, errors.New("the text is not in UTF-8: save the file as UTF-8")
+	if err := plaintext.Check(plaintext.Text([]byte(text))); err != nil {
+		return nil, err
 	}
 	all := decodeLines(text)
 

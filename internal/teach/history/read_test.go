@@ -7,7 +7,9 @@ import (
 	"testing"
 	"unicode/utf16"
 
+	"raftarium/internal/plaintext"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/savedtext"
 )
 
 const example = "c1  0  4  put x 1\nc2  1  -  append x 2\nc3  5  6  get x -> 12\nc1  7  8  get x -> ?\n"
@@ -117,7 +119,8 @@ func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 		"Client,Start,Duration,Operation\n" + example:   `line 1: found the column "Duration"`,
 		"Who\tWhen\tLength\tWhat\n" + example:           `the column "When"`,
 		"who start duration what\n" + example:           `the column "duration"`,
-		"c1 0 4 put x 1\x00":                            "a control character",
+		"c1 0 4 put x 1\x01":                            "a control character",
+		"c1 0 4 put x 1\x00":                            "save the file as UTF-8",
 		"c1 10:00 10:05 put x 1":                        `"10:00" is a clock time`,
 		"c1 10:30 - put x 1":                            `"10:30" is a clock time`,
 		"c1 0,5 1,5 put x 1":                            `"0,5" has a decimal comma`,
@@ -237,7 +240,11 @@ func FuzzRead(f *testing.F) {
 	})
 }
 
-func TestAHistoryInACodePageIsRefused(t *testing.T) {
-	_, err := Read("c1 0 1 put x caf\xe9")
-	expect.Contains(t, "the error", fmt.Sprint(err), "save the file as UTF-8")
+func TestAHistoryInAnotherEncodingIsRefused(t *testing.T) {
+	files := savedtext.Ambiguous("c1 0 1 put x café")
+	files["only ASCII, in UTF-16 without a mark"] = savedtext.Ambiguous("c1 0 1 put x a")["UTF-16LE without a mark"]
+	for form, file := range files {
+		_, err := Read(file)
+		expect.Equal(t, form, err, plaintext.ErrEncoding)
+	}
 }

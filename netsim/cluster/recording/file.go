@@ -40,7 +40,7 @@ const (
 // headSize is how many bytes Is searches for a recording's first line.
 const headSize = 4096
 
-// Is reports whether text is a recording. It may use any encoding that package plain supports, and may be quoted in an
+// Is reports whether text is a recording. It may use any encoding that package plaintext supports, and may be quoted in an
 // email or chat message.
 func Is(text string) bool { return unwrap(text[:min(len(text), headSize)]) != "" }
 

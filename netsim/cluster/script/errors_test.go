@@ -61,7 +61,7 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 		{"latency ..1ms", "column 9: found \"..1ms\", but `latency` takes a range of durations, like `latency 1ms..10ms` or `latency s1 s2 80ms`"},
 		{"latency s9 s9 5ms", "column 12: found \"s9\", but the two ends of a link must be different"},
 		{"partition s1 sx", "column 14: found \"sx\", but `partition` takes servers, and optionally clients, like `partition s1 s2 | s3 s4 s5` or `partition s1`"},
-		{"note " + strings.Repeat("x", 10) + " \x00", "column 17: found a NUL byte, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"},
+		{"note " + strings.Repeat("x", 10) + " \x00", "column 17: found a NUL byte, but only text in UTF-8, or UTF-16 with a byte-order mark, can be read: save the file as UTF-8"},
 		{"crash " + strings.Repeat("ä", 50), "column 7: found \"" + strings.Repeat("ä", 40) + "…\", but `crash` takes servers, like `crash s1`, `crash leader` or `crash all`"},
 		{"add", "column 4: found the end of the line, but `add` takes servers, like `add s6` or `add s6 s7`"},
 		{"add c1 x hello", "column 5: found \"c1\", but `add` adds servers, like `add s6`; to make a client append, write `append c1 x hello`"},
@@ -127,8 +127,8 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 		{`put c1 x "a\q"`, `column 12: found an unknown escape sequence, but inside quotes, you must write \\ for a backslash, \" for a quote and \n for a new line`},
 		{"put c1 ü \x1b[31m", "column 10: found the invisible character U+001B, but it isn't allowed here: remove it, or write it inside quotes as \"\\x1b\""},
 		{"note a\x1bb", "column 7: found the invisible character U+001B, but it isn't allowed here: remove it, or write it inside quotes as \"\\x1b\""},
-		{"put c1 x a\x00", "column 11: found a NUL byte, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"},
-		{"put c1 é \xff", "column 10: found the byte 0xff, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"},
+		{"put c1 x a\x00", "column 11: found a NUL byte, but only text in UTF-8, or UTF-16 with a byte-order mark, can be read: save the file as UTF-8"},
+		{"put c1 é \xff", "column 10: found the byte 0xff, but only text in UTF-8, or UTF-16 with a byte-order mark, can be read: save the file as UTF-8"},
 		{strings.Repeat("x", 70_000), "column 65537: found a line of 70000 bytes, but a line can have at most 65536 bytes"},
 	}
 	for _, test := range tests {
@@ -224,7 +224,7 @@ cut.txt:8:13: found "s0", but servers are called s1 to s25
 cut.txt:9:13: found "s0", but servers are called s1 to s25
 cut.txt:10:13: found "s0", but servers are called s1 to s25
 and 2 more errors`)},
-		{"a NUL byte", "at 1s heal\nabc\x00\nxyz\n\x00", `cut.txt:2:4: found a NUL byte, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8`},
+		{"a NUL byte", "at 1s heal\nabc\x00\nxyz\n\x00", `cut.txt:2:4: found a NUL byte, but only text in UTF-8, or UTF-16 with a byte-order mark, can be read: save the file as UTF-8`},
 		{"an invalid time", "at soon heal", `cut.txt:1:4: found "soon", but expected a duration, like 200ms or 1.5s`},
 		{"one error over the limit", "at 1s heal" + strings.Repeat("\nx", 11), strings.TrimSpace(`
 cut.txt:2:1: found "x", but a step must start with its time, like |at 1s crash s1|
@@ -238,7 +238,7 @@ cut.txt:9:1: found "x", but a step must start with its time, like |at 1s crash s
 cut.txt:10:1: found "x", but a step must start with its time, like |at 1s crash s1|
 cut.txt:11:1: found "x", but a step must start with its time, like |at 1s crash s1|
 and 1 more error`)},
-		{"Latin-1", "servers 5\nat 1s put c1 x ü\xfc\nxyz", `cut.txt:2:17: found the byte 0xfc, but only text in UTF-8 or UTF-16 can be read: save the file as UTF-8`},
+		{"Latin-1", "servers 5\nat 1s put c1 x ü\xfc\nxyz", `cut.txt:2:17: found the byte 0xfc, but only text in UTF-8, or UTF-16 with a byte-order mark, can be read: save the file as UTF-8`},
 		{"UTF-16", "\xff\xfea\x00t\x00", "cut.txt:1:3: found the end of the line, but |at| must be followed by a time and an action, like |at 1.5s crash s1|"},
 		{"a long line", "at 1s heal\n#" + strings.Repeat("a", 70_000) + "\nat 2s crash", `cut.txt:2:65537: found a line of 70001 bytes, but a line can have at most 65536 bytes
 cut.txt:3:12: found the end of the line, but |crash| takes servers, like |crash s1|, |crash leader| or |crash all|`},

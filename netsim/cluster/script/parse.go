@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/internal/plaintext"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script/internal/lex"
 	"raftarium/netsim/cluster/script/internal/spelling"
@@ -203,11 +204,11 @@ func readHeaderValue(args arguments, c *Config) headerKey {
 }
 
 // wantUTF8 is the error message for an invalid encoding.
-const wantUTF8 = "only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"
+var wantUTF8 = plaintext.ErrEncoding.Error()
 
 // checkEncoding returns an error if a line contains bytes that are not text.
 func checkEncoding(line string) *Error {
-	if utf8.ValidString(line) && strings.IndexByte(line, 0) < 0 {
+	if plaintext.Check(line) == nil {
 		return nil
 	}
 	for i, r := range line {

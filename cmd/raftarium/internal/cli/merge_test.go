@@ -3,6 +3,9 @@ package cli
 import (
 	"strings"
 	"testing"
+
+	"raftarium/internal/plaintext"
+	"raftarium/internal/testutil/savedtext"
 )
 
 // Shards that are concatenated in one file count separately.
@@ -33,4 +36,20 @@ func TestShardsInOneFileAreMergedOnlyIfIntact(t *testing.T) {
 		r.wantStatus(StatusFailed)
 		r.wantInStderr("its lines say that [2] failed")
 	})
+}
+
+func TestShardsAreDecodedLikeOtherText(t *testing.T) {
+	const shard = `{"seed":1,"status":0}
+{"summary":true,"hunt":"café","from":1,"seeds":1,"shard":"1/1","tried":1,"status":0}
+`
+	for form, file := range savedtext.Readable(shard) {
+		t.Run(form, func(t *testing.T) {
+			invoke(t, file, "hunt", "--merge", "-").wantStatus(StatusOK)
+		})
+	}
+	for form, file := range savedtext.Ambiguous(shard) {
+		t.Run(form, func(t *testing.T) {
+			invoke(t, file, "hunt", "--merge", "-").wantInStderr(plaintext.ErrEncoding.Error())
+		})
+	}
 }

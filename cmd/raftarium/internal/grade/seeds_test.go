@@ -7,7 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/plaintext"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/savedtext"
 )
 
 func TestSeedsAreReadFromAFile(t *testing.T) {
@@ -37,5 +39,24 @@ func TestSeedsAreReadFromAFile(t *testing.T) {
 				expect.Contains(t, what+": error", fmt.Sprint(err), c.want)
 			}
 		})
+	}
+}
+
+func TestSeedsAreDecodedLikeOtherText(t *testing.T) {
+	read := func(file string) ([]uint64, error) {
+		name := filepath.Join(t.TempDir(), "seeds.txt")
+		if err := os.WriteFile(name, []byte(file), 0o666); err != nil {
+			t.Fatalf("writing the seeds: %v", err)
+		}
+		return readSeeds(name)
+	}
+	for form, file := range savedtext.Readable("7 # café\n8\n9\n") {
+		seeds, err := read(file)
+		expect.Equal(t, form+": error", err, nil)
+		expect.DeepEqual(t, form+": seeds", seeds, []uint64{7, 8, 9})
+	}
+	for form, file := range savedtext.Ambiguous("7\né\n") {
+		_, err := read(file)
+		expect.Contains(t, form+": error", fmt.Sprint(err), plaintext.ErrEncoding.Error())
 	}
 }

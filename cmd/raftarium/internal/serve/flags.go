@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftarium/internal/plaintext"
 	"raftarium/raft"
 )
 
@@ -84,19 +85,36 @@ func (n *networkFlags) tls() (*tls.Config, error) {
 	case n.insecure:
 		return nil, errors.New("--insecure turns TLS off: omit either --insecure, or --ca, --cert and --key")
 	}
-	pair, err := tls.LoadX509KeyPair(n.cert, n.key)
+	cert, certErr := readPEM("--cert", n.cert)
+	key, keyErr := readPEM("--key", n.key)
+	ca, caErr := readPEM("--ca", n.ca)
+	if err := cmp.Or(certErr, keyErr, caErr); err != nil {
+		return nil, err
+	}
+
+	pair, err := tls.X509KeyPair(cert, key)
 	if err != nil {
 		return nil, fmt.Errorf("--cert and --key: %w", err)
 	}
-	pem, err := os.ReadFile(n.ca)
-	if err != nil {
-		return nil, fmt.Errorf("--ca: %w", err)
-	}
 	roots := x509.NewCertPool()
-	if !roots.AppendCertsFromPEM(pem) {
+	if !roots.AppendCertsFromPEM(ca) {
 		return nil, fmt.Errorf("--ca: %s contains no certificate in PEM format", n.ca)
 	}
 	return &tls.Config{Certificates: []tls.Certificate{pair}, RootCAs: roots, MinVersion: tls.VersionTLS13}, nil
+}
+
+// readPEM reads the certificate or key file that a flag names. PEM ignores any text around its blocks, so the encoding
+// only matters if no block is found.
+func readPEM(flag, name string) ([]byte, error) {
+	data, err := os.ReadFile(name)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", flag, err)
+	}
+	text := plaintext.Text(data)
+	if err := plaintext.Check(text); err != nil && !strings.Contains(text, "-----BEGIN") {
+		return nil, fmt.Errorf("%s: %s is not in PEM format: %w", flag, name, err)
+	}
+	return []byte(text), nil
 }
 
 // requireUseArgs checks that args has one value per placeholder in cmd.Use.

@@ -1,0 +1,64 @@
+// Package plaintext decodes the text files that users hand to the program. A file is UTF-8, unless it starts with the
+// byte-order mark of UTF-16, and its lines may end in LF, CRLF or CR.
+//
+// Nothing is guessed. The bytes of any other encoding pass through, so that a parser can ignore them in a comment, and
+// refuse them elsewhere with [Check].
+package plaintext
+
+import (
+	"errors"
+	"io"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+)
+
+// ErrEncoding tells the user how to save a file that is in another encoding.
+var ErrEncoding = errors.New("only text in UTF-8, or UTF-16 with a byte-order mark, can be read: save the file as UTF-8")
+
+// NewReader converts r to UTF-8 with LF line endings and no byte-order mark. Damaged UTF-16 becomes U+FFFD.
+func NewReader(r io.Reader) io.Reader { return transform.NewReader(r, newDecoder()) }
+
+// Text converts all of data like [NewReader].
+func Text(data []byte) string {
+	text, _, _ := transform.Bytes(newDecoder(), data) // the decoder accepts any bytes
+	return string(text)
+}
+
+// Check returns [ErrEncoding] if decoded text was saved in another encoding. A code page such as Windows-1252 leaves
+// invalid UTF-8, and UTF-16 without a byte-order mark leaves NUL bytes.
+func Check(text string) error {
+	if !utf8.ValidString(text) || strings.Contains(text, "\x00") {
+		return ErrEncoding
+	}
+	return nil
+}
+
+func newDecoder() transform.Transformer {
+	return transform.Chain(unicode.BOMOverride(transform.Nop), &lineEndings{})
+}
+
+// lineEndings is a transformer that converts CRLF and CR to LF.
+type lineEndings struct{ afterCR bool }
+
+func (l *lineEndings) Reset() { l.afterCR = false }
+
+func (l *lineEndings) Transform(dst, src []byte, _ bool) (written, read int, err error) {
+	for i, b := range src {
+		if written == len(dst) {
+			return written, i, transform.ErrShortDst
+		}
+		switch {
+		case b == '\r':
+			dst[written] = '\n'
+			written++
+		case b != '\n' || !l.afterCR:
+			dst[written] = b
+			written++
+		}
+		l.afterCR = b == '\r'
+	}
+	return written, len(src), nil
+}
