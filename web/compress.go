@@ -5,13 +5,14 @@ import (
 	"compress/gzip"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"time"
+
+	"raftarium/internal/host/fileutil"
 )
 
 // A site's files are precompressed with Brotli and gzip. That takes seconds for the WebAssembly, so the caller chooses
@@ -113,7 +114,7 @@ func (e Effort) cached(dir string) compressor {
 		}
 
 		out, err := e.compress(data, to)
-		if err == nil && out != nil && writeFileAtomically(name, out) == nil {
+		if err == nil && out != nil && fileutil.Replace(name, out) == nil {
 			pruneCompressed(dir, maxCachedFiles)
 		}
 		return out, err
@@ -149,21 +150,4 @@ func keepNewest(entries []cacheEntry, n int, remove func(name string) error) {
 	for _, e := range entries[min(n, len(entries)):] {
 		_ = remove(e.name) // failure is harmless
 	}
-}
-
-// writeFileAtomically writes a file so that readers never see partial contents.
-func writeFileAtomically(name string, data []byte) error {
-	f, err := os.CreateTemp(filepath.Dir(name), ".tmp-*")
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(data)
-	err = errors.Join(err, f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), name)
-	}
-	if err != nil {
-		_ = os.Remove(f.Name())
-	}
-	return err
 }

@@ -2,9 +2,8 @@ package app
 
 import (
 	"encoding/json"
-	"os"
-	"strconv"
 
+	"raftarium/internal/host/fileutil"
 	"raftarium/viz/app/shell"
 )
 
@@ -37,22 +36,8 @@ func (f *stateFile) write(g *game) {
 	if err != nil {
 		return // cannot happen: every field can be encoded
 	}
-	if replaceFile(f.name, text) != nil {
+	if fileutil.Replace(f.name, text) != nil {
 		g.sayError("The state cannot be written to " + f.name + ".")
 		f.name = ""
 	}
-}
-
-// replaceFile atomically replaces a file, making it readable only by this user. Readers see either the old or the new
-// version, even if this process crashes. The data isn't synced to disk.
-func replaceFile(name string, data []byte) error {
-	tmp := name + "." + strconv.Itoa(os.Getpid()) // another window may be writing too
-	err := os.WriteFile(tmp, data, 0o600)
-	if err == nil {
-		err = os.Rename(tmp, name)
-	}
-	if err != nil {
-		_ = os.Remove(tmp) // it may not exist
-	}
-	return err
 }

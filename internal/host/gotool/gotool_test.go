@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/fileutil"
 	"raftarium/internal/testutil/expect"
 )
 
@@ -171,7 +172,7 @@ func TestABuildUsesTheVendorFolderOfItsModuleOrWorkspace(t *testing.T) {
 			t.Setenv("GOWORK", c.buildGoWork)
 			got := runGo(t, mine, "list", "-f", "{{.Dir}}", "example.org/a")
 
-			if want := filepath.Join(dir, filepath.FromSlash(c.want)); !sameFile(got, want) {
+			if want := filepath.Join(dir, filepath.FromSlash(c.want)); !fileutil.Same(got, want) {
 				t.Errorf("the build takes its dependency from %s, want %s", got, want)
 			}
 		})

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"golang.org/x/mod/modfile"
+
+	"raftarium/internal/host/fileutil"
 )
 
 // This file looks up the facts that determine a module's build environment: its path, root and workspace.
@@ -36,14 +38,12 @@ func moduleRoot(dir string) string {
 	if err != nil {
 		return dir
 	}
-	for up := abs; ; up = filepath.Dir(up) {
+	for up := range fileutil.Upward(abs) {
 		if info, err := os.Stat(filepath.Join(up, "go.mod")); err == nil && info.Mode().IsRegular() {
 			return up
 		}
-		if up == filepath.Dir(up) {
-			return abs
-		}
 	}
+	return abs
 }
 
 // readGoEnvFile returns the contents of the `go env -w` file, or "" if there is none.
@@ -77,7 +77,7 @@ func workspace(goWork, dir string) string {
 	if goWork == "" || goWork == "auto" {
 		goWork = nearestWorkspace(dir)
 	}
-	if slices.ContainsFunc(workspaceModules(goWork), func(module string) bool { return sameFile(module, dir) }) {
+	if slices.ContainsFunc(workspaceModules(goWork), func(module string) bool { return fileutil.Same(module, dir) }) {
 		return goWork
 	}
 	return "off"
@@ -85,15 +85,13 @@ func workspace(goWork, dir string) string {
 
 // nearestWorkspace returns the go.work file in or above dir, or "" if there is none.
 func nearestWorkspace(dir string) string {
-	for up := dir; ; up = filepath.Dir(up) {
+	for up := range fileutil.Upward(dir) {
 		name := filepath.Join(up, "go.work")
 		if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() {
 			return name
 		}
-		if up == filepath.Dir(up) {
-			return ""
-		}
 	}
+	return ""
 }
 
 // workspaceModules returns the module directories that a go.work file lists, or nil if it can't be read.
@@ -113,13 +111,4 @@ func workspaceModules(goWork string) (dirs []string) {
 		dirs = append(dirs, used.Path)
 	}
 	return dirs
-}
-
-func sameFile(a, b string) bool {
-	x, err := os.Stat(a)
-	if err != nil {
-		return false
-	}
-	y, err := os.Stat(b)
-	return err == nil && os.SameFile(x, y)
 }

@@ -12,6 +12,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"raftarium/internal/host/fileutil"
 )
 
 // Format reports whether a file's contents, as returned by [Peek], look like a flag's own output.
@@ -117,14 +119,5 @@ func copyToNew(source, target string) error {
 	if err != nil {
 		return err
 	}
-
-	to, err := os.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, info.Mode().Perm())
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(to, from)
-	if err = errors.Join(err, to.Close()); err != nil {
-		return errors.Join(err, os.Remove(target))
-	}
-	return nil
+	return fileutil.Create(target, from, info.Mode().Perm())
 }

@@ -8,6 +8,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"raftarium/internal/host/fileutil"
 )
 
 // WriteNew writes data to a new file, and returns the file's path. That's normally path itself. If a.raft is taken,
@@ -21,7 +23,7 @@ func writeNewFor(user int, path string, data []byte) (string, error) {
 	extension := filepath.Ext(path)
 	file := path
 	for next := 2; ; next++ {
-		err := createFile(file, data)
+		err := fileutil.Create(file, bytes.NewReader(data), 0o666)
 		if err == nil || isOwnCopy(user, file, data) {
 			return file, nil
 		}
@@ -33,19 +35,6 @@ func writeNewFor(user int, path string, data []byte) (string, error) {
 		}
 		file = fmt.Sprintf("%s-%d%s", strings.TrimSuffix(path, extension), next, extension)
 	}
-}
-
-// createFile fails if anything has the given path, even a dangling link. It never leaves a partial file.
-func createFile(path string, data []byte) error {
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(data)
-	if err = errors.Join(err, f.Close()); err != nil {
-		return errors.Join(err, os.Remove(path))
-	}
-	return nil
 }
 
 // isOwnCopy reports whether path is the user's own regular file, and holds data. Another user could change their copy

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"runtime"
 
+	"raftarium/internal/host/fileutil"
 	"raftarium/internal/host/gotool"
 	"raftarium/internal/host/privatedir"
 )
@@ -42,16 +43,11 @@ func StartDirs() (dirs []string) {
 // FindUpward searches each starting directory and its ancestors, and returns the first directory that matches, or "".
 // Relative paths are ignored.
 func FindUpward(matches func(dir string) bool, starts ...string) string {
-	for _, dir := range starts {
-		for filepath.IsAbs(dir) {
-			if matches(dir) {
+	for _, start := range starts {
+		for dir := range fileutil.Upward(start) {
+			if filepath.IsAbs(dir) && matches(dir) {
 				return dir
 			}
-			up := filepath.Dir(dir)
-			if up == dir {
-				break
-			}
-			dir = up
 		}
 	}
 	return ""

@@ -12,6 +12,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"raftarium/internal/host/fileutil"
 )
 
 // Given reports whether a file in an exercise's folder belongs to the course rather than the student. That covers
@@ -125,11 +127,11 @@ func Checksums(dir string) string {
 // Folder returns the named exercise's folder, or "". It searches the working directory and its parents, and
 // tests/exercises in each of them.
 func Folder(name string) string {
-	dir, err := os.Getwd()
+	start, err := os.Getwd()
 	if err != nil {
 		return ""
 	}
-	for {
+	for dir := range fileutil.Upward(start) {
 		// Try tests/exercises first, because the course root, or a folder in it, may share the exercise's name.
 		places := []string{filepath.Join(dir, "tests", "exercises", name), dir, filepath.Join(dir, name)}
 		for _, place := range places {
@@ -137,12 +139,8 @@ func Folder(name string) string {
 				return place
 			}
 		}
-		up := filepath.Dir(dir)
-		if up == dir {
-			return ""
-		}
-		dir = up
 	}
+	return ""
 }
 
 // Scratch returns a path for scenarios under the system's temporary directory. The path is per user, so that users

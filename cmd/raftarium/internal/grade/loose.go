@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"regexp"
 
+	"raftarium/internal/host/fileutil"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -92,7 +93,7 @@ func (f looseFile) copyTo(folder string) error {
 		return err
 	}
 	defer from.Close()
-	return create(filepath.Join(folder, f.name), from)
+	return fileutil.Create(filepath.Join(folder, f.name), from, 0o666)
 }
 
 // raftChoiceFile declares Node, which selects the Raft that a student's service runs on.

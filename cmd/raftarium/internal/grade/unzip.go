@@ -2,7 +2,6 @@ package grade
 
 import (
 	"archive/zip"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,6 +17,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
+
+	"raftarium/internal/host/fileutil"
 )
 
 // Zip file limits. They allow for a whole handout with its Git history and a few executables.
@@ -265,15 +266,5 @@ func (e zipEntry) write(dir string) error {
 		return err
 	}
 	defer r.Close()
-	return create(name, r)
-}
-
-// create writes a file that must not exist yet.
-func create(name string, r io.Reader) error {
-	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(f, r)
-	return cmp.Or(err, f.Close())
+	return fileutil.Create(name, r, 0o666)
 }
