@@ -6,6 +6,7 @@ import (
 	"math/bits"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"raftarium/kv"
 	"raftarium/raft"
@@ -22,6 +23,12 @@ func Digits[N Integer](n N) string {
 		return strconv.FormatInt(int64(n), 10)
 	}
 	return strconv.FormatUint(uint64(n), 10)
+}
+
+// Capitalize upper-cases the first character of text, if it's a letter.
+func Capitalize(text string) string {
+	_, size := utf8.DecodeRuneInString(text)
+	return strings.ToTitle(text[:size]) + text[size:]
 }
 
 // Name returns a server's display name: "S1".

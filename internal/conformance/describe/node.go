@@ -267,7 +267,7 @@ func timerName(key raft.TimerKey) string {
 func GoName(constant fmt.Stringer) string {
 	var name strings.Builder
 	for word := range strings.FieldsSeq(constant.String()) {
-		name.WriteString(strings.ToUpper(word[:1]) + word[1:])
+		name.WriteString(words.Capitalize(word))
 	}
 	return name.String()
 }

@@ -19,6 +19,7 @@ import (
 	"unicode/utf8"
 
 	docs "raftarium/docs/scenarios"
+	"raftarium/internal/words"
 )
 
 var files = docs.Files
@@ -50,8 +51,7 @@ func (s *Scenario) Summary() string {
 	if last, _ := utf8.DecodeLastRuneInString(rest); !unicode.Is(unicode.Sentence_Terminal, last) {
 		rest += "."
 	}
-	first, size := utf8.DecodeRuneInString(rest)
-	return string(unicode.ToTitle(first)) + rest[size:]
+	return words.Capitalize(rest)
 }
 
 // All returns the built-in scenarios, sorted by file name. The caller owns the slice.

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"raftarium/internal/words"
 )
 
 // QuoteShort is like [Quote], but truncates text to 40 characters. Use it inside messages and labels.
@@ -18,8 +20,7 @@ func QuoteShort(text string) string {
 
 // Sentence capitalizes an error message and ends it with a full stop.
 func Sentence(message string) string {
-	first, size := utf8.DecodeRuneInString(message)
-	return string(unicode.ToUpper(first)) + strings.TrimSuffix(message[size:], ".") + "."
+	return words.Capitalize(strings.TrimSuffix(message, ".")) + "."
 }
 
 // joinerUnescaper unescapes the zero-width joiner and non-joiner, which some scripts and emoji need. The first pair

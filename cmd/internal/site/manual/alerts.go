@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+
+	"raftarium/internal/words"
 )
 
 // alertMarker matches the first line of one of GitHub's alerts, and captures its kind.
@@ -27,7 +29,7 @@ func addAlertTitles(document ast.Node, source []byte) {
 
 		removeTextBefore(paragraph, firstLine.Stop)
 		kind := string(match[1])
-		title := strings.ToUpper(kind[:1]) + strings.ToLower(kind[1:])
+		title := words.Capitalize(strings.ToLower(kind))
 		quote.InsertBefore(quote, paragraph, rawHTML(template.HTML("<p><strong>"+title+"</strong></p>\n")))
 		if !paragraph.HasChildren() {
 			quote.RemoveChild(quote, paragraph)

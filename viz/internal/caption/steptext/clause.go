@@ -1,6 +1,10 @@
 package steptext
 
-import "strings"
+import (
+	"strings"
+
+	"raftarium/internal/words"
+)
 
 // Clause is one fact on a card: a statement, or a predicate about the card's subject, such as "votes for itself".
 type Clause struct {
@@ -77,7 +81,7 @@ func Write(subject string, clauses []Clause) string {
 			text.WriteString(either(followsSubject, "It", subject) + " " + joinPredicates(phrase))
 			followsSubject = true
 		default:
-			text.WriteString(capitalize(first.Text))
+			text.WriteString(words.Capitalize(first.Text))
 			followsSubject = false
 		}
 		if len(clauses) == 0 || clauses[0].joint == opens {
@@ -100,13 +104,4 @@ func joinPredicates(predicates []string) string {
 		return predicates[0] + " and " + predicates[1]
 	}
 	return strings.Join(predicates[:last], ", ") + ", and " + predicates[last]
-}
-
-// capitalize upper-cases a sentence's first letter. An operation such as “x=1” begins with a quote, so its key stays as
-// it is.
-func capitalize(sentence string) string {
-	if sentence == "" || sentence[0] < 'a' || sentence[0] > 'z' {
-		return sentence
-	}
-	return strings.ToUpper(sentence[:1]) + sentence[1:]
 }

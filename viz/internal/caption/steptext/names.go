@@ -3,6 +3,7 @@ package steptext
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -53,5 +54,5 @@ func eventName(e *event) string {
 	case isServerTimer && timer != "" && facts.CoversInternals(e.view):
 		return owner + "'s " + timer + " runs out"
 	}
-	return capitalize(cluster.Describe(e.Record))
+	return words.Capitalize(cluster.Describe(e.Record))
 }

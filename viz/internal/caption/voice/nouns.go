@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -61,7 +62,7 @@ func (n noun) asShownInLogs(run *diagnosis.Run) noun {
 }
 
 func (n noun) capitalized() noun {
-	n.name = strings.ToUpper(n.name[:1]) + n.name[1:]
+	n.name = words.Capitalize(n.name)
 	return n
 }
 
