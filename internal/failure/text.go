@@ -59,15 +59,20 @@ func Shorten(text string, width int) string {
 }
 
 // Wrap sanitizes text and word-wraps it to width columns, splitting words that are too long.
-func Wrap(text string, width int) (rows []string) {
+func Wrap(text string, width int) []string {
 	width = max(width, 2) // a wide character needs 2 columns
-	for rest := strings.Trim(sanitizeLine(text), " "); rest != ""; rest = strings.TrimLeft(rest, " ") {
-		row, after := splitAtWidth(rest, width)
-		if i := strings.LastIndexByte(row, ' '); i > 0 && after != "" && after[0] != ' ' {
-			row = row[:i]
+	var pieces []string
+	for word := range strings.SplitSeq(sanitizeLine(text), " ") {
+		piece, rest := splitAtWidth(word, width)
+		for ; rest != ""; piece, rest = splitAtWidth(rest, width) {
+			pieces = append(pieces, piece)
 		}
-		rows = append(rows, strings.TrimRight(row, " "))
-		rest = rest[len(row):]
+		pieces = append(pieces, piece)
+	}
+
+	rows := words.Wrap("", strings.Join(pieces, " "), width)
+	for i, row := range rows {
+		rows[i] = strings.TrimRight(row, " ")
 	}
 	return rows
 }
