@@ -74,7 +74,7 @@ func dependencies(t *testing.T, program string) (ours, others []string) {
 // The user sees nothing until the starter is compiled.
 func TestTheDemoLauncherLinksNoSlowPackages(t *testing.T) {
 	ours, others := dependencies(t, "./cmd/demo")
-	if want := []string{"internal/host/privatedir", "internal/host/gotool", "internal/host/webstart", "cmd/demo"}; !slices.Equal(ours, want) {
+	if want := []string{"internal/host/fileutil", "internal/host/gotool", "internal/host/privatedir", "internal/host/webstart", "cmd/demo"}; !slices.Equal(ours, want) {
 		t.Errorf("the launcher links %q, want only %q, because the user sees nothing until it's compiled", ours, want)
 	}
 	large := regexp.MustCompile(`^(net/http|crypto|html|text/template|encoding/json|compress|github\.com)`)
@@ -88,8 +88,10 @@ func TestTheDemoLauncherLinksNoSlowPackages(t *testing.T) {
 // The first start is quick only if it compiles nothing of the simulation or the interface natively.
 func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 	allowed := []string{ // with the small packages that the list of scenarios needs
-		"cmd/demo/internal/server", "internal/host/privatedir", "internal/host/webstart", "cmd/internal/site/manual", "cmd/internal/article", "cmd/internal/site/marked", "internal/teach/glossary",
-		"docs/scenarios", "internal/plaintext", "internal/words", "raft", "kv", "kv/internal/varint",
+		"cmd/demo/internal/server", "cmd/internal/site/manual", "cmd/internal/article", "cmd/internal/site/marked",
+		"internal/host/fileutil", "internal/host/gotool", "internal/host/privatedir", "internal/host/webstart",
+		"internal/format/link", "internal/teach/glossary", "internal/teach/scenarios", "docs/scenarios",
+		"internal/plaintext", "internal/words", "raft", "kv", "kv/internal/varint",
 	}
 	ours, others := dependencies(t, serverPackage)
 	if slices.Contains(others, "github.com/andybalholm/brotli") {
