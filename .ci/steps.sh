@@ -4,7 +4,7 @@
 export GOFLAGS="${GOFLAGS:-} -buildvcs=false"
 
 tmp=$(mktemp -d)
-# background lists the process IDs to kill on exit. Negative IDs are process groups.
+# background lists the process IDs to kill on exit.
 background=()
 cleanup() {
   [ "${#background[@]}" = 0 ] || kill -- "${background[@]}" 2>/dev/null || true
@@ -22,31 +22,6 @@ step() {
 
 end_step() {
   [ -z "${step_name:-}" ] || printf '%6d s  %s\n' $((SECONDS - step_start)) "$step_name" >>"$tmp/steps"
-}
-
-# start_side_step runs a command in parallel with the following steps, for work that would leave a core idle. $1 is
-# the step's name. Only one side step can run at a time.
-start_side_step() {
-  side_name=$1
-  shift
-  set -m # give it its own process group, where SIGINT isn't ignored
-  (
-    start=$SECONDS
-    "$@"
-    printf '%6d s  %s (beside other steps)\n' $((SECONDS - start)) "$side_name" >>"$tmp/steps"
-  ) </dev/null >"$tmp/side" 2>&1 &
-  side_process=$!
-  set +m
-  background+=("-$side_process")
-}
-
-# finish_side_step waits for the side step, prints its output, and exits if it failed.
-finish_side_step() {
-  local status=0
-  step "wait for: $side_name"
-  wait "$side_process" || status=$?
-  cat "$tmp/side"
-  [ "$status" = 0 ] || exit "$status"
 }
 
 # window_packages lists what tests need to open and drive a window, in install_packages format.
