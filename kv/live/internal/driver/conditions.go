@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"net/http"
-	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -50,33 +49,22 @@ func parseTags(h http.Header, name string) (tags []string, err error) {
 	return tags, nil
 }
 
-// Other systems use these headers and query parameters to restrict a write. Ignoring them could overwrite a value that
-// the client meant to protect.
-var (
-	foreignHeaders = []string{"If-Unmodified-Since", "If", "Content-Range"} // "If" is from WebDAV
+// Other systems use these headers to restrict a write. Ignoring them could overwrite a value that the client meant to
+// protect. "If" is from WebDAV.
+var foreignHeaders = []string{"If-Unmodified-Since", "If", "Content-Range"}
 
-	foreignParameters = map[string]string{ // maps lower-case names to their systems
-		"cas": "Consul", "acquire": "Consul", "release": "Consul",
-		"prevexist": "etcd", "prevvalue": "etcd", "previndex": "etcd",
-	}
-)
-
-// refuseForeignConditions returns an error if the write carries an unsupported condition.
-func refuseForeignConditions(r *http.Request, c condition) error {
+// refuseUnsupported returns an error if the server would have to ignore a part of a write: a foreign header, or a query.
+// A query may be a part of the key, as in page?id=2, or another system's option, such as ?ttl=30 or ?cas=0.
+func refuseUnsupported(r *http.Request, c condition) error {
 	for _, name := range foreignHeaders {
 		overridden := name == "If-Unmodified-Since" && c.Match != nil // RFC 9110, 13.1.4
 		if r.Header[name] != nil && !overridden {
 			return refusal(wire.Invalid, "this server does not support the header %s in a write; it supports If-Match and If-None-Match", name)
 		}
 	}
-	// URL.Query would drop a parameter whose value has a semicolon or a bad escape.
-	for parameter := range strings.FieldsFuncSeq(r.URL.RawQuery, func(c rune) bool { return c == '&' || c == ';' }) {
-		name, _, _ := strings.Cut(parameter, "=")
-		name, _ = url.QueryUnescape(name) // a badly escaped name can't be a condition
-		if system := foreignParameters[strings.ToLower(name)]; system != "" {
-			return refusal(wire.Invalid, "?%s is a condition of %s, which this server does not support: "+
-				"send the header If-None-Match: * to create a key, or If-Match with the ETag of a GET to change it", name, system)
-		}
+	if r.URL.RawQuery != "" || r.URL.ForceQuery {
+		return refusal(wire.Invalid, "a write takes no query, but this one has %.80q: if the ? is part of the key, write it as %%3F; "+
+			"for a condition, send the header If-None-Match: * to create a key, or If-Match with the ETag of a GET to change it", "?"+r.URL.RawQuery)
 	}
 	return nil
 }

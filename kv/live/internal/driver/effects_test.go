@@ -164,8 +164,8 @@ func TestForeignConditionsAndEncodingsAreRefused(t *testing.T) {
 					want(400, "If-Match", method, fmt.Sprintf(form, name))
 				}
 			}
-			for _, query := range []string{"?", "?case=1", "?a=cas", "?%zz&dc=1"} {
-				want(204, "", method, query)
+			for _, query := range []string{"?", "?id=2", "?ttl=30", "?recurse", "?%zz&dc=1"} {
+				want(400, "%3F", method, query)
 			}
 			for _, encoding := range []string{"", "identity", "Identity, identity"} {
 				want(204, "", method, "", "Content-Encoding", encoding)

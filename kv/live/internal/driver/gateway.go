@@ -163,7 +163,7 @@ func parseRequest(r *http.Request, op kv.Op, c condition) (request wire.Request,
 		return request, nil
 	}
 
-	if err := refuseForeignConditions(r, c); err != nil {
+	if err := refuseUnsupported(r, c); err != nil {
 		return request, err
 	}
 	if c.present() {
