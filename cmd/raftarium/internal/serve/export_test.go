@@ -81,17 +81,17 @@ func TestSampleExportsOpen(t *testing.T) {
 	}
 }
 
-func TestImportWarnsOfARepeatedKey(t *testing.T) {
+func TestImportWritesNothingIfAKeyHasTwoValues(t *testing.T) {
 	run := startServer(t)
-	for last, warns := range map[string]bool{"z": false, "x": true} {
-		file := writeFile(t, exampleLine+"\n"+`{"key":"y","value":"b"}`+"\n"+`{"key":"`+last+`","value":"c"}`+"\n"+`{"count":3}`)
-		var errs strings.Builder
-		status := execute(t.Context(), []string{"kv", "import", file, "--timeout", "2m"}, io.Discard, &errs)
-		name := fmt.Sprintf("importing the keys x, y and %s (stderr %q)", last, &errs)
-		expect.Equal(t, name+": exit status", status, 0)
-		expect.Equal(t, name+": warns that x is repeated", strings.Contains(errs.String(), `the key "x" appears more than once`), warns)
-		expect.Equal(t, name+": the last key's value", run(0, "get", last), "c\n")
+	fileWith := func(lastValue string) string {
+		return writeFile(t, exampleLine+"\n"+`{"key":"y","value":"b"}`+"\n"+`{"key":"x","value":"`+lastValue+`"}`+"\n"+`{"count":3}`)
 	}
+
+	run(2, "import", fileWith("c"))
+	expect.Equal(t, "y after the refused import", run(0, "get", "y"), "\n")
+
+	run(0, "import", fileWith("a"))
+	expect.Equal(t, "x after importing the same value twice", run(0, "get", "x"), "a\n")
 }
 
 func TestExportAndImportRoundTrip(t *testing.T) {
@@ -157,7 +157,12 @@ func (refusing) Put(_ context.Context, _, value string) error {
 func TestAFailedImportSaysWhetherItMayHaveWrittenKeys(t *testing.T) {
 	for first, maybe := range map[string]bool{"good": true, "bad": false} {
 		im := importer{ctx: t.Context(), service: refusing{}, timeout: time.Hour, progress: new(progress), messages: io.Discard}
-		err := im.run(strings.NewReader(`{"key":"x","value":"` + first + `"}` + "\n" + `{"key":"x","value":"bad"}` + "\n" + `{"count":2}`))
+		var file strings.Builder
+		for i := range batchKeys { // the first batch ends before the last key
+			fmt.Fprintf(&file, `{"key":"k%d","value":%q}`+"\n", i, first)
+		}
+		fmt.Fprintf(&file, `{"key":"x","value":"bad"}`+"\n"+`{"count":%d}`, batchKeys+1)
+		err := im.run(strings.NewReader(file.String()))
 		what := fmt.Sprintf("importing the values %q and \"bad\" into a service that refuses \"bad\": the error (%v)", first, err)
 		expect.Equal(t, what+" wraps the refusal", errors.Is(err, io.ErrShortWrite), true)
 		expect.Equal(t, what+" wraps ErrMaybe", errors.Is(err, kv.ErrMaybe), maybe)

@@ -5,8 +5,10 @@ package serve
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
+	"hash/maphash"
 	"io"
 
 	"raftarium/internal/plaintext"
@@ -27,6 +29,7 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 		return 0, err
 	}
 	objects := newObjectReader(file)
+	seen := newSeenKeys()
 	var count *int
 	countLine := 0
 	ended := false
@@ -49,7 +52,7 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 		}
 		key, _ := fromJSON(l.Key, l.KeyBase64)
 		value, _ := fromJSON(l.Value, l.Base64)
-		if err := checkSizes(key, value); err != nil {
+		if err := cmp.Or(checkSizes(key, value), seen.add(key, value, objects.startLine)); err != nil {
 			return keys, fmt.Errorf("line %d: %w", objects.startLine, err)
 		}
 		if err := visit(key, value); err != nil {
@@ -70,6 +73,33 @@ func readExport(in io.Reader, visit func(key, value string) error) (keys int, er
 		return keys, fmt.Errorf("keys were added or repeated: the export had %d (line %d), but the file has %d", *count, countLine, keys)
 	}
 	return keys, nil
+}
+
+// seenKeys remembers the keys of a file. It keeps only a hash of each value, since the values may add up to a gigabyte.
+type seenKeys struct {
+	seed  maphash.Seed
+	first map[string]keyLine
+}
+
+type keyLine struct {
+	line      int
+	valueHash uint64
+}
+
+func newSeenKeys() *seenKeys {
+	return &seenKeys{seed: maphash.MakeSeed(), first: map[string]keyLine{}}
+}
+
+// add returns an error if an earlier line gave key another value.
+func (s *seenKeys) add(key, value string, line int) error {
+	hash := maphash.String(s.seed, value)
+	first, repeated := s.first[key]
+	if !repeated {
+		s.first[key] = keyLine{line: line, valueHash: hash}
+	} else if first.valueHash != hash {
+		return fmt.Errorf(`the key %.40q has another value in line %d: delete one of the two lines, and lower the "count" by one`, key, first.line)
+	}
+	return nil
 }
 
 // compressions maps magic numbers to compression formats.
