@@ -42,7 +42,7 @@ func TestStatusShowsOnlyAKnownLag(t *testing.T) {
 	expect.Equal(t, "a follower's lag without a leader", lagText(follower, []live.ServerStatus{follower}), "-")
 }
 
-func TestStatusDoesNotCallAnotherClustersServerUnreachable(t *testing.T) {
+func TestStatusOfTwoClustersFailsAndNamesTheOther(t *testing.T) {
 	addresses := strings.Split(freeCluster(t), ",")[:2]
 	for i, address := range addresses {
 		id := raft.ID(i + 1)
@@ -60,10 +60,11 @@ func TestStatusDoesNotCallAnotherClustersServerUnreachable(t *testing.T) {
 
 	var table, object strings.Builder
 	both := strings.Join(addresses, ",")
-	execute(t.Context(), []string{"kv", "status", "--cluster", both}, &table, &table)
+	status := execute(t.Context(), []string{"kv", "status", "--cluster", both}, &table, &table)
 	execute(t.Context(), []string{"kv", "status", "--cluster", both, "--json"}, &object, &object)
 
-	expect.Contains(t, "the table", table.String(), " leader ", " other-cluster ", "belongs to cluster")
+	expect.Equal(t, "the exit status", status, 1)
+	expect.Contains(t, "the table", table.String(), " leader ", " other-cluster ", "belongs to cluster", "separate clusters")
 	expect.Contains(t, "the JSON", object.String(), `"role":"unreachable"`, `"other_cluster":true`)
 }
 
