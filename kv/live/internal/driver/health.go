@@ -3,6 +3,7 @@
 package driver
 
 import (
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -39,6 +40,8 @@ type health struct {
 	versionMismatch atomic.Pointer[error] // the last version mismatch; cleared when a connection succeeds
 
 	joinWait atomic.Pointer[string] // why the last attempt to join a cluster failed; cleared when one succeeds
+
+	otherClusters sync.Map // maps each raft.ID in --cluster that belongs to another cluster to advice; see watchListed
 }
 
 // followerHealth monitors whether this follower is keeping up with its leader. It is owned by the loop, and publishes

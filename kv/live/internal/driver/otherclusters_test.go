@@ -78,3 +78,48 @@ func TestRemovedAndFutureMembersGetNoWarning(t *testing.T) {
 		expectQuiet("s4 waiting to be added")
 	})
 }
+
+func TestOnlyASoleMemberFailsItsHealthCheckForAnotherCluster(t *testing.T) {
+	for size, want := range map[raft.ID]int{1: 503, 2: 200, 3: 200} {
+		runVirtual(t, size, Config{}, func(t *testing.T, c *virtualCluster) {
+			health := func(id raft.ID) int {
+				time.Sleep(10 * time.Second)
+				status, _ := c.request(id, "GET", "/healthz", "")
+				return status
+			}
+			lone := size + 1
+			c.launchAlone(lone)
+			c.restartWith(1, lone)
+			expect.Equal(t, fmt.Sprintf("the health of s1, one of %d members", size), health(1), want)
+			expect.Equal(t, "the health of the lone server, which lists only itself", health(lone), 200)
+
+			c.restartWith(lone, 1)
+			expect.Equal(t, "the health of the lone server once it lists s1", health(lone), 503)
+
+			must(t, c.stop(lone))
+			expect.Equal(t, "the health of s1 once the lone server has stopped", health(1), 200)
+		})
+	}
+}
+
+// runMistaken runs a server with an empty folder at host's address, but with the ID and --cluster of another server.
+func (c *virtualCluster) runMistaken(id, host raft.ID) error {
+	config := *c.configs[id]
+	config.Data = c.t.TempDir()
+	config.Listen = virtualAddress(host)
+	config.Security.Network = c.network.Host(virtualAddress(host))
+	return Run(c.ctx, config)
+}
+
+func TestAServerWithAnothersIDStopsAloneInARunningCluster(t *testing.T) {
+	for _, host := range []raft.ID{3, 4} { // a member's computer, and a new one
+		runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
+			must(t, c.stop(3))
+
+			err := c.runMistaken(2, host)
+
+			expect.Contains(t, fmt.Sprintf("the error of a second s2 at %v's address", host), fmt.Sprint(err), "check --id")
+			c.want("ready", "1")
+		})
+	}
+}

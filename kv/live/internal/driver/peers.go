@@ -43,7 +43,7 @@ func (s *server) join() error {
 		peers := map[raft.ID]*identity.Identity{}
 		report := time.Since(begun) > warnAfter
 		for id, address := range s.Cluster {
-			if id == s.ID {
+			if id == s.ID && s.Listen == "" { // with --listen, another server may be running at this one's address
 				continue
 			}
 			peer := new(identity.Identity)
@@ -52,7 +52,7 @@ func (s *server) join() error {
 				peers[id] = peer
 			} else if s.ctx.Err() != nil {
 				return s.ctx.Err()
-			} else if report {
+			} else if report && id != s.ID {
 				s.warn("cannot reach a server", err.Error())
 			}
 		}
@@ -82,21 +82,24 @@ const listedPollInterval = time.Second
 // It returns once the ID is bound in this cluster. A member's link reports its own problems, and a removed member may
 // well have moved on to another cluster.
 func (s *server) watchListed(id raft.ID, address string) {
+	defer s.health.otherClusters.Delete(id)
 	for tick := time.Tick(listedPollInterval); wire.Await(tick, s.ctx.Done()); {
 		me := s.identity.Load()
 		if _, isBound := me.Members[id]; isBound {
 			return
 		}
 
-		var peer identity.Identity
-		conn, err := s.Security.Dial(s.ctx, address, wire.PeerPath, &peer)
-		if err != nil {
-			continue // it may be a future member that hasn't started yet
+		var peer identity.Identity // stays empty for a future member that hasn't started yet
+		if conn, err := s.Security.Dial(s.ctx, address, wire.PeerPath, &peer); err == nil {
+			conn.Close()
 		}
-		conn.Close()
-		if peer.Cluster != "" && peer.Cluster != me.Cluster {
-			s.warn("--cluster names a server of another cluster", otherClusterAdvice(id, address, s.ID, s.Cluster[s.ID]))
+		if peer.Cluster == "" || peer.Cluster == me.Cluster {
+			s.health.otherClusters.Delete(id)
+			continue
 		}
+		advice := otherClusterAdvice(id, address, s.ID, s.Cluster[s.ID])
+		s.health.otherClusters.Store(id, advice)
+		s.warn("--cluster names a server of another cluster", advice)
 	}
 }
 

@@ -359,7 +359,7 @@ func (s *server) checkOwner(stored *identity.Identity) error {
 		return nil
 	}
 	if stored.Server != s.ID {
-		return fmt.Errorf("the data folder %s belongs to %v, not to %v", s.Data, stored.Server, s.ID)
+		return fmt.Errorf("the data folder %s belongs to %v, not to %v: check --id and --data", s.Data, stored.Server, s.ID)
 	}
 	return stored.CheckFolder()
 }

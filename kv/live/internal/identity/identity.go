@@ -9,6 +9,7 @@ package identity
 import (
 	"crypto/rand"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -132,14 +133,36 @@ func (me *Identity) StartedAt(address string) *Identity {
 	return next.WithMembers(map[raft.ID]Member{me.Server: moved})
 }
 
-// Join tries to join or form a cluster, given the greetings of the peers that replied. It returns the new identity, a
-// reason to retry later, or an error if the server can never join.
+// checkOwnID returns an error if this server seems to have another one's ID: it finds itself at another server's
+// address, or another server at its own.
+func (me *Identity) checkOwnID(addresses map[raft.ID]string, peers map[raft.ID]*Identity) error {
+	for _, id := range slices.Sorted(maps.Keys(peers)) {
+		if id != me.Server && peers[id].Disk == me.Disk {
+			return fmt.Errorf("this server calls itself %v, but is listening at %v's address, %s: check --id", me.Server, id, addresses[id])
+		}
+	}
+	if other := peers[me.Server]; other != nil && other.Disk != me.Disk {
+		return fmt.Errorf("this server calls itself %v, but another server is already running at %[1]v's address, %s: check --id", me.Server, addresses[me.Server])
+	}
+	return nil
+}
+
+// Join tries to join or form a cluster, given the greetings from the addresses that replied. It returns the new identity,
+// a reason to retry later, or an error if the server can never join.
 func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identity) (joined *Identity, wait string, err error) {
+	if err := me.checkOwnID(addresses, peers); err != nil {
+		return nil, "", err
+	}
+
 	next := *me
 	for _, id := range slices.Sorted(maps.Keys(peers)) { // so that each attempt names the same peer
 		peer := peers[id]
 		if peer.Server != id {
-			return nil, "", fmt.Errorf("the server at %s is %v, not %v: check --cluster and --id", addresses[id], peer.Server, id)
+			mismatch := fmt.Sprintf("the server at %s is %v, not %v: check --cluster and --id", addresses[id], peer.Server, id)
+			if peer.Cluster == "" { // the mistake may be the peer's, and then it stops by itself
+				return nil, mismatch, nil
+			}
+			return nil, "", errors.New(mismatch)
 		}
 		if err := me.checkSettings(peer); err != nil {
 			return nil, "", err

@@ -135,3 +135,28 @@ func TestNoServerOfASecondClusterIsToldToRemoveOne(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheServerWithTheWrongIDStopsBeforeTheFirstStart(t *testing.T) {
+	for _, host := range []raft.ID{1, 2, 3} {
+		for _, id := range []raft.ID{1, 2, 3} {
+			if id == host {
+				continue
+			}
+			byAddress := map[raft.ID]*identity.Identity{1: fresh(1), 2: fresh(2), 3: fresh(3)}
+			byAddress[host] = fresh(id)
+
+			for address, me := range byAddress {
+				joined, wait, err := me.Join(firstAddresses, byAddress)
+
+				where := fmt.Sprintf("with --id %d at %v's address, the server at %v's address", id, host, address)
+				expect.Equal(t, where+": joined identity", joined, nil)
+				if address == host {
+					expect.Contains(t, where+": error", fmt.Sprint(err), "check --id")
+				} else {
+					expect.Equal(t, where+": error", err, nil)
+					expect.Contains(t, where+": reason to wait", wait, firstAddresses[host])
+				}
+			}
+		}
+	}
+}
