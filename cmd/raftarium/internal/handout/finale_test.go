@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -28,25 +27,6 @@ func TestTheFinalePassesWithTheReference(t *testing.T) {
 	expect.Contains(t, "the output of `finale test`", out, "is there exactly once")
 }
 
-func TestAHandoutOmitsTheTeachersSolutionToTheFinale(t *testing.T) {
-	w := writer{root: t.TempDir(), dir: t.TempDir()}
-	finale := filepath.Join("tests", "exercises", "finale")
-	given := []string{"README.md", "main.go", "internal/driver/disk.go"}
-	all := slices.Concat(given, []string{"machines.go", "node/node.go", "service/server.go"})
-	checkout := writer{dir: filepath.Join(w.root, finale)}
-	for _, name := range all {
-		checkout.write(name, nil)
-	}
-
-	w.copyFinale()
-	for _, name := range all {
-		_, err := os.Stat(filepath.Join(w.dir, finale, name))
-		if want := slices.Contains(given, name); (err == nil) != want {
-			t.Errorf("%s is in the handout: got %t, want %t (errors from copying: %v)", name, err == nil, want, w.errs)
-		}
-	}
-}
-
 func TestAHandoutNamesOnlyItsOwnSolutions(t *testing.T) {
 	solution := regexp.MustCompile(`\]\((reference[^)]*)\)|(\S+) start --from reference`)
 	for want, with := range map[string][]int{
@@ -54,8 +34,8 @@ func TestAHandoutNamesOnlyItsOwnSolutions(t *testing.T) {
 		"reference/02-replication 03-persistence":                          {2},
 		"reference/05-snapshots 08-reads reference/07-exactly-once finale": {7, 5},
 	} {
-		w := writer{root: root, dir: t.TempDir()}
-		w.writeCourseReadme(with)
+		w := writer{root: root, dir: t.TempDir(), options: options{solutions: with, last: wholeCourse}}
+		w.writeCourseReadme()
 		readme, err := os.ReadFile(filepath.Join(w.dir, courseReadme))
 		if err != nil {
 			t.Fatalf("reading the handout's README: %v", err)

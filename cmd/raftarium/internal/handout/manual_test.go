@@ -131,6 +131,45 @@ func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
 	}
 }
 
+// A student who unpacks the second week's archives, even twice, keeps all their work.
+func TestALaterWeekKeepsTheStudentsWork(t *testing.T) {
+	slow.Test(t, "writes two handouts")
+	outside := t.TempDir()
+	var handouts []string
+	for line := range strings.Lines(block(t, "teaching.md", "--last 1 ") + block(t, "teaching.md", "-cf exercises.tar")) {
+		words := strings.Fields(line)
+		if words[0] == "tar" {
+			execute(t, outside, words...)
+			continue
+		}
+		dir := filepath.Join(outside, words[len(words)-1])
+		words[len(words)-1] = dir
+		if _, err := executeHere(t, Command(), words[2:]...); err != nil {
+			t.Fatalf("the manual's command %q: %v", line, err)
+		}
+		handouts = append(handouts, dir)
+	}
+
+	own, newer := handouts[0], handouts[1]
+	want := filesBelow(t, newer)
+	for _, exercise := range []string{"01-election", "02-replication"} {
+		for line := range strings.Lines(block(t, "teaching.md", "tar -xkf")) {
+			expect.Contains(t, "the handout's README", rootReadme(nil), line)
+			execute(t, own, strings.Fields(line)...)
+		}
+		node := "tests/exercises/" + exercise + "/node.go"
+		want[node] = []byte("package main // a week of work\n")
+		put(t, own, node, string(want[node]))
+	}
+	for line := range strings.Lines(block(t, "teaching.md", "tar -xkf")) {
+		execute(t, own, strings.Fields(line)...)
+	}
+
+	const readme = "tests/exercises/01-election/README.md" // it still has no link to exercise 2
+	want[readme] = filesBelow(t, own)[readme]
+	expectFiles(t, own, want)
+}
+
 // addOwnExercise follows the steps 1 to 4 of the manual in a copy of the source.
 func addOwnExercise(t *testing.T, source string) {
 	t.Helper()
@@ -168,21 +207,16 @@ func addOwnExercise(t *testing.T, source string) {
 
 func TestTheManualsStepsForAddingAnExerciseWork(t *testing.T) {
 	slow.Test(t, "builds raftarium and an exercise")
-	dir := t.TempDir()
-	source := filepath.Join(dir, "source")
-	if err := os.CopyFS(source, raftarium.Source); err != nil {
-		t.Fatalf("copying the source: %v", err)
-	}
+	student := write(t) // from before the teacher adds the exercise
+	dir := filepath.Dir(student)
+	source := copyOfSource(t)
 	addOwnExercise(t, source)
 
 	// This test's own program is the one that the teacher has not built again.
 	t.Chdir(source)
-	out, err := executeHere(t, Command(), filepath.Join(dir, "early"))
-	if err != nil {
-		t.Errorf("handout before the rebuild: got the error %v, want only warnings", err)
-	}
-	expect.Contains(t, "handout's output before the rebuild", out, "warning: this program cannot grade", "warning: the handout lacks 11-quorum")
-	out, _ = executeHere(t, grade.Command(), "--exercise", "01-election", filepath.Join(dir, "early"))
+	out, _ := executeHere(t, Command(), filepath.Join(dir, "early"))
+	expect.Contains(t, "handout's output before the rebuild", out, "Error: this program cannot grade", "go install ./cmd/raftarium")
+	out, _ = executeHere(t, grade.Command(), "--exercise", "01-election", student)
 	expect.Contains(t, "grade's output before the rebuild", out, "Error: this program cannot grade", "syllabus/syllabus.go", "go install ./cmd/raftarium")
 
 	if out, err := goTool(t, source, "build", "-buildvcs=false", "-tags=headless", "-ldflags=-s -w", "-o", dir, "./cmd/raftarium"); err != nil {
@@ -191,23 +225,26 @@ func TestTheManualsStepsForAddingAnExerciseWork(t *testing.T) {
 	program := filepath.Join(dir, "raftarium")
 	course := filepath.Join(dir, "raft-course")
 	out = execute(t, source, program, "handout", "--with", "1,11", course)
-	if strings.Contains(out, "warning") {
-		t.Errorf("handout after the rebuild: want no warning, got:\n%s", out)
-	}
-	expect.Contains(t, "handout's output after the rebuild", out, "has no solution to 11-quorum", "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
-	election, err := reference.Files(1, "reference")
+	expect.Contains(t, "handout's output without the teacher's solution", out, "has no solution to 11-quorum")
+	solution, err := reference.Files(1, "reference") // it stands in for the teacher's
 	if err != nil {
 		t.Fatalf("reading our solution to exercise 1: %v", err)
 	}
-	expectFiles(t, filepath.Join(course, "tests/exercises/reference/11-quorum"), election)
+	for name, text := range solution {
+		put(t, source, "tests/exercises/reference/11-quorum/"+name, string(text))
+	}
+	out = execute(t, source, program, "handout", "--with", "1,11", course)
+	expect.Contains(t, "handout's output after the rebuild", out, "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
+	expectFiles(t, filepath.Join(course, "tests/exercises/reference/11-quorum"), solution)
 	expect.Contains(t, "grade's output after the rebuild", execute(t, source, program, "grade", "--exercise", "11-quorum", "--scenarios", t.TempDir(), course), "11-quorum: 0 of 10 points")
 
 	// The student has the early handout, which lacks the exercise, and gets only the update.
-	student := filepath.Join(dir, "early")
 	update := strings.Split(block(t, "teaching.md", "tar -cf"), "\n")
 	update[1] += " " + block(t, "own-exercises.md", "01-election/exam 01-election/README.md")
 	execute(t, dir, append([]string{program}, strings.Fields(update[0])[1:]...)...)
 	execute(t, dir, strings.Fields(update[1])...)
+	execute(t, dir, "tar", "-cf", "exercises.tar", "-C", "solutions/tests/exercises", "11-quorum")
+	execute(t, student, "tar", "-xkf", "../exercises.tar", "-C", "tests/exercises")
 	execute(t, student, "tar", "-xf", "../update.tar", "-C", "tests/exercises")
 	out, _ = goTool(t, student, "run", "./tests/exercises/11-quorum", "next")
 	expect.Contains(t, "next's output after the update", out, "Exercise 11, check quorum: not started")

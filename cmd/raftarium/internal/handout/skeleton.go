@@ -2,6 +2,7 @@ package handout
 
 import (
 	"bytes"
+	"fmt"
 	"hash/fnv"
 	"os"
 	"path"
@@ -20,36 +21,64 @@ var otherStartingFiles = map[string]uint64{
 	"10-find-the-bug/answers.go": 0x3cb3f8dcd1acf9a8,
 }
 
-// possibleSolutions lists the files in an exercise's folder that are neither course material nor our skeleton.
+// checkSkeletons returns an error if any of the shipped files from root is a student's file, but not our skeleton.
 //
 // It goes by checksums, because nothing else is reliable. A solution may be committed to Git, and a program that was
 // built after solving an exercise embeds the solution.
-func possibleSolutions(folder string, e syllabus.Entry) []string {
-	return slices.DeleteFunc(copiedFiles(folder), func(name string) bool {
-		if isCourseMaterial(name, e) {
-			return true
+func checkSkeletons(root string, shipped []string) error {
+	var list strings.Builder
+	for _, e := range slices.DeleteFunc(syllabus.All(), isTeacherAdded) {
+		for _, name := range filesIn(shipped, e) {
+			if isStudentFile(name) && !isSkeleton(root, e, name) {
+				fmt.Fprintf(&list, "  %s\n", path.Join(exercisesDir, e.Name, name))
+			}
 		}
-		text, _ := os.ReadFile(filepath.Join(folder, filepath.FromSlash(name))) // an unreadable file matches no checksum
-		sum := skeletonChecksum(text)
-		return slices.Contains(e.Skeletons[name], sum) || otherStartingFiles[path.Join(e.Name, name)] == sum
-	})
-}
-
-// isCourseMaterial reports whether a path in e's folder belongs to its text, its program or its tests.
-func isCourseMaterial(name string, e syllabus.Entry) bool {
-	material := []string{"README.md", "main.go", "exam", "hello.raft"}
-	if e.Kind == syllabus.Bugs {
-		material = append(material, "bugs", "judge", "rules.txt")
 	}
-	top, _, _ := strings.Cut(name, "/")
-	return slices.Contains(material, top)
+	if list.Len() == 0 {
+		return nil
+	}
+	return fmt.Errorf("these files aren't raftarium's skeletons, so they may hold a solution:\n%s"+
+		"Restore or remove them in raftarium's source folder, and run handout there.\n"+
+		"If your students should start from these files, add --own-skeletons", &list)
 }
 
-// skeletonChecksum computes a checksum for [syllabus.Entry.Skeletons]. It ignores the byte order mark and the carriage
-// returns that an editor or Git may add on Windows.
+// isTeacherAdded reports whether e is a coding exercise that a teacher added. raftarium knows neither its skeleton nor
+// its solution, so it can't tell which of them is in the folder.
+func isTeacherAdded(e syllabus.Entry) bool {
+	return e.HasReference() && e.Part == "" && e.Skeletons == nil
+}
+
+// filesIn returns those of the paths that are in e's folder, relative to that folder.
+func filesIn(paths []string, e syllabus.Entry) (names []string) {
+	for _, name := range paths {
+		if name, ok := strings.CutPrefix(name, exercisesDir+"/"+e.Name+"/"); ok {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// isStudentFile reports whether a path in an exercise's folder is Go code outside its program and its tests.
+func isStudentFile(name string) bool {
+	top, _, _ := strings.Cut(name, "/")
+	return path.Ext(name) == ".go" && !slices.Contains([]string{"main.go", "exam", "judge"}, top)
+}
+
+func isSkeleton(root string, e syllabus.Entry, name string) bool {
+	text, _ := os.ReadFile(filepath.Join(root, filepath.FromSlash(path.Join(exercisesDir, e.Name, name)))) // an unreadable file matches no checksum
+	sum := skeletonChecksum(text)
+	return slices.Contains(e.Skeletons[name], sum) || otherStartingFiles[path.Join(e.Name, name)] == sum
+}
+
+// skeletonChecksum computes a checksum for [syllabus.Entry.Skeletons].
 func skeletonChecksum(text []byte) uint64 {
-	text = bytes.TrimPrefix(text, []byte("\ufeff"))
 	h := fnv.New64a()
-	h.Write(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")))
+	h.Write(unixText(text))
 	return h.Sum64()
+}
+
+// unixText removes the byte order mark and the carriage returns that an editor or Git may add on Windows.
+func unixText(text []byte) []byte {
+	text = bytes.TrimPrefix(text, []byte("\ufeff"))
+	return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 }

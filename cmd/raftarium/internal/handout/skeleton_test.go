@@ -1,8 +1,10 @@
 package handout
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,38 +14,63 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-func TestExactlyTheAddedAndEditedStudentFilesAreNamed(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
-	names := []string{"answers.go", "client.go", "mine/node.go", "node.go", "node.go.old", "raft.go", "server.go"}
+func TestOurSkeletonsAreKnown(t *testing.T) {
+	shipped := mustPlan(t, root, options{last: wholeCourse, ownSkeletons: true}).shipped
 	for _, e := range slices.DeleteFunc(syllabus.All(), isTeacherAdded) {
-		t.Run(e.Name, func(t *testing.T) {
-			w := writer{root: "../../../..", dir: t.TempDir()}
-			exercise := "tests/exercises/" + e.Name
-			folder := filepath.Join(w.dir, exercise)
-			w.copyTree(exercise, false)
-			for _, name := range possibleSolutions(folder, e) {
-				text, _ := os.ReadFile(filepath.Join(folder, name))
-				t.Errorf("the checkout's %s is taken for a solution, want its checksum %#x among the known skeletons", name, skeletonChecksum(text))
+		for _, name := range filesIn(shipped, e) {
+			if isStudentFile(name) && !isSkeleton(root, e, name) {
+				text, _ := os.ReadFile(filepath.Join(root, exercisesDir, e.Name, name))
+				t.Errorf("%s/%s is taken for a solution, want its checksum %#x among the known skeletons", e.Name, name, skeletonChecksum(text))
 			}
-
-			var want []string
-			for _, name := range names {
-				text, err := os.ReadFile(filepath.Join(folder, name))
-				if random.IntN(2) == 0 {
-					w.write(exercise+"/"+name, append(text, "func solved() {}\n"...))
-					want = append(want, exercise+"/"+name)
-				} else if err == nil {
-					w.write(exercise+"/"+name, []byte(strings.ReplaceAll(string(text), "\n", "\r\n")))
-				}
-			}
-
-			var warning strings.Builder
-			warnAboutSolutions(&warning, w.dir)
-			expect.DeepEqual(t, "errors from copying and editing the exercise", w.errs, nil)
-			expect.Contains(t, "the warning about solutions", warning.String(), want...)
-			if got := strings.Count(warning.String(), exercise); got != len(want) {
-				t.Errorf("the warning names %d files, want only %q:\n%s", got, want, &warning)
-			}
-		})
+		}
 	}
+}
+
+func TestExactlyTheAddedAndEditedStudentFilesAreRefused(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	source := copyOfSource(t)
+	var edited []string
+	for _, e := range slices.DeleteFunc(syllabus.All(), isTeacherAdded) {
+		for _, name := range []string{"answers.go", "client.go", "mine/node.go", "node.go", "raft.go", "server.go"} {
+			name = path.Join(exercisesDir, e.Name, name)
+			text, err := os.ReadFile(filepath.Join(source, name))
+			if random.IntN(2) == 0 {
+				put(t, source, name, string(text)+"func solved() {}\n")
+				edited = append(edited, name)
+			} else if err == nil {
+				put(t, source, name, "\ufeff"+strings.ReplaceAll(string(text), "\n", "\r\n"))
+			}
+		}
+	}
+
+	_, err := newPlan(source, options{last: wholeCourse})
+
+	refusal := fmt.Sprint(err)
+	expect.Contains(t, "the refusal", refusal, append(edited, "--own-skeletons")...)
+	expect.Equal(t, "the number of files in the refusal", strings.Count(refusal, exercisesDir), len(edited))
+	confirmed := mustPlan(t, source, options{last: wholeCourse, ownSkeletons: true})
+	expect.Contains(t, "the files with --own-skeletons", strings.Join(confirmed.shipped, " "), edited...)
+}
+
+func TestOtherEditsNeedNoConfirmation(t *testing.T) {
+	source := copyOfSource(t)
+	for _, name := range []string{"plain/more.go", "01-election/exam/more.go", "01-election/main.go", "01-election/try.raft", "03-persistence/node.go"} {
+		put(t, source, path.Join(exercisesDir, name), "package main")
+	}
+
+	mustPlan(t, source, options{last: 2, solutions: []int{1, 2}})
+}
+
+func TestTheSolutionToATeachersExerciseIsTheirOwn(t *testing.T) {
+	source := t.TempDir()
+	e := syllabus.Entry{Name: "11-quorum", Kind: syllabus.Raft, Continues: "01-election"}
+	_, err := solutionFiles(source, e)
+	expect.Contains(t, "the error without a solution", fmt.Sprint(err), "into tests/exercises/reference/11-quorum")
+
+	put(t, source, referenceDir+"/11-quorum/node.go", "\ufeffpackage main\r\n")
+	put(t, source, referenceDir+"/11-quorum/main.go", "package main\n")
+	put(t, source, referenceDir+"/11-quorum/grades.csv", "private")
+	files, err := solutionFiles(source, e)
+	expect.Equal(t, "the error with a solution", err, nil)
+	expect.DeepEqual(t, "the solution", files, map[string][]byte{"node.go": []byte("package reference\n")})
 }

@@ -1,0 +1,145 @@
+package handout
+
+import (
+	"go/build"
+	"io/fs"
+	"net/url"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// selection decides which of a source folder's files students get. Teachers also keep grades, secret seeds and
+// solutions there, so a file must have a reason to be shipped: it's a Go file, a README, a .raft scenario, an image in a
+// shipped README, or embedded by a shipped package. Paths are relative to the source folder, and use slashes.
+type selection struct {
+	root string
+	// isShipped maps each file that was considered to the decision. A skipped folder's path ends in a slash.
+	isShipped map[string]bool
+}
+
+// selectFiles returns the sorted paths of the files to copy from folders, and of those to tell the teacher about
+// because they're left out. Folders are searched recursively unless they end in "/*".
+func selectFiles(root string, folders []string) (shipped, leftOut []string, err error) {
+	s := selection{root: root, isShipped: map[string]bool{}}
+	for _, pattern := range folders {
+		folder, shallow := strings.CutSuffix(pattern, "/*")
+		if err := s.addTree(folder, shallow); err != nil {
+			return nil, nil, err
+		}
+	}
+
+	packages := map[string]bool{}
+	for _, name := range s.list(true) {
+		if path.Ext(name) == ".go" {
+			packages[path.Dir(name)] = true
+		} else if path.Base(name) == "README.md" {
+			s.addImages(name)
+		}
+	}
+	for folder := range packages {
+		s.addEmbedded(folder)
+	}
+	return s.list(true), s.list(false), nil
+}
+
+func (s *selection) list(shipped bool) (names []string) {
+	for name, isShipped := range s.isShipped {
+		if isShipped == shipped {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// addTree considers the files in folder. It passes over tests without a word, because every source folder has them, and
+// they need packages that aren't handed out.
+func (s *selection) addTree(folder string, shallow bool) error {
+	return fs.WalkDir(os.DirFS(s.root), folder, func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil || name == folder:
+			return err
+		case d.IsDir() && (shallow || d.Name() == "testdata" || d.Name() == "node_modules"):
+			return fs.SkipDir
+		case d.IsDir() && isIgnoredByGo(d.Name()):
+			s.isShipped[name+"/"] = false
+			return fs.SkipDir
+		case !d.IsDir() && !strings.HasSuffix(name, "_test.go") && d.Name() != ".gitignore":
+			s.isShipped[name] = d.Type().IsRegular() && isCourseFile(name)
+		}
+		return nil
+	})
+}
+
+func isIgnoredByGo(base string) bool {
+	return strings.HasPrefix(base, ".") || strings.HasPrefix(base, "_")
+}
+
+// isCourseFile reports whether a file's name is reason enough to ship it.
+func isCourseFile(name string) bool {
+	base := path.Base(name)
+	switch {
+	case isIgnoredByGo(base):
+		return false
+	case path.Ext(base) != ".go":
+		return base == "README.md" || path.Ext(base) == ".raft"
+	case path.Dir(name) == finaleDir:
+		return base == "main.go" // `start` writes the others, from the teacher's solution
+	}
+	return path.Dir(name) != exercisesDir // that folder isn't a package
+}
+
+var (
+	htmlComment = regexp.MustCompile(`(?s)<!--.*?-->`)
+	// imageAddress captures an image file's address in a Markdown link, a link definition, an HTML attribute or a
+	// srcset list.
+	imageAddress = regexp.MustCompile(`(?i)(?:\]\(|\]:|=|\d[xw],)\s*["'<]?([^"'<>\]=\n]+?\.(?:png|jpe?g|gif|webp|avif|svg))\b`)
+)
+
+// addImages ships the images that a README shows or links to.
+func (s *selection) addImages(readme string) {
+	text, _ := fs.ReadFile(os.DirFS(s.root), readme) // copying the README reports the error
+	for _, match := range imageAddress.FindAllStringSubmatch(htmlComment.ReplaceAllString(string(text), ""), -1) {
+		address := match[1]
+		if unescaped, err := url.PathUnescape(address); err == nil { // otherwise it's a plain name, such as 100%.png
+			address = unescaped
+		}
+		name, isFromRoot := strings.CutPrefix(address, "/")
+		if !isFromRoot {
+			name = path.Join(path.Dir(readme), address)
+		}
+		if info, err := fs.Lstat(os.DirFS(s.root), name); err == nil && info.Mode().IsRegular() {
+			s.isShipped[name] = true
+		}
+	}
+}
+
+// addEmbedded ships the files that the package in folder embeds, by the go command's rules. It ignores errors, which
+// the compiler explains better.
+func (s *selection) addEmbedded(folder string) {
+	source := os.DirFS(s.root)
+	pkg, _ := build.ImportDir(filepath.Join(s.root, filepath.FromSlash(folder)), 0)
+	for _, pattern := range pkg.EmbedPatterns {
+		pattern, includesHidden := strings.CutPrefix(pattern, "all:")
+		matches, _ := fs.Glob(source, path.Join(folder, pattern))
+		for _, match := range matches {
+			_ = fs.WalkDir(source, match, func(name string, d fs.DirEntry, err error) error {
+				if err != nil {
+					return err
+				}
+				isSkipped := name != match && !includesHidden && isIgnoredByGo(d.Name())
+				if isSkipped && d.IsDir() {
+					return fs.SkipDir
+				}
+				if !isSkipped && d.Type().IsRegular() {
+					s.isShipped[name] = true
+				}
+				return nil
+			})
+		}
+	}
+}

@@ -1,0 +1,158 @@
+package handout
+
+import (
+	"io/fs"
+	"math/rand/v2"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium"
+	"raftarium/internal/testutil/expect"
+)
+
+const root = "../../../.."
+
+// put writes a file into a source folder.
+func put(t *testing.T, source, name, text string) {
+	t.Helper()
+	w := writer{dir: source}
+	w.write(name, []byte(text))
+	if w.errs != nil {
+		t.Fatalf("writing %s: %v", name, w.errs)
+	}
+}
+
+// copyOfSource returns a source folder that the test may change.
+func copyOfSource(t *testing.T) string {
+	t.Helper()
+	source := t.TempDir()
+	if err := os.CopyFS(source, raftarium.Source); err != nil {
+		t.Fatalf("copying the source: %v", err)
+	}
+	return source
+}
+
+func mustPlan(t *testing.T, source string, o options) *plan {
+	t.Helper()
+	p, err := newPlan(source, o)
+	if err != nil {
+		t.Fatalf("planning a handout with %+v: %v", o, err)
+	}
+	return p
+}
+
+func TestAPrivateFileInAnyFolderIsNamedAndNotShipped(t *testing.T) {
+	source := copyOfSource(t)
+	clean := mustPlan(t, source, options{last: wholeCourse})
+	expect.Len(t, "files left out of a clean source folder", clean.leftOut, 0)
+
+	names := []string{"grades.csv", ".env", "notes.md", "node.go.old", "_node.go", ".node.go", "key.pdf", "scan.png", "seeds", "#node.go#"}
+	random := rand.New(rand.NewPCG(1, 2))
+	private := []string{"tests/exercises/hidden.txt", "tests/exercises/solution.go", "tests/exercises/01-election/exam/hidden.txt"}
+	planted := map[string]bool{}
+	for _, name := range clean.shipped {
+		if folder := path.Dir(name); !planted[folder] {
+			planted[folder] = true
+			private = append(private, path.Join(folder, names[random.IntN(len(names))]))
+		}
+	}
+	for _, name := range private {
+		put(t, source, name, "private")
+	}
+
+	p := mustPlan(t, source, options{last: wholeCourse})
+	slices.Sort(private)
+	expect.DeepEqual(t, "the shipped files", p.shipped, clean.shipped)
+	expect.DeepEqual(t, "the files that are left out", p.leftOut, private)
+	var remarks strings.Builder
+	writeRemarks(&remarks, p)
+	expect.Contains(t, "the remarks", remarks.String(), private...)
+}
+
+func TestAFileIsShippedOnlyForAReason(t *testing.T) {
+	for _, c := range []struct {
+		name, readme, embed, file string
+		want                      bool
+	}{
+		{"scenario", "", "", "e/a.raft", true},
+		{"image", "![a](a.png)", "", "e/a.png", true},
+		{"image with a title", `![a](./img/A.JPG "a")`, "", "e/img/A.JPG", true},
+		{"image with an escaped space", "![a](my%20a.png)", "", "e/my a.png", true},
+		{"image in angle brackets", "![a](<shot (1).png>)", "", "e/shot (1).png", true},
+		{"image after a link", "[b](b.md), then ![a](a.svg?raw=true)", "", "e/a.svg", true},
+		{"image in a definition", "[a]: a.gif", "", "e/a.gif", true},
+		{"image in HTML", `<img alt="a" src='a.webp'>`, "", "e/a.webp", true},
+		{"image in a srcset", `<source srcset="a.png 1x, b.png 2x">`, "", "e/b.png", true},
+		{"image from the root", "![a](/docs/a.png)", "", "docs/a.png", true},
+		{"image in a comment", "<!--\n![a](key.png)\n-->", "", "e/key.png", false},
+		{"image with a similar name", "![a](monkey.png)", "", "e/key.png", false},
+		{"image that is only mentioned", "Draw it, as in key.png.", "", "e/key.png", false},
+		{"link to a table", "[grades](grades.csv)", "", "e/grades.csv", false},
+		{"embedded file", "", `"a b.txt"`, "e/a b.txt", true},
+		{"embedded by a pattern", "", "*.txt", "e/a.txt", true},
+		{"beside an embedded file", "", "*.txt", "e/a.csv", false},
+		{"in an embedded folder", "", "testdata", "e/testdata/x/a.txt", true},
+		{"hidden in an embedded folder", "", "data", "e/data/.env", false},
+		{"hidden, but embedded with all", "", "all:data", "e/data/.keep", true},
+		{"Go file in a folder that Go ignores", "", "", "e/_solution/node.go", false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			source := t.TempDir()
+			put(t, source, "e/README.md", c.readme)
+			put(t, source, "e/e.go", "package e\nimport \"embed\"\n//go:embed e.go "+c.embed+"\nvar files embed.FS\n")
+			put(t, source, c.file, "")
+
+			shipped, _, err := selectFiles(source, []string{"e"})
+
+			expect.Equal(t, "the error", err, nil)
+			expect.Equal(t, c.file+" is shipped", slices.Contains(shipped, c.file), c.want)
+		})
+	}
+}
+
+func TestAHandoutOmitsTheTeachersSolutionToTheFinale(t *testing.T) {
+	source := copyOfSource(t)
+	for _, name := range []string{"machines.go", "node/node.go", "service/server.go"} {
+		put(t, source, path.Join(finaleDir, name), "package main")
+	}
+
+	got := mustPlan(t, source, options{last: wholeCourse}).shipped
+
+	expect.DeepEqual(t, "the shipped files", got, mustPlan(t, root, options{last: wholeCourse}).shipped)
+	expect.Equal(t, "the finale's program is shipped", slices.Contains(got, finaleDir+"/main.go"), true)
+}
+
+func TestAnExerciseThatTheProgramLacksIsRefused(t *testing.T) {
+	source := copyOfSource(t)
+	put(t, source, "tests/exercises/11-quorum/exam/exam.go", "package exam")
+
+	_, err := newPlan(source, options{last: wholeCourse})
+
+	if err == nil || !strings.Contains(err.Error(), "would lack 11-quorum") {
+		t.Errorf("got the error %v, want one that names 11-quorum", err)
+	}
+	mustPlan(t, source, options{last: 3})
+}
+
+func TestAnOutdatedProgramWritesNothing(t *testing.T) {
+	source := copyOfSource(t)
+	put(t, source, "tests/exercises/01-election/exam/more.go", "package exam")
+	t.Chdir(source)
+	dir := filepath.Join(t.TempDir(), "course")
+	cmd := Command()
+	cmd.SetArgs([]string{"--last", "1", dir})
+	cmd.SilenceErrors = true
+	cmd.SilenceUsage = true
+
+	err := cmd.ExecuteContext(t.Context())
+
+	if err == nil || !strings.Contains(err.Error(), "exam/more.go") {
+		t.Errorf("got the error %v, want one that names exam/more.go", err)
+	}
+	written, _ := fs.Glob(os.DirFS(dir), "*")
+	expect.Len(t, "the written files", written, 0)
+}
