@@ -31,7 +31,7 @@ func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var b strings.Builder
-			if err := printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected, nil); err != nil {
+			if err := printResults(&b, &lab.Exercise{Name: c.exercise}, results, nil, c.selected, nil); err != nil {
 				t.Fatalf("printing the results of %s: %v", c.exercise, err)
 			}
 			text := b.String()
@@ -54,7 +54,7 @@ func TestCheckShowsNoFailureForATestThatCouldNotBeGraded(t *testing.T) {
 		{Name: "b", Of: 2, NotGraded: 2, Reason: "run them again"},
 	}
 	var out strings.Builder
-	if err := printResults(&out, &lab.Exercise{Name: "01-election"}, results, false, nil); err != nil {
+	if err := printResults(&out, &lab.Exercise{Name: "01-election"}, results, nil, false, nil); err != nil {
 		t.Fatalf("printing the results: %v", err)
 	}
 	const want = `ok     1/1   a: it leads

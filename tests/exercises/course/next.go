@@ -36,12 +36,12 @@ type stepper struct {
 type verdict struct {
 	passed  int         // tests passed before the failure
 	failure *lab.Result // the first failed test, or nil
-	cause   *lab.Result // an earlier exercise's check that also fails, or nil
+	cause   *lab.Result // a failure that may explain the first one, or nil; see causeFinder
 	prints  string      // a summary of what the reported test printed, or ""
 	// regression is set if an earlier version of the code completed the failing step.
 	regression *regression
-	// newWork lists the changes since the student started the failing step. It's set only in step 1, or when an earlier
-	// exercise's check also fails.
+	// newWork lists the changes since the student started the failing step. It's set only in step 1, or if there is a
+	// cause.
 	newWork *regression
 	studentCode
 }
@@ -61,7 +61,8 @@ func nextCommand(steps *ladder.Ladder, code cluster.Code) *cobra.Command {
 		Short: "Show the exercise's next step, and why it isn't done yet",
 		Long: `next tests the README's steps in order, and stops at the first one that isn't
 done. It shows where to read about that step, and how your code fails it. A step
-is done when its tests pass.
+is done when its tests pass. If that failure shows only the damage, and another
+test names a mistake in code that you have written, next shows the mistake.
 
 next saves the version of your code that got furthest, in your cache folder.
 If you break a finished step, it lists the lines that you have changed since.

@@ -65,7 +65,7 @@ func TestAHuntWithoutASavedRunSuggestsDebugInsteadOfShowingPrints(t *testing.T) 
 func TestAFailureThatNamesARuleIsReportedFirst(t *testing.T) {
 	results := []lab.Result{{Name: "a", Reason: "waits"}, {Name: "b", Reason: "rule", Directed: true}}
 	var b strings.Builder
-	printResults(&b, &lab.Exercise{Name: "02-replication"}, results, false, func(*lab.Result) string { return "" })
+	printResults(&b, &lab.Exercise{Name: "02-replication"}, results, nil, false, func(*lab.Result) string { return "" })
 	expect.Contains(t, "the report when tests a and b fail and only b names a rule", b.String(),
 		"Fix b first", "FAIL b: rule", "To see it, add --tests b\n")
 }

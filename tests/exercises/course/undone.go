@@ -5,14 +5,16 @@ package course
 import (
 	"context"
 	"errors"
+	"fmt"
+	"slices"
 
-	checker "raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
 
 // Undone describes an unfinished step: the failure that `next` reports, and the step it refers the student to.
+// `check` and `grade` lead with it too.
 type Undone struct {
 	Result lab.Result
 	// Exercise is the number of the step's exercise. It's an earlier exercise if the code breaks a rule taught there.
@@ -21,6 +23,26 @@ type Undone struct {
 	StepTitle string
 	// Direct is set if the test fed individual events to one machine. Otherwise the cause may be in another step.
 	Direct bool
+	// Symptom names the test that fails first, if Result is reported in its place as the likely cause.
+	Symptom string
+}
+
+// IndexIn finds the graded test among failed that shows this failure, or returns -1. Some of the checks that `next` runs
+// are parts of graded tests, which then fail with the same reason.
+func (u *Undone) IndexIn(failed []*lab.Result) int {
+	i := slices.IndexFunc(failed, func(res *lab.Result) bool { return res.Name == u.Result.Name })
+	if i >= 0 || !u.Direct {
+		return i
+	}
+	return slices.IndexFunc(failed, func(res *lab.Result) bool { return res.Reason == u.Result.Reason })
+}
+
+// stepName returns a phrase such as `step 3, "Ask for votes"`. It adds the exercise unless that is the current one.
+func (u *Undone) stepName(current int) string {
+	if u.Exercise != current {
+		return fmt.Sprintf("step %d of exercise %d, %q", u.Step, u.Exercise, u.StepTitle)
+	}
+	return fmt.Sprintf("step %d, %q", u.Step, u.StepTitle)
 }
 
 // FirstUndone returns the failure that `next` would report, or nil if all steps are done. e must have steps.
@@ -34,6 +56,9 @@ func FirstUndone(ctx context.Context, e *lab.Exercise, process lab.Process, sour
 
 	res := v.reported()
 	undone := &Undone{Result: *res, Exercise: e.Number, Direct: isDirect(res)}
+	if v.cause != nil {
+		undone.Symptom = v.failure.Name
+	}
 	step := steps.StepToRead(res)
 	undone.Step = step.Number
 	undone.StepTitle = step.Title
@@ -52,20 +77,16 @@ func findFailure(ctx context.Context, steps *ladder.Ladder, process lab.Process,
 	e := steps.Exercise()
 	process.Args = []string{"next"} // a `next` worker runs the ladder's tests
 	v.passed, v.failure, err = untilFailure(ctx, e, process, selection)
-	if err != nil || v.failure == nil {
+	if err != nil || v.failure == nil || len(selection.Only) > 0 {
 		return err
 	}
-	if len(selection.Only) > 0 || !mayHaveEarlierCause(steps, v.failure) {
-		return nil
-	}
 
-	selection.Only = steps.EarlierChecks()
-	_, earlier, err := untilFailure(ctx, e, process, selection)
-	// An undirected failure may just reflect unfinished work in this exercise, such as a service that doesn't reply
-	// yet.
-	if earlier != nil && earlier.Directed {
-		v.cause = earlier
-	}
+	finder := causeFinder{steps: steps, firstFailure: func(names []string) (*lab.Result, error) {
+		selection.Only = names
+		_, failure, err := untilFailure(ctx, e, process, selection)
+		return failure, err
+	}}
+	v.cause, err = finder.find(v.failure)
 	return err
 }
 
@@ -93,12 +114,4 @@ func untilFailure(ctx context.Context, e *lab.Exercise, process lab.Process, sel
 		return 0, nil, errors.New(failure.Reason)
 	}
 	return passed, failure, nil
-}
-
-// mayHaveEarlierCause reports whether earlier exercises' checks might explain failure. A full cluster depends on all
-// their rules: for example, a double vote can cause a violation in a snapshot test.
-func mayHaveEarlierCause(steps *ladder.Ladder, failure *lab.Result) bool {
-	rung, _ := steps.Rung(failure.Name)
-	breaksGuarantee := failure.Property != "" && failure.Property != checker.Contract && !failure.Directed
-	return breaksGuarantee && rung.Origin == rung.Step && len(steps.EarlierChecks()) > 0
 }

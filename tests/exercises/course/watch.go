@@ -44,7 +44,7 @@ func (w *watcher) round(ctx context.Context) {
 	}
 
 	if rung, hasStep := w.ladder.Rung(v.failure.Name); hasStep {
-		step := w.ladder.StepToRead(v.failure)
+		step := w.ladder.StepToRead(v.reported())
 		if step.Exercise != rung.Step.Exercise {
 			step = rung.Step
 		}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
@@ -22,8 +21,6 @@ type firstFailure struct {
 	isListed bool
 	// isEarlier means that the step belongs to an earlier exercise.
 	isEarlier bool
-	// symptom is the name of an earlier step's failed test, if this failure was preferred as its likely cause.
-	symptom string
 }
 
 // stepName returns a phrase such as `step 3 of exercise 1, “Ask for votes”`.
@@ -36,20 +33,10 @@ func (f *firstFailure) stepName() string {
 
 // caveat returns the sentence that follows the step's name if the mistake may be in another step, or "".
 func (f *firstFailure) caveat() string {
-	if f.Direct || f.symptom != "" { // the test names the mistake
+	if f.Direct || f.Symptom != "" { // the test names the mistake
 		return ""
 	}
 	return "The test only shows where a mistake appears, so the cause may be in another step."
-}
-
-// indexIn finds the graded test that shows this failure, or returns -1. Some of the checks that `next` runs are parts of
-// graded tests, which then fail with the same reason.
-func (f *firstFailure) indexIn(tests []Test) int {
-	i := slices.IndexFunc(tests, func(t Test) bool { return t.hasOwnFailure() && t.Name == f.Result.Name })
-	if i >= 0 || !f.Direct {
-		return i
-	}
-	return slices.IndexFunc(tests, func(t Test) bool { return t.hasOwnFailure() && t.studentsRun().Reason == f.Result.Reason })
 }
 
 // report describes the failure, without commands.
@@ -67,45 +54,29 @@ func orderTests(e *Exercise, all []Test) (tests []Test, first *firstFailure) {
 	slices.SortStableFunc(tests, func(a, b Test) int {
 		return cmp.Or(cmp.Compare(a.rank(), b.rank()), exam.CompareFailures(a.studentsRun(), b.studentsRun()))
 	})
-	failed := slices.DeleteFunc(slices.Clone(tests), func(t Test) bool { return !t.hasOwnFailure() })
+	var failed []*lab.Result
+	for i := range tests {
+		if tests[i].hasOwnFailure() {
+			failed = append(failed, tests[i].studentsRun())
+		}
+	}
 	if len(failed) == 0 {
 		return tests, nil
 	}
 
-	first = chooseFirst(exam, failed, e.undone)
+	// Lead with the failure that `next` reports. There is none if only secret seeds fail.
+	first = &firstFailure{Undone: locate(exam, failed[0])}
+	if e.undone != nil {
+		first.Undone = *e.undone
+	}
 	first.isEarlier = first.Exercise != exam.Number
-	if i := first.indexIn(tests); i >= 0 {
+	if shown := first.IndexIn(failed); shown >= 0 {
+		i := slices.IndexFunc(tests, func(t Test) bool { return t.Name == failed[shown].Name })
 		first.Result = tests[i].Result
 		first.isListed = true
 		tests = slices.Concat(tests[i:i+1], tests[:i], tests[i+1:])
 	}
 	return tests, first
-}
-
-// chooseFirst returns the failure in the earliest step: undone, where `next` stops, or else failed[0]. But if that
-// failure shows only the damage, it prefers a test that caught the very event that broke a rule. For example, "a
-// heartbeat cleared the vote" says more than "S7 voted twice, 900 events into the run".
-func chooseFirst(exam *lab.Exercise, failed []Test, undone *course.Undone) *firstFailure {
-	earliest := locate(exam, failed[0].studentsRun())
-	if undone != nil {
-		earliest = *undone
-	}
-
-	cause := slices.IndexFunc(failed, func(t Test) bool { return t.studentsRun().Directed && t.Name != earliest.Result.Name })
-	if cause < 0 || !showsOnlyDamage(&earliest.Result) {
-		return &firstFailure{Undone: earliest}
-	}
-	return &firstFailure{Undone: locate(exam, failed[cause].studentsRun()), symptom: earliest.Result.Name}
-}
-
-// showsOnlyDamage reports whether res is a violation of safety that names no mistake. A stall or a missed goal doesn't
-// count: it may just mean that its step is unfinished, and then the tests of later steps fail for lack of code.
-func showsOnlyDamage(res *lab.Result) bool {
-	switch res.Property {
-	case "", check.Contract, check.Progress, check.ChangeEnds:
-		return false
-	}
-	return !res.Directed
 }
 
 // locate finds the step for a graded test's failure. A test can cover several steps, so the result is Direct only if

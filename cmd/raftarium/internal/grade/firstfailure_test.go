@@ -73,33 +73,21 @@ func TestAllReportsBeginWithTheSameFailureAndPrintItOnce(t *testing.T) {
 	})
 }
 
-// In exercise 1, many-elections belongs to step 5, and counts-once to step 12.
-func TestTheFirstFailureNamesTheCauseOfAViolatedGuarantee(t *testing.T) {
-	for _, c := range []struct {
-		name     string
-		property check.Property
-		directed bool
-		want     string
-	}{
-		{"a guarantee is violated", check.ElectionSafety, false, "counts-once"},
-		{"both tests name a mistake", check.ElectionSafety, true, "many-elections"},
-		{"the contract is violated", check.Contract, false, "many-elections"},
-		{"an unfinished Raft stalls", check.Progress, false, "many-elections"},
-		{"an unfinished Raft misses the test's goal", "", false, "many-elections"},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			early := failureOf("many-elections")
-			early.Property = c.property
-			early.Directed = c.directed
-			late := failureOf("counts-once")
-			late.Directed = true
-			k := task{name: election, exercise: &catalog.All()[1], results: []lab.Result{failureOf("late-words"), early, late}}
-			k.undone = &course.Undone{Result: early, Exercise: 1, Step: 5}
+// In exercise 7, lost-answer shows the damage that step 1 prevents, and the later steps' tests fail for lack of code.
+func TestTheFirstFailureIsTheOneThatNextReports(t *testing.T) {
+	damage := failureOf("lost-answer")
+	damage.Property = check.ExactlyOnce
+	exam := &catalog.All()[7]
+	later := failureOf(exam.Tests[slices.IndexFunc(exam.Tests, func(test lab.Test) bool { return exam.StepOf(test.Name) > 1 })].Name)
+	later.Directed = true
 
-			for report, tests := range printedFailures(t, &k) {
-				expect.Equal(t, "the first failure in "+report, tests[0], c.want)
-			}
-		})
+	for _, next := range []lab.Result{damage, later} {
+		k := task{name: exam.Name, exercise: exam, results: []lab.Result{damage, later}}
+		k.undone = &course.Undone{Result: next, Exercise: 7, Step: exam.StepOf(next.Name)}
+
+		for report, tests := range printedFailures(t, &k) {
+			expect.Equal(t, "the first failure in "+report, tests[0], next.Name)
+		}
 	}
 }
 

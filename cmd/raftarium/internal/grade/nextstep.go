@@ -11,7 +11,7 @@ type fixAdvice struct {
 	// exercise.
 	Earlier   int
 	Direct    bool   // the test shows that its step is not done; see [course.Undone]
-	Symptom   string // see [firstFailure]
+	Symptom   string // see [course.Undone]
 	Caveat    string // see [firstFailure.caveat]
 	HasOthers bool   // other tests failed too
 	// Report describes the failure, and Command reproduces it. Both are empty if the test is also the first graded
@@ -24,7 +24,7 @@ func newFixAdvice(exercise string, first *firstFailure, failures []feedbackGroup
 	if first == nil {
 		return nil
 	}
-	advice := &fixAdvice{Name: first.Result.Name, Step: first.Step, StepTitle: first.StepTitle, Direct: first.Direct, Symptom: first.symptom}
+	advice := &fixAdvice{Name: first.Result.Name, Step: first.Step, StepTitle: first.StepTitle, Direct: first.Direct, Symptom: first.Symptom}
 	advice.Caveat = first.caveat()
 	if first.isEarlier {
 		advice.Earlier = first.Exercise
