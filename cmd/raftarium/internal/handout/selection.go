@@ -124,6 +124,10 @@ func (s *selection) addEmbedded(folder string) {
 	source := os.DirFS(s.root)
 	pkg, _ := build.ImportDir(filepath.Join(s.root, filepath.FromSlash(folder)), 0)
 	for _, pattern := range pkg.EmbedPatterns {
+		embedder := path.Join(folder, filepath.Base(pkg.EmbedPatternPos[pattern][0].Filename))
+		if isGenerated(embedder) { // such as the answer key, which students don't get
+			continue
+		}
 		pattern, includesHidden := strings.CutPrefix(pattern, "all:")
 		matches, _ := fs.Glob(source, path.Join(folder, pattern))
 		for _, match := range matches {

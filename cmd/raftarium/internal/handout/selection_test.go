@@ -114,6 +114,18 @@ func TestAFileIsShippedOnlyForAReason(t *testing.T) {
 	}
 }
 
+func TestAFileThatOnlyTheAnswerKeyEmbedsIsLeftOut(t *testing.T) {
+	const folder = exercisesDir + "/10-find-the-bug"
+	source := t.TempDir()
+	put(t, source, path.Join(folder, judgeFile), "package judge\nimport _ \"embed\"\n//go:embed key.txt\nvar key string\n")
+	put(t, source, folder+"/judge/key.txt", "private")
+
+	_, leftOut, err := selectFiles(source, []string{folder})
+
+	expect.Equal(t, "the error", err, nil)
+	expect.DeepEqual(t, "the files that are left out", leftOut, []string{folder + "/judge/key.txt"})
+}
+
 func TestAHandoutOmitsTheTeachersSolutionToTheFinale(t *testing.T) {
 	source := copyOfSource(t)
 	for _, name := range []string{"machines.go", "node/node.go", "service/server.go"} {
