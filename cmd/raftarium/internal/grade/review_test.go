@@ -188,10 +188,10 @@ func TestAnAmbiguousCanvasNameGetsFeedbackOnlyWithTheGradebook(t *testing.T) {
 	}, nil)
 
 	table := write(t, filepath.Join(t.TempDir(), "sheet.csv"),
-		[]byte("Student,ID,Section,Final Grade (7)\nPoints Possible,,,30\nLee Ann,101,A,\nRoss Bo,102,A,\n"))
+		[]byte("Student,ID,Section,Election (7)\nPoints Possible,,,30\nLee Ann,101,A,\nRoss Bo,102,A,\n"))
 	said, pages = gradeDownload(t, dir, "--gradebook", table)
 	expectPages(t, pages, map[string]string{"for-rossbo_102_2002_feedback.zip": "PK", "for-team 2_101_2001_feedback.zip": "PK"})
-	expectParts(t, "the notes with --gradebook", said, []string{"wrote 1 grade ", `not to "team_2". If this is a group`, `ignores a column with "Final Grade"`}, nil)
+	expectParts(t, "the notes with --gradebook", said, []string{"wrote 1 grade ", `not to "team_2". If this is a group`}, nil)
 }
 
 func TestAGroupKeepsItsPageWithAndWithoutTheTable(t *testing.T) {

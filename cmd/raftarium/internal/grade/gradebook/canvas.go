@@ -15,6 +15,9 @@ var canvasHeadings = [][]string{{"Student", "ID"}, {"LastName", "FirstName", "ID
 // canvasMaximum labels the row that holds each assignment's maximum.
 const canvasMaximum = "Points Possible"
 
+// canvasSection is the heading that Canvas's import demands after the student's name and ID.
+const canvasSection = "Section"
+
 // assignmentHeading matches a heading such as "Election (2041)" and captures the title.
 var assignmentHeading = regexp.MustCompile(`^(.*) \(\d+\)\s*$`)
 
@@ -77,25 +80,33 @@ func readCanvas(t *table, named Columns) (*Book, error) {
 	if b.Maximum, err = t.readMaximum(maxima, b.gradeColumn); err != nil {
 		return nil, err
 	}
-	b.Warnings = b.canvasWarnings()
+	if err := b.checkCanvasColumn(); err != nil {
+		return nil, err
+	}
+
+	// The import rejects most subsets of the SIS columns, but accepts a file with none.
+	for i := range idColumn + 1 {
+		b.keepColumn(i)
+	}
+	b.uploaded = append(b.uploaded, uploadColumn{canvasSection, t.column(canvasSection)})
+	b.keepColumn(b.gradeColumn)
 	return b, nil
 }
 
-// canvasWarnings lists reasons why Canvas might not import the grade column correctly.
-func (b *Book) canvasWarnings() (warnings []string) {
+// checkCanvasColumn returns an error if Canvas wouldn't import the grade column as written.
+func (b *Book) checkCanvasColumn() error {
 	if words := ignoredHeading.FindString(b.Column); words != "" {
-		warnings = append(warnings, fmt.Sprintf("Canvas's import ignores a column with %q in its heading.\n"+
-			"Rename the assignment in Canvas, export the gradebook, and grade again.", words))
+		return fmt.Errorf("found the column %q, but Canvas's import ignores a column with %q in its heading: "+
+			"rename the assignment in Canvas, and export the gradebook again", b.Column, words)
 	}
 
-	hasNoPoints := func(s *Student) bool {
-		return slices.Contains([]string{"complete", "incomplete"}, strings.ToLower(b.Grade(s)))
+	for _, s := range b.Students {
+		if grade := b.Grade(s); strings.EqualFold(grade, "complete") || strings.EqualFold(grade, "incomplete") {
+			return fmt.Errorf("line %d, column %q: found the grade %q, but Canvas's import may drop partial points in such a column: "+
+				"set Canvas to display the assignment's grade as points, and export the gradebook again", s.row.line, b.Column, grade)
+		}
 	}
-	if i := slices.IndexFunc(b.Students, hasNoPoints); i >= 0 {
-		warnings = append(warnings, fmt.Sprintf("the column %q has the grade %q. In such a column, Canvas's import may drop partial points.\n"+
-			"Set Canvas to display the assignment's grade as points, export the gradebook, and grade again.", b.Column, b.Grade(b.Students[i])))
-	}
-	return warnings
+	return nil
 }
 
 // findAssignment returns the column of the assignment whose heading or title is name. If name is empty, there must be

@@ -30,7 +30,8 @@ type Student struct {
 	IsLocked bool
 	Status   Status // only in Moodle
 
-	row *row
+	row      *row
+	isGraded bool // see [Book.SetGrade]
 	// anonymousName, such as "Participant", replaces Name in Moodle's anonymous downloads.
 	anonymousName string
 	group         string

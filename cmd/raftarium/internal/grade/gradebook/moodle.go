@@ -71,6 +71,14 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 		s.submittedAt = s.row.text(submitted)
 		s.Status = readStatus(s.row.text(status), s.submittedAt)
 	}
+
+	// In another language, we can't tell which column holds the grade's date, so all of them stay.
+	needed := []int{identifier, b.gradeColumn, t.column(moodleModified)}
+	for i := range t.header {
+		if !b.isInEnglish() || slices.Contains(needed, i) {
+			b.keepColumn(i)
+		}
+	}
 	return b, nil
 }
 
@@ -117,7 +125,7 @@ func (b *Book) findStatus(group int) int {
 	return next - 1
 }
 
-// findMoodleGrades locates the grade column, reads the maximum, and normalizes the existing grades.
+// findMoodleGrades locates the grade column and reads the maximum.
 func (b *Book) findMoodleGrades(heading string) error {
 	t := b.table
 	if t.column(moodleScale) >= 0 {
@@ -149,12 +157,6 @@ func (b *Book) findMoodleGrades(heading string) error {
 			return fmt.Errorf("line %d, column %q: found the maximum %v, but the rows above have %v", r.line, t.header[maximumColumn], maximum, b.Maximum)
 		}
 		b.Maximum = maximum
-
-		grade, ok := normalizeGrade(r.cells[b.gradeColumn], readNumber(r.text(maximumColumn)))
-		if !ok {
-			return fmt.Errorf("line %d, column %q: found the grade %q, whose separator could mark decimals or thousands: write it like 1.5 or 1500", r.line, b.Column, grade)
-		}
-		r.cells[b.gradeColumn] = grade
 	}
 	return nil
 }
