@@ -111,7 +111,7 @@ func TestTheClassReportHasTheTerminalsReview(t *testing.T) {
 	page := strings.ToLower(html.UnescapeString(classReportOf(t, r)))
 
 	for line := range strings.Lines(strings.ToLower(terminal.String())) {
-		expect.Contains(t, "the class report", page, strings.Trim(line, " .:\n"))
+		expect.Contains(t, "the class report", page, strings.Trim(strings.TrimPrefix(line, "warning:"), " .:\n"))
 	}
 	expect.DeepEqual(t, "the tags", reviewTags(r), [][]reviewTag{{tagEqualCode}, {tagEqualCode}, {tagCheck}, nil, {tagUncertain}})
 }

@@ -71,7 +71,8 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 		var text strings.Builder
 		review{all: all, roster: r}.write(&text)
 
-		lists := strings.Split(strings.TrimSpace(text.String()), "\n\n")
+		listed, _, _ := strings.Cut(text.String(), "\nwarning: ")
+		lists := strings.Split(strings.TrimSpace(listed), "\n\n")
 		for id, c := range class {
 			lacksStudent := func(list string) bool { return !strings.Contains(list, fmt.Sprintf("(%d)", id)) }
 			found := slices.DeleteFunc(slices.Clone(lists), lacksStudent)

@@ -237,3 +237,37 @@ func TestATableRefusesSubmissionsWithDifferentMaximums(t *testing.T) {
 	r := rosterOf(t, sampleTable(t, "moodle.csv"), gradebook.Columns{}, all...)
 	expect.Contains(t, "the error for submissions out of 30 and 60 points", fmt.Sprint(r.fill(all, nil)), "30 and with 60")
 }
+
+func TestTheTeacherHearsOfEachGradeThatMoodleWouldSkip(t *testing.T) {
+	const (
+		english = "Identifier,Full name,Note,Maximum grade,Last modified (submission),Last modified (grade)\nParticipant 1,Ann,"
+		german  = "ID,Name,Note,Bestwertung,Abgabe,Bewertet\nTeilnehmer/in1,Ann,"
+		zero    = `enter 0 by hand: "Ann" (1)`
+		order   = "upload the table before the feedback archive"
+		dates   = "reads only English dates"
+	)
+	for _, c := range []struct {
+		name, table string
+		points      int
+		hasArchive  bool
+		want        string
+	}{
+		{name: "a first grade", table: english + ",30,2 March,-", points: 1},
+		{name: "a zero", table: english + ",30,2 March,-", want: zero},
+		{name: "an archive", table: english + ",30,2 March,-", points: 1, hasArchive: true, want: order},
+		{name: "an English regrade", table: english + "7,30,2 March,3 March", points: 1},
+		{name: "a first German grade", table: german + ",30,2. März,-", points: 1},
+		{name: "a German regrade", table: german + "7,30,-,3. März", points: 1, want: dates},
+		{name: "a German grade after feedback", table: german + ",30,2. März,3. März", points: 1, want: dates},
+	} {
+		all := []Submission{scored("Ann_1_assignsubmission_file", c.points)}
+		r := rosterOf(t, c.table, gradebook.Columns{Grade: "Note"}, all...)
+		expect.Equal(t, c.name+": the error", r.fill(all, nil), nil)
+
+		got := strings.Join(review{all: all, roster: r, hasArchive: c.hasArchive}.warnings(), "\n")
+
+		for _, advice := range []string{zero, order, dates} {
+			expect.Equal(t, fmt.Sprintf("%s: %q contains %q", c.name, got, advice), strings.Contains(got, advice), advice == c.want)
+		}
+	}
+}

@@ -160,3 +160,14 @@ func (b *Book) findMoodleGrades(heading string) error {
 	}
 	return nil
 }
+
+// HasUnreadableDate reports whether Moodle would skip a new grade for s, because it has graded s before and can read
+// that date only in English. Call it before [Book.SetGrade].
+func (b *Book) HasUnreadableDate(s *Student) bool {
+	if b.Platform != Moodle || b.isInEnglish() {
+		return false
+	}
+	// The submission's date and the grade's date both follow the maximum. A file of feedback alone sets the latter.
+	dates := filter(s.row.cells[b.gradeColumn+2:], func(cell string) bool { return strings.ContainsFunc(cell, unicode.IsDigit) })
+	return b.Grade(s) != "" || len(dates) > 1
+}
