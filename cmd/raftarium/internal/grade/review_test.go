@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"cmp"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -350,5 +351,30 @@ func TestNoPageHasAdviceForTheTeacher(t *testing.T) {
 	for _, s := range all {
 		advice := []string{"grade each", "pass one", "unpack", "--exercise", "keep only", "rename"}
 		expectParts(t, fmt.Sprintf("the student's page for the problem %q", s.Unusable), readable(pageOf(t, &s)), []string{"could not be graded"}, advice)
+	}
+}
+
+func TestAnUploadIsRefusedIfItWouldCountAnExerciseThatNobodyWasSet(t *testing.T) {
+	s := scored("Ann Lee_101_assignsubmission_file", 30)
+	s.add(&task{name: "02-replication", findings: findings{isUntouched: true}, results: []lab.Result{{Name: "agrees", Of: 36, Reason: unchanged}}})
+	all := []Submission{s}
+	table := sampleTable(t, "moodle.csv")
+
+	for _, requested := range [][]string{nil, {election, "02-replication"}} {
+		t.Chdir(t.TempDir())
+		o := commandOptions{gradebook: "sheet.csv", feedback: "feedback.zip", gradescope: "results.json", csv: "grades.csv"}
+		o.Exercises = requested
+		o.roster = rosterOf(t, table, gradebook.Columns{}, all...)
+
+		err := o.saveResults(all, io.Discard, io.Discard)
+
+		what := fmt.Sprintf("with --exercise %q", requested)
+		if requested == nil {
+			expect.Contains(t, what+": the error", fmt.Sprint(err), "did not write sheet-graded.csv", "--exercise 01-election")
+			expect.DeepEqual(t, what+": the files", visibleNames("."), []string{"grades.csv"})
+		} else {
+			expect.Equal(t, what+": the error", err, nil)
+			expect.Len(t, what+": the files", visibleNames("."), 4)
+		}
 	}
 }
