@@ -12,7 +12,7 @@ import (
 )
 
 // If a submission has several copies of an exercise, the topmost is graded. That may be just a draft, so this file
-// finds the others, and [task.allowForOtherCopy] reports them if points were lost.
+// finds the others, and [task.whyScoreIsDoubtful] withholds the grade if points were lost.
 
 // twoCopies names two folders with different code for one exercise. The paths are relative to the submission, with
 // slashes. The zero value means that there's no second copy.
@@ -87,14 +87,12 @@ func (f copyFinder) sources(folder, exercise string) []string {
 	return files
 }
 
-// isSkeleton reports whether a student's files are those that the exercise began with. Exercise 0 has no skeleton,
-// because its given node is a complete solution.
+// isSkeleton reports whether a student's files are those that the exercise began with, apart from comments and layout.
+// Exercise 0 has no skeleton, because its given node is a complete solution.
 func isSkeleton(source string, files []string, exercise string) bool {
-	return !strings.HasPrefix(exercise, "00") && isAsHandedOut(source, files, exercise)
-}
-
-// isAsHandedOut reports whether a student has left an exercise's files unchanged, apart from comments and layout.
-func isAsHandedOut(source string, files []string, exercise string) bool {
+	if strings.HasPrefix(exercise, "00") {
+		return false
+	}
 	var given []string
 	for _, name := range files {
 		given = append(given, filepath.Join(source, "tests", "exercises", exercise, filepath.Base(name)))

@@ -6,6 +6,7 @@ import (
 	"go/parser"
 	"go/token"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -22,7 +23,7 @@ func (t *task) whyUncertain(reason string) string {
 	if reason == nothingIn(t.name) && t.stray != "" {
 		return fmt.Sprintf("there is no Go file in %s, but %q is outside the exercises' folders: move it into the right one", t.name, t.stray)
 	}
-	if t.copies.other != "" {
+	if t.hasOtherCopy() {
 		return t.otherCopyAdvice(reason)
 	}
 	if hasSolution(filepath.Join(t.dir, t.name, "main.go")) {
@@ -55,31 +56,20 @@ func (t *task) whyUncertain(reason string) string {
 // solutionInMain is the advice for code placed in the provided main.go.
 const solutionInMain = "has a solution in main.go, which the grader replaces: move it into another file"
 
-// allowForOtherCopy adjusts the results if points were lost and the student may have worked in another copy. With no
-// points at all, that's likely, so the exercise is left ungraded. Otherwise the copy is probably a backup, and only
-// causes a warning. So does a copy beside exercise 0's given node, which earns full marks unchanged.
-func (t *task) allowForOtherCopy(results []lab.Result) []lab.Result {
-	other := cmp.Or(t.copies.other, t.stray)
+// whyScoreIsDoubtful says why the tested code's score may not be the student's grade, or returns "".
+func (t *task) whyScoreIsDoubtful(results []lab.Result, hasPlainServer bool) string {
 	points, of := lab.Sum(results)
-	if other == "" {
-		return results
+	outcome := "the code earns " + score(points, of, 0)
+	switch {
+	case hasPlainServer:
+		return fmt.Sprintf("%s, but it contains a copy of the handout's own server from %s", outcome, path.Dir(plainFile))
+	case points < of && t.hasOtherCopy():
+		return t.otherCopyAdvice(outcome)
 	}
-	if points == of {
-		if t.isAsHandedOut {
-			t.warnings = append(t.warnings, t.otherCopyAdvice(passesUnchanged(t.name)))
-		}
-		return results
-	}
-	if points == 0 {
-		return t.leaveUngraded(t.otherCopyAdvice("no test passes"))
-	}
-	t.warnings = append(t.warnings, t.otherCopyAdvice(t.name+" lost points"))
-	return results
+	return ""
 }
 
-// allowForUnreadable adjusts the results if points were lost and some of the work may be unreadable. With no points at
-// all, the exercise is left ungraded. Otherwise the graded files were all read, so as for a second copy, there's only a
-// warning.
+// allowForUnreadable leaves the exercise ungraded if points were lost and some of the work may be unreadable.
 func (t *task) allowForUnreadable() {
 	points, of := lab.Sum(t.results)
 	if points == of {
@@ -93,34 +83,24 @@ func (t *task) allowForUnreadable() {
 		return
 	}
 
-	reason := "the submission " + describeUnreadable(name)
-	if points > 0 {
-		t.warnings = append(t.warnings, fmt.Sprintf("%s lost points, but %s", t.name, reason))
-		return
-	}
-	t.results = t.leaveUngraded(reason)
+	t.results = t.leaveUngraded("the submission " + describeUnreadable(name))
 	t.forStudent = graderFault
 	t.repros = nil
 	t.findings = findings{}
 }
 
-func passesUnchanged(exercise string) string {
-	return exercise + " passes with the handout's unchanged code"
-}
-
-func copyAdvice(problem, other string) string {
-	return fmt.Sprintf("%s, but %q may contain the solution: keep only one copy, in the exercise's folder", problem, other)
-}
+// hasOtherCopy reports whether the student may have worked on the exercise somewhere besides the graded folder.
+func (t *task) hasOtherCopy() bool { return cmp.Or(t.copies.other, t.stray, t.archive) != "" }
 
 // otherCopyAdvice suggests that another copy of the exercise, which must exist, may explain problem.
 func (t *task) otherCopyAdvice(problem string) string {
-	switch t.copies.graded {
-	case "":
-		return copyAdvice(problem, t.stray)
-	case ".":
-		return copyAdvice("in the top folder, "+problem, t.copies.other)
+	if t.copies.graded == "." {
+		problem = "in the top folder, " + problem
+	} else if t.copies.graded != "" {
+		problem = fmt.Sprintf("in %q, %s", t.copies.graded, problem)
 	}
-	return copyAdvice(fmt.Sprintf("in %q, %s", t.copies.graded, problem), t.copies.other)
+	other := cmp.Or(t.copies.other, t.stray, t.archive)
+	return fmt.Sprintf("%s, but %q may contain the solution: keep only one copy, in the exercise's folder", problem, other)
 }
 
 // unrequestedExercise returns an exercise that has student files in dir but wasn't requested, or "".

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -82,7 +83,7 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 	}
 }
 
-func TestASecondCopyIsMentionedWheneverPointsAreLost(t *testing.T) {
+func TestASecondCopyWithholdsTheGradeWheneverPointsAreLost(t *testing.T) {
 	slow.Test(t, "builds nine programs")
 	const lateMistake = "\tif n.term > 3 {\n\t\tpanic(0)\n\t}\n"
 	for _, place := range []string{"node.go", election + " (1)/node.go", "handout/tests/exercises/" + election + "/node.go"} {
@@ -91,7 +92,7 @@ func TestASecondCopyIsMentionedWheneverPointsAreLost(t *testing.T) {
 			graded, noted bool
 		}{
 			{mistake: "", graded: true},
-			{mistake: lateMistake, graded: true, noted: true},
+			{mistake: lateMistake, noted: true},
 			{mistake: "\tpanic(0)\n", noted: true},
 		} {
 			dir := submit(t, "ann", map[string]int{election: 1}, replace(t, "election.go", stand, stand+c.mistake))
@@ -132,25 +133,34 @@ func TestTheNoteNamesEachLimitOnce(t *testing.T) {
 	}
 }
 
-func TestTheGivenNodeOfExerciseZeroGetsAWarningBesideOtherCode(t *testing.T) {
-	slow.Test(t, "builds four programs")
-	const hello = "00-hello"
-	const broken = "package main\nfunc Node() {\n"
-	for place, code := range map[string][]byte{
-		"notes.txt":            []byte(broken),
-		"node.go":              []byte(broken),
-		hello + " (1)/node.go": []byte(broken),
-		"work.zip":             zipped(t, "node.go"),
-	} {
-		dir := t.TempDir()
-		write(t, filepath.Join(dir, hello, "node.go"), []byte(givenNode(t, hello)))
-		write(t, filepath.Join(dir, place), code)
-		all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{hello}})
-
-		listed := strings.Join(review{all: all}.lostPoints(), "\n")
-		expect.Equal(t, "points beside "+place, all[0].Points, all[0].Of)
-		expect.Equal(t, fmt.Sprintf("beside %s, the list %q warns that the given node passes unchanged", place, listed), strings.Contains(listed, passesUnchanged(hello)), place != "notes.txt")
+func TestAScoreIsDoubtfulIfItIsLowBesideOtherCodeOrComesFromTheHandoutsServer(t *testing.T) {
+	places := map[string]task{
+		"":          {},
+		"final":     {copies: twoCopies{graded: election, other: "final"}},
+		"node.go":   {stray: "node.go"},
+		"fixed.zip": {archive: "fixed.zip"},
 	}
+	for other, graded := range places {
+		for points := range 31 {
+			results := []lab.Result{{Points: points, Of: 30}}
+			what := fmt.Sprintf("the doubt about %d of 30 points beside %q", points, other)
+			earned := fmt.Sprintf("earns %d of 30 points", points)
+
+			expect.Contains(t, what+", with the handout's server", graded.whyScoreIsDoubtful(results, true), earned, "the handout's own server")
+			if got := graded.whyScoreIsDoubtful(results, false); other == "" || points == 30 {
+				expect.Equal(t, what, got, "")
+			} else {
+				expect.Contains(t, what, got, earned, other+`" may contain the solution`)
+			}
+		}
+	}
+}
+
+func TestAZeroBesideAnArchiveWithCodeIsWithheld(t *testing.T) {
+	dir := files(t, election+"/README.md")
+	write(t, filepath.Join(dir, "fixed.zip"), zipped(t, "node.go"))
+	all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
+	expect.Contains(t, "the list of missing grades", strings.Join(review{all: all}.withoutGrade(), "\n"), `"fixed.zip" may contain the solution`)
 }
 
 func TestASolutionThatWasMovedOutOfItsFolderGetsNoGrade(t *testing.T) {
@@ -160,4 +170,24 @@ func TestASolutionThatWasMovedOutOfItsFolderGetsNoGrade(t *testing.T) {
 	if reason := all[0].whyNotGraded(); !strings.Contains(reason, `"node.go"`) {
 		t.Errorf("got %s with the reason %q, want no grade because of node.go", all[0].Score(), reason)
 	}
+}
+
+func TestFilesThatMatchTheTeachersEditedSkeletonGetNoGrade(t *testing.T) {
+	slow.Test(t, "runs git")
+	b := builder{root: t.TempDir()}
+	skeleton := write(t, filepath.Join(b.root, "tests", "exercises", election, "node.go"), []byte(draftCode))
+	for _, args := range []string{"init -q", "add .", "-c user.name=a -c user.email=a@example.org -c commit.gpgsign=false commit -qm given"} {
+		git := exec.CommandContext(t.Context(), "git", strings.Fields(args)...)
+		git.Dir = b.root
+		if out, err := git.CombinedOutput(); err != nil {
+			t.Fatalf("git %s: %v: %s", args, err, out)
+		}
+	}
+	write(t, skeleton, []byte(finalCode))
+	graded := task{dir: t.TempDir(), name: election, exercise: &lab.Exercise{Tests: []lab.Test{{Name: "first", Points: 10}}}}
+
+	result := b.notBuilt(&graded, unchanged, nil)[0]
+
+	expect.Contains(t, "the reason", result.Reason, "grade from an unedited checkout")
+	expect.Equal(t, "the points that have no grade", result.NotGraded, 10)
 }

@@ -21,7 +21,7 @@
 //   - Hidden files are ignored, as are files that Go doesn't build. A zip file is rejected if a path escapes its
 //     folder.
 //   - A submission containing only a service's Go files runs on the reference Raft.
-//   - An exercise is left ungraded if it passes no tests and has a second copy.
+//   - An exercise is left ungraded if it loses points and may have a second copy, or if it contains the handout's server.
 //   - With --seeds-from, the "hunt" test uses eight consecutive seeds, starting at the largest.
 //   - For a feedback page, the grader tries to reproduce each failure with the default seeds, and then with seeds up to
 //     20, skipping any that are secret.
@@ -116,7 +116,6 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		all[i].redactor = newRedactor(path, o.Seeds, b.root, temp, o.Scenarios)
 		all[i].hasOnlineText = hasOnlineText(path, o.Dirs)
 		found := opener.open(ctx, path)
-		all[i].archive = found.archive
 		switch {
 		case found.unusable != "":
 			all[i].Unusable = "it " + found.unusable
@@ -128,7 +127,8 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 				tasks = append(tasks, task{submission: &all[i], path: path, dir: found.lab, name: name})
 			}
 		default:
-			t := task{submission: &all[i], path: path, dir: found.exercises, stray: found.stray, otherUpload: d.otherUpload(path)}
+			t := task{submission: &all[i], path: path, dir: found.exercises, stray: found.stray, archive: found.archive}
+			t.otherUpload = d.otherUpload(path)
 			t.hasUncertainFiles = isGoFile(path) && all[i].student.Doubt != ""
 			for e := range exercises {
 				t.name = exercises[e].Name
@@ -154,9 +154,6 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 			return nil, t.graderErr
 		}
 		t.submission.add(t)
-	}
-	for i := range all {
-		all[i].warnOfArchive()
 	}
 	return all, nil
 }
@@ -206,6 +203,7 @@ type task struct {
 	path       string // as given by the user
 	dir        string // contains the exercises or the lab; may be temporary
 	stray      string // see layout
+	archive    string // see layout
 	copies     twoCopies
 	name       string
 	exercise   *lab.Exercise // nil for an MIT lab
@@ -300,7 +298,6 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 		return e.Unplayed(err.Error()), nil
 	}
 	t.code = fingerprintOf(files)
-	t.hasPlainServer = containsPlainServer(b.root, files)
 
 	// Run the program in a scratch folder, where any files it writes are harmless.
 	work, err := os.MkdirTemp(b.temp, "work")
@@ -332,11 +329,15 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	if err != nil {
 		return nil, err
 	}
-	t.isAsHandedOut = isAsHandedOut(b.root, sources, e.Name)
-	results = t.allowForOtherCopy(results)
-	if t.credit, err = award(ctx, e, process, sources, results); err != nil {
+	credit, err := award(ctx, e, process, sources, results)
+	if err != nil {
 		return nil, err
 	}
+	if doubt := t.whyScoreIsDoubtful(results, containsPlainServer(b.root, files)); doubt != "" {
+		return t.leaveUngraded(doubt), nil
+	}
+	t.credit = credit
+
 	abs, err := filepath.Abs(t.path)
 	if err != nil {
 		return nil, err
@@ -386,7 +387,7 @@ func (b *builder) notBuilt(t *task, reason string, requested []string) []lab.Res
 	}
 	if editedReason := b.editedSkeleton(reason, t.name); editedReason != "" {
 		t.forStudent = "your files are the same as those in your teacher's copy of the exercise"
-		return t.exercise.Unplayed(editedReason)
+		return t.leaveUngraded(editedReason)
 	}
 
 	t.isUntouched = reason == unchanged || reason == nothingIn(t.name)

@@ -9,7 +9,7 @@ import (
 )
 
 // A student who makes a last-minute fix may put a second archive inside the submission. It could just as well be a
-// backup or the handout, so it never changes the grade. It only flags lost points for review.
+// backup or the handout, so the archive is never graded. If points are lost, the teacher has to decide.
 
 // withInnerArchive sets l.archive to the first archive in or below dir that might contain a solution. dir is the folder
 // that was searched for l's exercises.

@@ -111,18 +111,18 @@ func TestAZeroStandsIfNoWorkIsUnreadable(t *testing.T) {
 	expect.Contains(t, "the reason for its zero", s.Exercises[0].Reason, "symbolic link")
 }
 
-func TestEarnedPointsStandBesideAnUnreadableFolder(t *testing.T) {
+func TestOnlyFullMarksStandBesideAnUnreadableFolder(t *testing.T) {
 	asTeacher(t)
 	write(t, "ann/final/log.go", rejected)
 	testdir.Chmod(t, absolute("ann/final"), 0)
 
-	for points, warnings := range map[int]int{10: 0, 4: 1} {
-		graded := task{path: "ann", name: election, results: []lab.Result{{Name: "first", Points: points, Of: 10}}}
+	for points, ungraded := range map[int]int{10: 0, 4: 1} {
+		graded := task{path: "ann", name: election, exercise: &lab.Exercise{Tests: []lab.Test{{Name: "first", Points: 10}}}}
+		graded.results = []lab.Result{{Name: "first", Points: points, Of: 10}}
 
 		graded.allowForUnreadable()
 
-		expect.Len(t, fmt.Sprintf("the ungraded tests with %d of 10 points", points), graded.ungradedTests, 0)
-		expect.Len(t, fmt.Sprintf("the warnings with %d of 10 points", points), graded.warnings, warnings)
+		expect.Len(t, fmt.Sprintf("the ungraded tests with %d of 10 points", points), graded.ungradedTests, ungraded)
 	}
 }
 

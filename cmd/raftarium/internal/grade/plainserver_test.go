@@ -61,21 +61,6 @@ func TestACopyOfTheHandoutsServerIsRecognized(t *testing.T) {
 	expect.Equal(t, "our solution counts as a copy", containsPlainServer(sourceRoot, slices.Collect(maps.Values(ours))), false)
 }
 
-func TestACopyOfTheHandoutsServerIsListedWhateverItsPoints(t *testing.T) {
-	const exercise = "07-exactly-once"
-	var all []Submission
-	for i, name := range []string{"ann", "ann.zip", "bo", "cy"} {
-		s := copyOf(name, exercise, 30-10*i, ownWork)
-		s.Exercises[0].code = fingerprint{byte(i + 1)}
-		s.Exercises[0].hasPlainServer = name != "bo"
-		all = append(all, s)
-	}
-
-	want := []string{exercise + ":\n\"ann\"\n\"cy\"\nthe handout's server in tests/exercises/plain"}
-	expect.DeepEqual(t, "the list of equal code", review{all: all}.equalCode(), want)
-	expect.Equal(t, "cy has the tag for equal code", slices.Contains(reviewTags(review{all: all})[3], tagEqualCode), true)
-}
-
 // The manual tells teachers that this server earns full marks.
 func TestGradingFindsACopyOfTheHandoutsServer(t *testing.T) {
 	slow.Test(t, "builds a program")
@@ -92,6 +77,6 @@ func TestGradingFindsACopyOfTheHandoutsServer(t *testing.T) {
 	}
 	all := grade(t, Options{Exercises: []string{exercise}, Dirs: []string{submit(t, "ann", map[string]int{exercise: 7}, usePlainServer)}})
 
-	expect.Equal(t, "the points", all[0].Points, all[0].Of)
-	expect.Contains(t, "the list of equal code", strings.Join(review{all: all}.equalCode(), "\n"), `"ann"`, "the handout's server")
+	expect.Equal(t, "the points that have no grade", all[0].NotGraded, all[0].Of)
+	expect.Contains(t, "the list of missing grades", strings.Join(review{all: all}.withoutGrade(), "\n"), `"ann"`, "earns 31 of 31 points", "the handout's own server")
 }

@@ -298,21 +298,19 @@ func TestAnArchiveWithCodeInASubmissionIsFound(t *testing.T) {
 	}
 }
 
-func TestAnUnreadArchiveOrTextIsListedOnlyWithLostPoints(t *testing.T) {
+func TestAnUnreadTextIsListedOnlyWithLostPoints(t *testing.T) {
 	const files = "Ann_1_assignsubmission_file"
 	args := []string{files, "Ann_1_assignsubmission_onlinetext", "Bo_2_assignsubmission_file", "Cy_3_assignsubmission_onlinetext"}
 	expect.Equal(t, "Bo has both files and online text", hasOnlineText(args[2], args), false)
 	expect.Equal(t, "Cy has both files and online text", hasOnlineText(args[3], args), false)
 
-	for points, want := range map[int]int{29: 2, 30: 0} {
+	for points, want := range map[int]int{29: 1, 30: 0} {
 		s := scored(files, points)
-		s.archive = "fixed.zip"
 		s.hasOnlineText = hasOnlineText(files, args)
-		s.warnOfArchive()
 		var said strings.Builder
 		review{all: []Submission{s}}.write(&said)
 		if got := strings.Count(said.String(), files); got != want {
-			t.Errorf("with %d of 30 points, an unread archive and online text, the student is in %d lists, want %d:\n%s", points, got, want, &said)
+			t.Errorf("with %d of 30 points and an online text, the student is in %d lists, want %d:\n%s", points, got, want, &said)
 		}
 	}
 }
