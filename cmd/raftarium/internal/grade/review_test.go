@@ -196,7 +196,7 @@ func TestAnAmbiguousCanvasNameGetsFeedbackOnlyWithTheGradebook(t *testing.T) {
 	expectParts(t, "the notes with --gradebook", said, []string{"wrote 1 grade ", `not to "team_2". If this is a group`}, nil)
 }
 
-func TestAGroupKeepsItsPageWithAndWithoutTheTable(t *testing.T) {
+func TestAGroupGetsItsPageOnlyIfItsUploaderIsCertain(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"blue_101_2001_work.zip", "red_102_2002_01_election.zip"} {
 		write(t, filepath.Join(dir, name), zipped(t, "02-replication/node.go"))
@@ -204,8 +204,8 @@ func TestAGroupKeepsItsPageWithAndWithoutTheTable(t *testing.T) {
 	want := map[string]string{"for-blue_101_2001_feedback.zip": "PK", "for-red_102_2002_feedback.zip": "PK"}
 
 	said, pages := gradeDownload(t, dir)
-	expectPages(t, pages, want)
-	expectParts(t, "the notes without --gradebook", said, []string{`add --gradebook: "red_102_2002_01_election.zip": assumed to be user 102 points lost`}, nil)
+	expectPages(t, pages, map[string]string{"for-blue_101_2001_feedback.zip": "PK"})
+	expectParts(t, "the notes without --gradebook", said, []string{"could belong to Canvas user 102 or 2002: add --gradebook"}, nil)
 
 	table := write(t, filepath.Join(t.TempDir(), "sheet.csv"), []byte("Student,ID,Section,Election (7)\nPoints Possible,,,30\nLee,101,A,\nRoss,102,A,\n"))
 	said, pages = gradeDownload(t, dir, "--gradebook", table)

@@ -16,7 +16,6 @@ const (
 	tagDraft      reviewTag = "draft"
 	tagLate       reviewTag = "late"
 	tagOnlineText reviewTag = "online text"
-	tagGuess      reviewTag = "guessed user"
 )
 
 // reviewTags returns each submission's tags.

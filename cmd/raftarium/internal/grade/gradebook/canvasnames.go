@@ -122,17 +122,10 @@ func (f *canvasFolder) choose(name string, readings []reading) Owner {
 		return f.ownerOf(listed[0])
 	}
 
-	if len(listed) == 0 && possible[0].position == 0 && !mayBeGroupNumber(first.ID) {
-		first.IsGuess = true
-		return first.Owner
-	}
 	o := ambiguousOwner(name, readings, possible)
 	o.fitsSeveralUsers = len(listed) > 0
 	return o
 }
-
-// mayBeGroupNumber reports whether a number is below 100, like the 2 in Team_2. Anything higher is probably a user ID.
-func mayBeGroupNumber(digits string) bool { return len(strings.TrimLeft(digits, "0")) <= 2 }
 
 // ownerOf returns r's owner, marked as a group if the gradebook lists its ID under another name.
 func (f *canvasFolder) ownerOf(r reading) Owner {

@@ -40,7 +40,6 @@ func TestNoCanvasFileIsAssignedToTheWrongUser(t *testing.T) {
 		}
 		users := map[string]string{} // by the prefix
 		for name, got := range CanvasOwners(names, nil) {
-			got.IsGuess = false
 			if got != want[name] && (got.Doubt == "" || got.ID != "") {
 				t.Fatalf("without the table, %q gives %+v, want either a Doubt and no ID, or %+v", name, got, want[name])
 			}
@@ -97,7 +96,7 @@ func TestNumbersInAFileNameDoNotHideItsOwner(t *testing.T) {
 
 		for i, got := range ownersOf(nil, names...) {
 			u := uploads[i]
-			if u.hasNumberedName {
+			if u.hasNumberedName || !isConfirmed[u.user] {
 				expect.Equal(t, "the ID for the ambiguous "+u.name+" without the table", got.ID, "")
 				expect.Equal(t, "the ambiguous "+u.name+" gets a Doubt without the table", got.Doubt != "", true)
 				continue
@@ -105,10 +104,9 @@ func TestNumbersInAFileNameDoNotHideItsOwner(t *testing.T) {
 			what := u.name + " without the table: "
 			expect.Equal(t, what+"ID", got.ID, u.user)
 			expect.Equal(t, what+"Prefix", got.Prefix, u.prefix)
-			expect.Equal(t, what+"IsGuess", got.IsGuess, !isConfirmed[u.user])
 		}
 
-		// grade advises the table for each guess and each doubt, so the table must settle them all.
+		// grade advises the table for each doubt, so the table must settle them all.
 		b := readBook(t, table, Columns{})
 		owners := ownersOf(b, names...)
 		for i, got := range owners {
@@ -116,7 +114,6 @@ func TestNumbersInAFileNameDoNotHideItsOwner(t *testing.T) {
 			what := u.name + " with the table: "
 			expect.Equal(t, what+"ID", got.ID, u.user)
 			expect.Equal(t, what+"Prefix", got.Prefix, u.prefix)
-			expect.Equal(t, what+"IsGuess", got.IsGuess, false)
 			expect.Equal(t, what+"IsGroup", got.IsGroup, u.isGroup)
 		}
 		matches, err := b.Match(owners)
@@ -163,7 +160,7 @@ func TestTheGradebookResolvesAnAmbiguousFileName(t *testing.T) {
 		{"Lee,101,A,\nTeam,2,A,\n", []string{group}, "2", "team_2", false},
 		{"Lee,101,A,\nRoss,2,A,\n", []string{group, "team_2_101_2002_log.go"}, "101", "team_2_101", true},
 		{"Wu,7,A,\n", []string{group, "team_2_101_2002_log.go"}, "", "team_2_101", false},
-		{"Wu,1,A,\n", []string{"lee_101_2001_lab_1_2_work.zip"}, "101", "lee_101", false},
+		{"Wu,1,A,\n", []string{"lee_101_2001_lab_1_2_work.zip"}, "", "lee_101_2001_lab_1_2_work.zip", false},
 		{"Lee,7,A,\n", []string{"red_7_2001_01_election.zip"}, "7", "red_7", true},
 		{"Lee,101,A,\n", []string{"team_200_101_2001_work.zip"}, "101", "team_200_101", true},
 		{"Lee,101,A,\nRoss,200,A,\n", []string{"team_200_101_2001_work.zip"}, "", "team_200_101_2001_work.zip", false},

@@ -20,9 +20,6 @@ type Owner struct {
 	// IsGroup means that the Canvas gradebook lists ID under a different name. A group's upload carries the group's
 	// name and the uploader's ID.
 	IsGroup bool
-	// IsGuess means that the Canvas name contains several pairs of numbers, and ID was taken from the first without
-	// confirmation.
-	IsGuess bool
 	// Doubt, if set, says why the owner couldn't be determined. Name and ID are then empty.
 	Doubt string
 	// Prefix is shared by all the files in one Canvas submission, such as leeann_LATE_101. File is the name that the
