@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"runtime"
 	"slices"
@@ -90,22 +91,25 @@ func supervised(t *testing.T, behaviour string, p Process) []Result {
 	return results
 }
 
-// showingArguments has one test, which fails with its process's arguments as the reason.
+// showingArguments has one test, which fails with its process's arguments, environment and input as the reason.
 var showingArguments = &Exercise{Tests: []Test{{
 	Name: "show", Points: 1, Seeds: 1,
-	Play: func(*Run) error { return fmt.Errorf("the arguments are %q", os.Args) },
+	Play: func(*Run) error {
+		input, _ := io.ReadAll(os.Stdin)
+		return fmt.Errorf("the arguments are %q, the environment is %q, and the input is %q", os.Args, os.Environ(), input)
+	},
 }}}
 
-// Other users can list a process's arguments, as with ps.
-func TestSecretSeedsAreNotAmongTheWorkersArguments(t *testing.T) {
+// Other users can list a process's arguments, as with ps, and a student's code can read the rest.
+func TestAWorkerSeesNeitherTheSeedsNorAHiddenEnvironment(t *testing.T) {
 	const secret = 918273645546372819
-	t.Setenv("GORACE", "atexit_sleep_ms=0")
+	t.Setenv("TEACHERS_TOKEN", "swordfish")
 	program, err := os.Executable()
 	if err != nil {
 		t.Fatalf("finding the test binary: %v", err)
 	}
 
-	p := Process{Program: program, Args: []string{"show arguments"}}
+	p := Process{Program: program, Args: []string{"show arguments"}, HidesEnvironment: true}
 	results, err := Supervise(t.Context(), showingArguments, p, Options{Seeds: []uint64{secret}})
 	if err != nil {
 		t.Fatalf("supervising the worker: %v", err)
@@ -113,10 +117,17 @@ func TestSecretSeedsAreNotAmongTheWorkersArguments(t *testing.T) {
 
 	got := results[0]
 	expect.Equal(t, "the seed that the worker used", got.Seed, secret)
-	expect.Contains(t, "the test's failure", got.Reason, "--"+FlagReport)
-	if strings.Contains(got.Reason, fmt.Sprint(uint64(secret))) {
-		t.Errorf("%s, want them without the seed", got.Reason)
+	expect.Contains(t, "the test's failure", got.Reason, "--"+FlagReport, "GOMAXPROCS=2", "the input is")
+	for _, private := range []string{fmt.Sprint(uint64(secret)), "swordfish"} {
+		if strings.Contains(got.Reason, private) {
+			t.Errorf("%s, want them without %s", got.Reason, private)
+		}
 	}
+}
+
+func TestAStudentsOwnWorkerSeesTheirDebugSwitch(t *testing.T) {
+	t.Setenv("DEBUG", "1")
+	expect.Equal(t, "DEBUG=1 is in the worker's environment", slices.Contains(new(supervisor).environment(), "DEBUG=1"), true)
 }
 
 func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {

@@ -51,7 +51,11 @@ type Worker struct {
 // calls runtime.Goexit. Any seeds that were passed to [Supervise] replace o.Seeds.
 func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	total := worker.Begin()
-	if seeds := worker.Seeds(); len(seeds) > 0 {
+	seeds, err := readSeeds(w.Report)
+	if err != nil {
+		return fmt.Errorf("cannot read the seeds: %w", err)
+	}
+	if len(seeds) > 0 {
 		o.Seeds = seeds
 	}
 

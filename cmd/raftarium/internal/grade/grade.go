@@ -310,20 +310,18 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 			return nil, err
 		}
 	}
-	process := lab.Process{
-		Program: program, Args: []string{"check"}, Dir: work, Limits: o.Limits,
-		Rebuild: func(ctx context.Context, folder string) (string, error) {
-			quiet, err := b.buildHeadless(ctx, folder, e.Name)
-			if err != nil {
-				return "", err
-			}
-			return program, robustio.Rename(quiet, program) // Windows briefly locks an executable after it exits
-		},
-		Ended: func(p *os.ProcessState) {
-			if o.OnExit != nil {
-				o.OnExit(name, e.Name, p)
-			}
-		},
+	process := workerProcess(program, work, o.Limits)
+	process.Rebuild = func(ctx context.Context, folder string) (string, error) {
+		quiet, err := b.buildHeadless(ctx, folder, e.Name)
+		if err != nil {
+			return "", err
+		}
+		return program, robustio.Rename(quiet, program) // Windows briefly locks an executable after it exits
+	}
+	process.Ended = func(p *os.ProcessState) {
+		if o.OnExit != nil {
+			o.OnExit(name, e.Name, p)
+		}
 	}
 	results, err := lab.Supervise(ctx, e, process, lab.Options{Seeds: o.Seeds, Sources: sources})
 	if err != nil {
@@ -370,6 +368,11 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	}
 	saveErr := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
 	return results, errors.Join(picturesErr, reprosErr, stepErr, saveErr)
+}
+
+// workerProcess describes the process that runs the tests of a built exercise in the folder dir.
+func workerProcess(program, dir string, limits lab.Limits) lab.Process {
+	return lab.Process{Program: program, Args: []string{"check"}, Dir: dir, Limits: limits, HidesEnvironment: true}
 }
 
 // award applies the exercise's scoring rule to its complete test results.
@@ -431,7 +434,7 @@ func (b *builder) baseline(ctx context.Context, e *lab.Exercise, seeds []uint64)
 	defer os.Remove(program)
 
 	// Use the default limits, because the teacher's may be too low for a complete run.
-	process := lab.Process{Program: program, Args: []string{"check"}, Dir: folder}
+	process := workerProcess(program, folder, lab.Limits{})
 	results, err := lab.Supervise(ctx, e, process, lab.Options{Seeds: seeds})
 	if err != nil {
 		return nil, err

@@ -38,7 +38,7 @@ func (d *illustrator) addPictures(ctx context.Context, seeds []uint64, results [
 			o.Only = append(o.Only, r.Name)
 		}
 	}
-	again, err := lab.Supervise(ctx, d.exercise, lab.Process{Program: d.program, Args: []string{"check"}, Dir: d.work, Limits: d.limits}, o)
+	again, err := lab.Supervise(ctx, d.exercise, workerProcess(d.program, d.work, d.limits), o)
 	if err != nil {
 		return fmt.Errorf("there are no pictures: %w", err)
 	}
