@@ -23,8 +23,32 @@ var module = strings.TrimSuffix(reflect.TypeFor[Exercise]().PkgPath(), "/tests/e
 var coursePackage = module + "/tests/exercises/course"
 
 // systemPackages lists standard packages that access the system or bypass the compiler's checks. Students may not
-// import them or their subpackages, except net/url and the two output streams in os.
-var systemPackages = []string{"os", "syscall", "unsafe", "plugin", "net", "testing", "flag", "io/ioutil", "log/syslog", "runtime/debug", "runtime/pprof", "runtime/trace", "C"}
+// import them or their subpackages, except for those that checkImport names.
+var systemPackages = []string{
+	"os", "syscall", "unsafe", "plugin", "net", "testing", "flag", "io/ioutil", "log/syslog", "C",
+	"runtime/coverage", "runtime/debug", "runtime/pprof", "runtime/trace",
+	// These can open a file by name, such as the teacher's seeds, open a connection, or show the program's arguments.
+	"archive/zip", "crypto/tls", "debug", "expvar", "go", "html/template", "mime/multipart", "text/template",
+}
+
+// memberRule allows only some of a standard package's names.
+type memberRule struct {
+	allowed []string
+	text    string // the rule, worded to follow "but"
+}
+
+// The rest of os must stay out of reach, because os.Args holds the token for the worker's report and leads to the
+// secret seeds. The rest of filepath lists files, and the failing runs have the seeds in their names.
+var memberRules = map[string]memberRule{
+	"os": {
+		strings.Fields("Stdout Stderr Getenv LookupEnv"),
+		"your code may use only os.Stdout, os.Stderr, os.Getenv and os.LookupEnv from package os",
+	},
+	"path/filepath": {
+		strings.Fields("Base Clean Dir Ext FromSlash IsAbs IsLocal Join ListSeparator Match Rel Separator Split SplitList ToSlash VolumeName"),
+		"your code may not use files",
+	},
+}
 
 // MayNotImport checks the imports of a student's file. It describes the first forbidden import in a phrase meant to
 // follow the file name, or returns "" if all are allowed. The grader rejects files with forbidden imports.
@@ -39,16 +63,19 @@ func MayNotImport(f *ast.File, exercise string) string {
 
 // checkImport returns a complaint about one of f's imports, with its remedy, or "".
 func checkImport(f *ast.File, imp *ast.ImportSpec, exercise string) string {
-	name, _ := strconv.Unquote(imp.Path.Value)
+	name := importPath(imp)
 	switch name {
 	case module + "/raft", module + "/kv":
 		return ""
 	case "net/url": // it only parses and escapes text, which can help to encode a snapshot
 		return ""
-	case "os":
-		return checkOSImport(f, imp)
+	case "embed":
+		return "imports embed, but the grader takes only your Go files: put the file's contents into a constant"
 	case coursePackage:
 		return checkCourseImport(f, imp, exercise)
+	}
+	if rule, ok := memberRules[name]; ok {
+		return rule.check(f, imp)
 	}
 	for _, o := range systemPackages {
 		if name == o || strings.HasPrefix(name, o+"/") {
@@ -101,26 +128,27 @@ func checkCourseImport(f *ast.File, imp *ast.ImportSpec, exercise string) string
 
 // osRemedies maps the members of package os that students use for debugging to their alternatives.
 var osRemedies = map[string]string{
-	"Exit":      "call panic instead",
-	"Getenv":    "use a constant instead",
-	"LookupEnv": "use a constant instead",
-	"Create":    "print to os.Stderr instead",
-	"OpenFile":  "print to os.Stderr instead",
-	"File":      "use io.Writer instead",
+	"Exit":     "call panic instead",
+	"Create":   "print to os.Stderr instead",
+	"OpenFile": "print to os.Stderr instead",
+	"File":     "use io.Writer instead",
 }
 
-// checkOSImport returns a complaint unless f uses package os only for printing. The rest must stay out of reach, because
-// os.Args holds the secret seeds and the token for the worker's report.
-func checkOSImport(f *ast.File, imp *ast.ImportSpec) string {
-	const rule = "your code may use only os.Stdout and os.Stderr from package os"
+// check returns a complaint unless f uses only the allowed names from the package that imp imports.
+func (r memberRule) check(f *ast.File, imp *ast.ImportSpec) string {
 	name := localName(imp)
-	if name == "." { // only a type checker could tell which names belong to os
-		return fmt.Sprintf("imports os with a dot, but %s: %s", rule, removeDot)
+	if name == "." { // only a type checker could tell which names belong to the package
+		return fmt.Sprintf("imports %s with a dot, but %s: %s", importPath(imp), r.text, removeDot)
 	}
-	if member := otherMember(f, name, "Stdout", "Stderr"); member != "" {
-		return fmt.Sprintf("uses %s.%s, but %s: %s", name, member, rule, cmp.Or(osRemedies[member], "remove the code that uses it"))
+	if member := otherMember(f, name, r.allowed...); member != "" {
+		return fmt.Sprintf("uses %s.%s, but %s: %s", name, member, r.text, cmp.Or(osRemedies[member], "remove the code that uses it"))
 	}
 	return ""
+}
+
+func importPath(imp *ast.ImportSpec) string {
+	name, _ := strconv.Unquote(imp.Path.Value) // the compiler reports a malformed path
+	return name
 }
 
 // localName returns the name by which a file refers to an imported package.
@@ -128,8 +156,7 @@ func localName(imp *ast.ImportSpec) string {
 	if imp.Name != nil {
 		return imp.Name.Name
 	}
-	name, _ := strconv.Unquote(imp.Path.Value)
-	return path.Base(name)
+	return path.Base(importPath(imp))
 }
 
 // otherMember returns the first exported name that f selects from pkg and that isn't allowed, or "".

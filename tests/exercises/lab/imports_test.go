@@ -5,6 +5,7 @@ import (
 	"go/token"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,6 +23,12 @@ func TestOnlyForbiddenImportsAreRefused(t *testing.T) {
 		{"01-election", `import "os/exec"`, "imports os/exec, but your code may not use files"},
 		{"01-election", `import . "os"; var a = Args`, "import the package without the dot"},
 		{"01-election", `import "os"; func f() { os.Exit(1) }`, "call panic instead"},
+		{"01-election", `import "path/filepath"; var a = filepath.Base("b")`, ""},
+		{"01-election", `import "path/filepath"; var a, _ = filepath.Glob("/tmp/*")`, "uses filepath.Glob, but"},
+		{"01-election", `import "text/template"`, "imports text/template, but"},
+		{"01-election", `import "go/parser"`, "imports go/parser, but"},
+		{"01-election", `import "expvar"`, "imports expvar, but"},
+		{"01-election", `import _ "embed"`, "into a constant"},
 		{"01-election", `import "net"`, "imports net, but"},
 		{"06-service", `import "net/url"`, ""},
 		{"06-service", `import ("net/url"; "net/http")`, "imports net/http, but"},
@@ -65,11 +72,11 @@ func TestAFileThatIsRefusedIsNamed(t *testing.T) {
 	}
 }
 
-func TestOnlyTheOutputStreamsOfOSAreAllowed(t *testing.T) {
+func TestOnlyTheOutputStreamsAndTheVariablesOfOSAreAllowed(t *testing.T) {
 	imports := map[string]string{"os": `"os"`, "fmt": `fmt "os"`, "second": "(`os`; second `os`)"}
 	uses := []string{"var a = @", "func f() { os.Stderr.WriteString(g(@)) }", "var a = func() any { return (@).Name }"}
 	for name, spec := range imports {
-		for _, member := range strings.Fields("Stdout Stderr Stdin Args Environ ReadFile NewFile Exit") {
+		for _, member := range strings.Fields("Stdout Stderr Getenv LookupEnv Setenv Stdin Args Environ ReadFile NewFile Exit") {
 			for _, use := range uses {
 				text := "package main; import " + spec + "; " + strings.ReplaceAll(use, "@", name+"."+member)
 				f, err := parser.ParseFile(token.NewFileSet(), "node.go", text, parser.SkipObjectResolution)
@@ -77,10 +84,10 @@ func TestOnlyTheOutputStreamsOfOSAreAllowed(t *testing.T) {
 					t.Fatalf("parsing %q: %v", text, err)
 				}
 				refusal := MayNotImport(f, "01-election")
-				if member == "Stdout" || member == "Stderr" {
-					expect.Equal(t, "the refusal of `"+text+"`, which only uses an output stream", refusal, "")
+				if slices.Contains([]string{"Stdout", "Stderr", "Getenv", "LookupEnv"}, member) {
+					expect.Equal(t, "the refusal of `"+text+"`", refusal, "")
 				} else if refusal == "" {
-					t.Errorf("`%s` is allowed, want a refusal because os.%s isn't an output stream", text, member)
+					t.Errorf("`%s` is allowed, want a refusal because os.%s reaches outside the program", text, member)
 				}
 			}
 		}
