@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"strings"
 
 	"raftarium/internal/host/fileutil"
@@ -38,11 +37,11 @@ func StudentFiles(dir string) ([]string, error) {
 	return names, nil
 }
 
-// BuiltFiles returns the [StudentFiles] that the go command would compile on this computer, with either the student's
-// or the grader's settings. For example, it omits files marked `//go:build ignore`.
+// BuiltFiles returns the files of the exercise's [Packages] that the go command would compile on this computer, with
+// either the student's or the grader's settings. For example, it omits files marked `//go:build ignore`.
 func BuiltFiles(dir string) ([]string, error) {
-	names, err := StudentFiles(dir)
-	return slices.DeleteFunc(names, func(name string) bool { return !isBuilt(name) }), err
+	packages, err := FindPackages(dir, filepath.Base(dir))
+	return packages.Files(), err
 }
 
 func isBuilt(file string) bool {
@@ -74,13 +73,35 @@ const (
 // limits and rejects symlinks, because the grader may be able to read files that the student must not see.
 func Irregular(folder, exercise string) string {
 	if info, err := os.Lstat(folder); err == nil && info.Mode()&os.ModeSymlink != 0 {
-		return exercise + " is a symbolic link, which the grader doesn't follow: hand in the folder itself"
+		return linkedFolder(exercise)
 	}
-	list, err := os.ReadDir(folder)
+	if why := irregularFiles(folder); why != "" {
+		return why
+	}
+	packages, err := FindPackages(folder, exercise)
 	if err != nil {
 		return "" // the folder is missing, or whoever reads it will report the error
 	}
-	files := 0
+
+	for _, helper := range packages[1:] {
+		if why := helper.irregular(); why != "" {
+			return why
+		}
+	}
+	if files := len(packages.Files()); files > MaxFiles {
+		return fmt.Sprintf("there are %d Go files; the maximum is %d: merge some of them", files, MaxFiles)
+	}
+	return ""
+}
+
+func linkedFolder(name string) string {
+	return name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself"
+}
+
+// irregularFiles describes the first of the student's files in folder that is too large or not a regular file, or
+// returns "".
+func irregularFiles(folder string) string {
+	list, _ := os.ReadDir(folder) // an unreadable folder counts as empty
 	for _, f := range list {
 		switch name := f.Name(); {
 		case Given(name):
@@ -89,14 +110,10 @@ func Irregular(folder, exercise string) string {
 		case !f.Type().IsRegular():
 			return name + " is not a regular file: rename or remove it"
 		default:
-			files++
 			if info, err := f.Info(); err == nil && info.Size() > MaxFileSize {
 				return fmt.Sprintf("%s has %d bytes; the maximum is %d: split the file", name, info.Size(), MaxFileSize)
 			}
 		}
-	}
-	if files > MaxFiles {
-		return fmt.Sprintf("there are %d Go files; the maximum is %d: merge some of them", files, MaxFiles)
 	}
 	return ""
 }

@@ -74,6 +74,9 @@ func checkImport(f *ast.File, imp *ast.ImportSpec, exercise string) string {
 	case coursePackage:
 		return checkCourseImport(f, imp, exercise)
 	}
+	if helper := helperPath(name); helper != "" && name == module+"/tests/exercises/"+helper {
+		return ""
+	}
 	if rule, ok := memberRules[name]; ok {
 		return rule.check(f, imp)
 	}
@@ -83,7 +86,7 @@ func checkImport(f *ast.File, imp *ast.ImportSpec, exercise string) string {
 		}
 	}
 	if first, _, _ := strings.Cut(name, "/"); name == module || strings.HasPrefix(name, module+"/") || strings.Contains(first, ".") {
-		return fmt.Sprintf("imports %s, but your code may import only %[2]s/raft, %[2]s/kv and the standard library: %s", name, module, removeImport)
+		return fmt.Sprintf("imports %s, but your code may import only %[2]s/raft, %[2]s/kv, your own subfolders and the standard library: %s", name, module, removeImport)
 	}
 	return ""
 }

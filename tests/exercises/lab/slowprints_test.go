@@ -1,8 +1,11 @@
 package lab
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -36,5 +39,27 @@ func TestAnExitQuotesTheLastPrintedLine(t *testing.T) {
 	got := describeExit(errors.New("exit status 1"), "won 2\nassertion: term 2\n")
 	if want := `after it printed "assertion: term 2"`; !strings.HasSuffix(got, want) {
 		t.Errorf("the exit is described as %q, want the ending %q", got, want)
+	}
+}
+
+func TestABuildWithoutPrintsKeepsTheHelperPackages(t *testing.T) {
+	s := supervisor{exercise: &Exercise{Name: "02-replication"}, dir: t.TempDir()}
+	names := []string{"02-replication/node.go", "02-replication/util/node.go", "01-election/util/node.go"}
+	root := t.TempDir()
+	for _, name := range names {
+		name = filepath.Join(root, name)
+		err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, []byte("package a\nfunc f() { println() }\n"), 0o666))
+		if err != nil {
+			t.Fatalf("writing the student's file: %v", err)
+		}
+		s.options.Sources = append(s.options.Sources, name)
+	}
+	s.Rebuild = func(context.Context, string) (string, error) { return "", nil }
+
+	expect.Equal(t, "the error", s.rebuildWithoutPrints(t.Context()), nil)
+
+	for _, name := range names {
+		text, _ := os.ReadFile(filepath.Join(s.dir, name))
+		expect.Contains(t, "the copy of "+name, string(text), "if false { println() }")
 	}
 }

@@ -61,6 +61,7 @@ func (f copyFinder) findAll(parent string) map[string]twoCopies {
 // find looks for a copy that differs from both the graded folder and the skeleton. A copy is either named after the
 // exercise, or is a subfolder of the graded one with a solution, such as 01-election/final.
 func (f copyFinder) find(exercise, graded string) twoCopies {
+	own := f.sources(graded, exercise)
 	for _, folder := range f.folders {
 		isNamed := strings.Contains(strings.ToLower(path.Base(folder)), exercise)
 		isInside := path.Dir(folder) == graded
@@ -70,21 +71,22 @@ func (f copyFinder) find(exercise, graded string) twoCopies {
 
 		files := f.sources(folder, exercise)
 		isCopy := len(files) > 0 && (isNamed || slices.ContainsFunc(files, hasSolution))
-		if isCopy && !isSkeleton(f.source, files, exercise) && !sameTokens(files, f.sources(graded, exercise)) {
+		isHelper := isCopy && slices.Contains(own, files[0])
+		if isCopy && !isHelper && !isSkeleton(f.source, files, exercise) && !sameTokens(files, own) {
 			return twoCopies{graded: graded, other: folder}
 		}
 	}
 	return twoCopies{}
 }
 
-// sources returns the files in a folder that the grader would build, or none if it would refuse to read them.
+// sources returns the files in a folder that the grader would build, except for those that are too large to read.
 func (f copyFinder) sources(folder, exercise string) []string {
 	dir := filepath.Join(f.dir, filepath.FromSlash(folder))
-	if lab.Irregular(dir, exercise) != "" {
-		return nil
-	}
-	files, _ := lab.BuiltFiles(dir) // a missing folder counts as empty
-	return files
+	packages, _ := lab.FindPackages(dir, exercise) // a missing folder counts as empty
+	return slices.DeleteFunc(packages.Files(), func(name string) bool {
+		info, err := os.Stat(name)
+		return err != nil || info.Size() > maxSource
+	})
 }
 
 // isSkeleton reports whether a student's files are those that the exercise began with, apart from comments and layout.

@@ -11,7 +11,7 @@ import (
 
 // allowedImport matches a student's imports from any copy of this module. The module path is "raftarium" in a checkout,
 // but the repository's URL after `go install`.
-var allowedImport = regexp.MustCompile(`^"(?:[^"]*/)?(?i:raftarium)(?:/v\d+)?(/raft|/kv|/tests/exercises/course)"$`)
+var allowedImport = regexp.MustCompile(`^"(?:[^"]*/)?(?i:raftarium)(?:/v\d+)?(/raft|/kv|/tests/exercises/(?:course|\d[^"]*))"$`)
 
 // withOwnImports rewrites a student's imports to use this program's module path, preserving line numbers.
 func withOwnImports(text []byte) []byte {

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	"raftarium/internal/host/fileutil"
 	"raftarium/tests/exercises/lab"
@@ -15,7 +16,7 @@ import (
 // looseFile is a student's Go file outside any exercise folder.
 type looseFile struct {
 	path string
-	name string // the name it gets in the exercise folder
+	name string // the path it gets in the exercise folder
 }
 
 // looseFiles returns the student's Go files in dir, including symlinks.
@@ -24,6 +25,21 @@ func looseFiles(dir string) (files []looseFile) {
 	for _, e := range entries {
 		if !e.IsDir() && !lab.Given(e.Name()) {
 			files = append(files, looseFile{path: filepath.Join(dir, e.Name()), name: e.Name()})
+		}
+	}
+	return files
+}
+
+// helperFiles returns the files of the subfolders that the loose files in dir import.
+func helperFiles(dir, exercise string) (files []looseFile) {
+	packages, _ := lab.FindPackages(dir, exercise) // an unreadable folder counts as empty
+	for _, p := range packages {
+		subfolder, isBelow := strings.CutPrefix(p.Path, exercise+"/")
+		if !isBelow {
+			continue
+		}
+		for _, name := range p.Files {
+			files = append(files, looseFile{path: name, name: filepath.Join(subfolder, filepath.Base(name))})
 		}
 	}
 	return files
@@ -93,7 +109,11 @@ func (f looseFile) copyTo(folder string) error {
 		return err
 	}
 	defer from.Close()
-	return fileutil.Create(filepath.Join(folder, f.name), from, 0o666)
+	target := filepath.Join(folder, f.name)
+	if err := os.MkdirAll(filepath.Dir(target), 0o777); err != nil {
+		return err
+	}
+	return fileutil.Create(target, from, 0o666)
 }
 
 // raftChoiceFile declares Node, which selects the Raft that a student's service runs on.

@@ -159,7 +159,8 @@ func (o opener) openLoose(dir string) layout {
 	folders := looseFolders(dir)
 	wrongCase := renameAdvice(dir) != "" // an exercise folder has the wrong case
 	if len(folders) == 1 && o.exercise != "" && !wrongCase {
-		found := o.copyLoose(looseFiles(filepath.Join(dir, filepath.FromSlash(folders[0]))))
+		folder := filepath.Join(dir, filepath.FromSlash(folders[0]))
+		found := o.copyLoose(append(looseFiles(folder), helperFiles(folder, o.exercise)...))
 		found.copies = map[string]twoCopies{o.exercise: newCopyFinder(o.root, dir).find(o.exercise, folders[0])}
 		return found
 	}
