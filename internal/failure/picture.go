@@ -39,7 +39,7 @@ func Draw(ctx context.Context, code cluster.Code, sc *script.Scenario, n int, un
 }
 
 // Keep saves the images next to the scenario file and returns their paths. It does nothing unless scenario is a regular
-// file. If an image would replace a file that raftarium didn't draw, Keep makes a copy and says so on standard error.
+// file. If an image would replace anything but an unedited picture, Keep makes a copy and says so on standard error.
 func (p Pictures) Keep(scenario string) (files []string, err error) {
 	if info, err := os.Lstat(scenario); err != nil || !info.Mode().IsRegular() {
 		return nil, err
@@ -49,7 +49,7 @@ func (p Pictures) Keep(scenario string) (files []string, err error) {
 			continue
 		}
 		name := strings.TrimSuffix(scenario, filepath.Ext(scenario)) + "-" + image.view + ".svg"
-		if err := outfile.Write(name, []byte(image.svg), outfile.SVG, os.Stderr); err != nil {
+		if err := outfile.Picture.Write(name, image.svg, os.Stderr); err != nil {
 			return files, fmt.Errorf("cannot write the picture of the violation: %w", err)
 		}
 		files = append(files, name)

@@ -1,10 +1,11 @@
 // Package outfile writes a command's output files without destroying the user's work.
 //
 // A flag may replace its own earlier output, an empty file, a pipe or a device. Any other file is copied first, because
-// the user may have named it by mistake.
+// the user may have named it by mistake. People edit pages, pictures and scenarios, so those carry a [Checksum].
 package outfile
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -27,16 +28,23 @@ func Header(prefix, mark string) Format {
 	}
 }
 
-// SVG recognizes the images that package draw writes.
-var SVG = Header(`<svg xmlns="http://www.w3.org/2000/svg" width=`, `font-family="Go, `)
-
 // Write is like os.WriteFile, but calls [Protect] first. A file that already holds data needs no copy.
 func Write(name string, data []byte, isOwn Format, notes io.Writer) error {
-	isReplaceable := func(contents string) bool { return contents == string(data) || isOwn(contents) }
-	if err := Protect(name, isReplaceable, notes); err != nil {
-		return err
+	if !Holds(name, data) {
+		if err := Protect(name, isOwn, notes); err != nil {
+			return err
+		}
 	}
 	return os.WriteFile(name, data, 0o666)
+}
+
+// Holds reports whether name is a regular file with exactly these contents.
+func Holds(name string, data []byte) bool {
+	if info, err := os.Stat(name); err != nil || !HasContents(name) || info.Size() != int64(len(data)) {
+		return false
+	}
+	contents, err := os.ReadFile(name)
+	return err == nil && bytes.Equal(contents, data)
 }
 
 // Protect backs up a file that is about to be replaced, unless isOwn recognizes it, and prints the copy's name to

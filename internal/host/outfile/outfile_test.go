@@ -74,3 +74,31 @@ func TestAFileThatCannotBeCopiedIsLeftAlone(t *testing.T) {
 func TestADeviceHasNoContents(t *testing.T) {
 	expect.Equal(t, os.DevNull+" has contents", outfile.HasContents(os.DevNull), false)
 }
+
+func TestEveryEditOfAPageSurvives(t *testing.T) {
+	t.Chdir(t.TempDir())
+	sheet := outfile.Markup("worksheet")
+	const text = "<p>100% of S1's log</p>"
+	page := sheet.Append(text)
+	wantsCopy := map[string]bool{
+		page:                   false,
+		sheet.Append("<p>new"): false,
+		"<p>new":               false, // the same page without a checksum
+
+		text:                                  true,
+		page + "<p>mine":                      true,
+		page + page:                           true,
+		outfile.Markup("report").Append(text): true,
+	}
+	for i := range page {
+		wantsCopy[page[:i]+string(page[i]^1)+page[i+1:]] = true
+		wantsCopy[page[:i]+page[i+1:]] = true
+	}
+
+	for earlier, want := range wantsCopy {
+		write(t, "a.html", earlier)
+		expect.Equal(t, fmt.Sprintf("the error from replacing %q", earlier), sheet.Write("a.html", "<p>new", io.Discard), nil)
+		expect.Equal(t, fmt.Sprintf("%q is copied", earlier), outfile.Peek("a-old-1.html") == earlier, want)
+		os.Remove("a-old-1.html")
+	}
+}

@@ -4,41 +4,24 @@ package cli
 
 import (
 	"encoding/binary"
-	"fmt"
 	"hash/crc32"
 	"io"
 	"slices"
-	"strings"
 
 	"raftarium/internal/host/outfile"
 )
 
+var isTrace = outfile.Header(`{"id":1,"at":0,"kind":`, `"text":`)
+
+// huntChecksum marks a `hunt --out` file. Nothing else distinguishes that file from a scenario that the user has edited
+// or saved from the visualizer.
+const huntChecksum outfile.Checksum = "# Written by hunt, which may replace this file unless you edit it. Checksum: %08x"
+
 var (
-	isLessonSheet   = outfile.Header("<!doctype html>", "figure, .question, .answer {")
-	isPracticeSheet = outfile.Header("<!doctype html>", "<title>Raft practice</title>")
-	isTrace         = outfile.Header(`{"id":1,"at":0,"kind":`, `"text":`)
+	lessonSheetChecksum   = outfile.Markup("worksheet")
+	practiceSheetChecksum = outfile.Markup("practice sheet")
+	historyPageChecksum   = outfile.Markup("history page")
 )
-
-func isHistoryPage(contents string) bool {
-	isDiagram := outfile.Header("<!doctype html>", "<title>Porcupine</title>")
-	isEmpty := outfile.Header("<!DOCTYPE html>", "<title>No operations</title>")
-	return isDiagram(contents) || isEmpty(contents)
-}
-
-// checksumComment starts the last line of a `hunt --out` file. Nothing else distinguishes that file from a scenario
-// that the user has edited or saved from the visualizer.
-const checksumComment = "# Written by hunt, which may replace this file unless you edit it. Checksum: "
-
-// withChecksum appends a checksum comment to a scenario.
-func withChecksum(scenario string) string {
-	return fmt.Sprintf("%s\n%s%08x\n", scenario, checksumComment, crc32.ChecksumIEEE([]byte(scenario)))
-}
-
-// isUntouchedHuntResult reports whether contents is exactly as withChecksum returned it.
-func isUntouchedHuntResult(contents string) bool {
-	scenario, _, _ := strings.Cut(contents, "\n"+checksumComment)
-	return contents == withChecksum(scenario)
-}
 
 const (
 	pngSignature  = "\x89PNG\r\n\x1a\n"
@@ -50,7 +33,7 @@ const (
 func saveImage(name string, image []byte, notes io.Writer) error {
 	isPNG := len(image) > pngHeaderSize && string(image[:len(pngSignature)]) == pngSignature
 	if !isPNG {
-		return outfile.Write(name, image, outfile.SVG, notes)
+		return outfile.Picture.Write(name, string(image), notes)
 	}
 
 	chunk := binary.BigEndian.AppendUint32(nil, uint32(len(pngLabel)-len("tEXt")))
@@ -64,5 +47,5 @@ func saveImage(name string, image []byte, notes io.Writer) error {
 }
 
 func saveLessonSheet(name string, page []byte, notes io.Writer) error {
-	return outfile.Write(name, page, isLessonSheet, notes)
+	return lessonSheetChecksum.Write(name, string(page), notes)
 }

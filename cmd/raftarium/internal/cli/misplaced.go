@@ -51,7 +51,8 @@ const (
 
 // inputKind classifies a file's contents. A scenario or history with a mistake in it is recognized by its first line.
 func inputKind(contents string) string {
-	if contents == "" || isTrace(contents) || isHistoryPage(contents) {
+	isPage := strings.HasPrefix(contents, "<")
+	if contents == "" || isTrace(contents) || isPage {
 		return notAnInput
 	}
 	if kind := validInputKind(contents); kind != notAnInput {

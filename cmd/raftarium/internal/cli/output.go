@@ -153,7 +153,7 @@ func writeHistory(ctx context.Context, name string, h *check.History, notes io.W
 	if err != nil {
 		return fmt.Errorf("--history %s: %w", name, err)
 	}
-	if err := outfile.Write(name, page.Bytes(), isHistoryPage, notes); err != nil {
+	if err := historyPageChecksum.Write(name, page.String(), notes); err != nil {
 		return fmt.Errorf("--history %s: %w", name, err)
 	}
 	return nil

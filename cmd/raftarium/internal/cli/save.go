@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"raftarium/internal/host/outfile"
 	"raftarium/internal/host/privatedir"
 )
 
@@ -14,7 +13,7 @@ import (
 // temporary file, avoiding those left by earlier hunts.
 func saveScenario(out string, seed uint64, text []byte, notes io.Writer) (string, error) {
 	if out != "" {
-		if err := outfile.Write(out, []byte(withChecksum(string(text))), isUntouchedHuntResult, notes); err != nil {
+		if err := huntChecksum.Write(out, string(text), notes); err != nil {
 			return "", fmt.Errorf("--out: %w", err)
 		}
 		return out, nil

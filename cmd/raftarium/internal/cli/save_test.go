@@ -48,7 +48,7 @@ func TestAHuntSavesUnderANewNameIfTheUsualOneIsTaken(t *testing.T) {
 
 func TestAHuntReplacesOnlyItsUntouchedResultWithoutACopy(t *testing.T) {
 	const scenario = "servers 3\nseed 53\n\nat 1s crash s2\n"
-	result := withChecksum(scenario)
+	result := huntChecksum.Append(scenario)
 	wantsCopy := map[string]bool{result: false, scenario: true, result + "at 2s heal\n": true}
 	for i := range result {
 		wantsCopy[result[:i]+string(result[i]^1)+result[i+1:]] = true

@@ -14,7 +14,7 @@ import (
 	"raftarium/internal/host/outfile"
 )
 
-// coverage maps each student in a file to their exercises. It's nil if the file couldn't be understood.
+// coverage maps each student in a file to their exercises. It's nil if the file was edited or couldn't be understood.
 type coverage map[string][]string
 
 // lostCoverage returns a lossFinder that looks for missing students and exercises, and ignores changed scores.
@@ -60,21 +60,20 @@ func junitCoverage(file []byte) coverage {
 	return found
 }
 
-// Students' text can't match these patterns, because the templates escape every "<" in it. The class report's patterns
-// have a second alternative for the pages that releases up to 0.17.0 wrote.
+// Students' text can't match these patterns, because the templates escape every "<" in it.
 var (
-	studentInReport    = regexp.MustCompile(`<(?:details class="student"|h2) id="([^"]*)"`)
-	exerciseInReport   = regexp.MustCompile(`<(?:h3 class="exercise"|tr><td class="(?:pass|open|fail)")>([^< ]+)`)
+	studentInReport    = regexp.MustCompile(`<details class="student" id="([^"]*)"`)
+	exerciseInReport   = regexp.MustCompile(`<h3 class="exercise">([^< ]+)`)
 	exerciseInFeedback = regexp.MustCompile(`<h2>([^< ]+)`)
 )
 
-var isClassReport = outfile.Header("<!DOCTYPE html>", "<title>Grades")
+var reportChecksum = outfile.Markup("class report")
 
 // reportCoverage reads an --html file.
 func reportCoverage(file []byte) coverage {
 	page := string(file)
 	students := captures(studentInReport, page)
-	if !isClassReport(page) || len(students) == 0 {
+	if !reportChecksum.IsIntact(page) || len(students) == 0 {
 		return nil
 	}
 
@@ -104,7 +103,7 @@ func archiveCoverage(file []byte) coverage {
 		if nested := archiveEntries(page); len(nested) == 1 {
 			page = nested[nestedPageName]
 		}
-		if !isFeedbackPage(string(page)) {
+		if !feedbackChecksum.IsIntact(string(page)) {
 			return nil
 		}
 		found[name] = captures(exerciseInFeedback, string(page))

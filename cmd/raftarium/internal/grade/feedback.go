@@ -85,14 +85,14 @@ type feedbackPicture struct {
 	Source      template.URL
 }
 
-var isFeedbackPage = outfile.Header("<!DOCTYPE html>", "<title>Feedback for ")
+var feedbackChecksum = outfile.Markup("feedback page")
 
 // WriteFeedback writes a self-contained page for each submission into dir. The pages reveal nothing about other
 // submissions, local paths or secret seeds.
 func WriteFeedback(dir string, all []Submission, diag io.Writer) error {
 	var errs []error
 	for i, name := range feedbackNames(all) {
-		err := replaceFile(filepath.Join(dir, name), all[i].writeFeedback, isFeedbackPage, diag)
+		err := replaceFile(filepath.Join(dir, name), all[i].writeFeedback, feedbackChecksum.IsIntact, diag)
 		if err != nil && len(errs) < maxNotes { // on a full disk, the errors are all alike
 			errs = append(errs, err)
 		}
@@ -101,7 +101,17 @@ func WriteFeedback(dir string, all []Submission, diag io.Writer) error {
 }
 
 func (s *Submission) writeFeedback(w io.Writer) error {
-	return feedbackTemplate.Execute(w, s.feedback())
+	return writePage(w, feedbackTemplate, s.feedback(), feedbackChecksum)
+}
+
+// writePage executes a template, and appends the checksum that shows whether the teacher has edited the page.
+func writePage(w io.Writer, t *template.Template, data any, checksum outfile.Checksum) error {
+	var page strings.Builder
+	if err := t.Execute(&page, data); err != nil {
+		return err
+	}
+	_, err := io.WriteString(w, checksum.Append(page.String()))
+	return err
 }
 
 // maxStem leaves space for a number and an extension within a 255-byte file name.
