@@ -63,15 +63,12 @@ func (out outputFolder) saveRecording(o *outcome) (string, error) {
 	return name, nil
 }
 
+var pageChecksum = outfile.Markup("lab's page")
+
 // saveTranscript writes o's transcript next to its recording and adds it to f.
 func (out outputFolder) saveTranscript(o *outcome, f *Failure) (err error) {
 	// A student's prints can look like anything, so recognize an earlier transcript by the recording next to it.
 	isOwn := func(string) bool { return recording.Is(outfile.Peek(out.fileName(o.runSpec, ".rec.txt"))) }
-	write := func(ending string, data []byte) string {
-		name := out.fileName(o.runSpec, ending)
-		err = cmp.Or(err, out.write(name, data, isOwn))
-		return name
-	}
 	if found := o.Failure.Finding; o.course && !found.FromTest { // a FromTest finding already contains the messages
 		others := slices.Clone(o.transcript.messages)
 		// The test may have hung, panicked or exited after the violation.
@@ -82,14 +79,17 @@ func (out outputFolder) saveTranscript(o *outcome, f *Failure) (err error) {
 	}
 	p := &o.transcript.prints
 	if o.course || p.timed+p.untimed > 0 {
-		f.Output = write(".log", p.file)
+		f.Output = out.fileName(o.runSpec, ".log")
+		err = out.write(f.Output, p.file, isOwn)
 	}
 	f.Prints = out.scrubber.finding(&tape.Finding{Lines: p.last}).Lines
 	f.Redirect = p.redirect
 	f.timedPrints = p.timed
 	f.untimedPrints = p.untimed
 	for i, page := range o.transcript.pages {
-		f.Pages = append(f.Pages, write(fmt.Sprintf("-page%d.html", i+1), page))
+		name := out.fileName(o.runSpec, fmt.Sprintf("-page%d.html", i+1))
+		err = cmp.Or(err, out.write(name, []byte(pageChecksum.Append(string(page))), pageChecksum.IsIntact))
+		f.Pages = append(f.Pages, name)
 	}
 	if err != nil {
 		return fmt.Errorf("cannot write the test's output: %w", err)

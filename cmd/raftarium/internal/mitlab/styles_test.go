@@ -106,7 +106,7 @@ func TestAReportHasAllThatGoTestShows(t *testing.T) {
 		r.CoursePackage = "counter"
 		f := expectReport(t, r, status, "mistake 0", "mistake 24", "expected:\n        15\n        received:\n        16", "xx end", "term changed").Tests[0].Failure
 		if expect.Len(t, fmt.Sprintf("bug %q: saved pages", bug), f.Pages, 1) {
-			expect.Equal(t, fmt.Sprintf("bug %q: the page", bug), string(must(os.ReadFile(f.Pages[0]))), "<p>history")
+			expect.Equal(t, fmt.Sprintf("bug %q: the page", bug), string(must(os.ReadFile(f.Pages[0]))), pageChecksum.Append("<p>history"))
 		}
 		expect.Contains(t, fmt.Sprintf("bug %q: the saved output", bug), string(must(os.ReadFile(f.Output))), "has won term")
 	}
