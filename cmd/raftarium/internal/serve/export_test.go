@@ -199,3 +199,14 @@ func TestReplayBacksUpAFileThatIsNotARecording(t *testing.T) {
 	expect.Equal(t, "notes-old-1.txt, the backup of the user's file", outfile.Peek(filepath.Join(dir, "notes-old-1.txt")), "mine")
 	expect.Equal(t, "notes-old-2.txt, a needless backup of our own recording", outfile.Peek(filepath.Join(dir, "notes-old-2.txt")), "")
 }
+
+func TestReplayKeepsAnEarlierRecordingThatDiffers(t *testing.T) {
+	t.Chdir(t.TempDir())
+	earlier := append(recording.Encode(nil), '\n')
+
+	for _, data := range [][]byte{earlier, recording.Encode(nil)} {
+		expect.Equal(t, "the error from writing a recording", writeRecording("run.txt", data, nil, io.Discard), nil)
+	}
+
+	expect.Equal(t, "the backup", outfile.Peek("run-old-1.txt"), string(earlier))
+}
