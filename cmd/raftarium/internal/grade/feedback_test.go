@@ -80,10 +80,12 @@ func TestStudentsSeeNoSeedAndNoPath(t *testing.T) {
 		inReason := leaky
 		inReason.Name = "other"
 		inReason.Reason = text
+		reproduced := inReason
+		reproduced.Name = leaky.Name
 
 		s := Submission{Name: "alice", redactor: newRedactor(path, []uint64{seed}, temp)}
 		s.add(&task{name: election, results: []lab.Result{leaky, inReason}, warnings: []string{text}})
-		s.add(&task{name: labExercise, results: []lab.Result{leaky}, repros: map[string]*repro{"hunt": {Result: inReason}}})
+		s.add(&task{name: labExercise, results: []lab.Result{leaky}, repros: map[string]*repro{"hunt": {Result: reproduced}}})
 		s.add(&task{name: "00-hello", results: []lab.Result{{Name: "leads", Of: 4, Reason: text}}})
 		s.add(&task{name: "02-replication", results: []lab.Result{{Name: "agrees", Of: 4, Reason: "ж"}}, graderErr: errors.New("full")})
 		unusable := Submission{Name: "alice", Unusable: text, redactor: s.redactor}
