@@ -21,7 +21,7 @@ import (
 
 // rejectionReason returns why the grader would reject the exercise in dir, or "". sources lists the student's files.
 func rejectionReason(dir, exercise string, sources []string) string {
-	return cmp.Or(lab.Irregular(dir, exercise), lab.Refused(sources, exercise), checkMainFile(dir), checkEmbeds(sources))
+	return cmp.Or(lab.Irregular(dir, exercise), lab.Refused(sources, exercise), checkMainFile(dir))
 }
 
 // graderWarning explains why the grader's score could differ from the local one, or returns "". The text is wrapped to
@@ -74,16 +74,6 @@ func declaredNames(file *ast.File) (names []string) {
 		return false
 	})
 	return names
-}
-
-// checkEmbeds returns a complaint if a source file embeds other files, or "".
-func checkEmbeds(sources []string) string {
-	for _, name := range sources {
-		if text, err := os.ReadFile(name); err == nil && strings.Contains(string(text), "\n//go:embed ") {
-			return filepath.Base(name) + " embeds a file, but the grader takes only your Go files: put its contents into a constant"
-		}
-	}
-	return ""
 }
 
 // editedGivenFiles returns the course files covered by [lab.Checksums] that the student has changed or added. The

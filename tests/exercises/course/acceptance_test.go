@@ -39,7 +39,7 @@ func TestCheckNamesWhatTheGraderRefuses(t *testing.T) {
 		{"constant in main.go", "main.go", start + "const debug = true", "main.go declares debug, but"},
 		{"type in main.go", "main.go", start + "type peer struct{}", "main.go declares peer, but"},
 		{"use of os.Args", "log.go", "package main\nimport \"os\"\nvar a = os.Args", "log.go uses os.Args, but"},
-		{"embedded file", "log.go", "package main\n//go:embed a.txt\nvar a string", "log.go embeds a file, but"},
+		{"embedded file", "log.go", "package main\nimport _ \"embed\"\n//go:embed a.txt\nvar a string", "imports embed, but"},
 		{"oversized file", "log.go", "package main" + strings.Repeat("\n", lab.MaxFileSize), "bytes; the maximum is"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

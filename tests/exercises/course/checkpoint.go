@@ -27,7 +27,11 @@ func readVersion(dir string) version {
 		if err != nil {
 			return nil
 		}
-		files[filepath.Base(path)] = string(unixText(text))
+		name, err := filepath.Rel(dir, path) // a helper package's file may have the same base name
+		if err != nil {
+			return nil
+		}
+		files[filepath.ToSlash(name)] = string(unixText(text))
 	}
 	return files
 }

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/usercache"
@@ -159,4 +160,21 @@ func TestStartingOverIsNotARegression(t *testing.T) {
 	l.next(numbered(385), 1, "changes since step 2: [node.go:385 (lines removed below it)]")
 	l.next(numbered(300), 1, "none")
 	l.next(numbered(300)+lines("a"), 0, "changes since step 1: [node.go:301]")
+}
+
+func TestAHelpersFileDoesNotHideAFileOfTheSameName(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "01-election")
+	want := version{
+		"node.go":      "package main\nimport _ \"raftarium/tests/exercises/01-election/util\"\n",
+		"util/node.go": "package util\n",
+	}
+	files := fstest.MapFS{}
+	for name, text := range want {
+		files[name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	if err := os.CopyFS(dir, files); err != nil {
+		t.Fatalf("writing the student's files: %v", err)
+	}
+
+	expect.DeepEqual(t, "the version", readVersion(dir), want)
 }
