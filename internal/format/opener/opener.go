@@ -6,6 +6,7 @@ package opener
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -43,6 +44,9 @@ func Address(text string) (address string, ok bool) {
 		_, rest, _ := strings.Cut(text, "\nURL=")
 		text, _, _ = strings.Cut(rest, "\n")
 	}
+	if strings.HasPrefix(text, ">") {
+		text = replyMarks.ReplaceAllString(text, "")
+	}
 	text = unwrap(text)
 
 	lines := strings.Split(text, "\n")
@@ -52,11 +56,35 @@ func Address(text string) (address string, ok bool) {
 		}
 		return strings.Join(lines, ""), true
 	}
-	if hasRunKey(lines[0]) {
-		isComment := !strings.HasPrefix(text, "#") && isScenario(text) // as in "servers 3 #at=1s"
-		return text, !isComment
+	resemblesLink := hasRunKey(lines[0]) || (len(lines) == 1 && isFragment(text))
+	return text, resemblesLink && !isComment(lines)
+}
+
+// replyMarks matches the ">" with which an email's reply begins each quoted line.
+var replyMarks = regexp.MustCompile(`(?m)^(> ?)+`)
+
+// isComment reports whether the "#" in the first of the lines begins a scenario's comment, and not a link's fragment.
+func isComment(lines []string) bool {
+	text := strings.Join(lines, "\n")
+	if !strings.HasPrefix(text, "#") { // as in "servers 3 #at=1s", even if a later line has a mistake
+		return isScenario(lines[0]) || isScenario(text)
 	}
-	return text, len(lines) == 1 && isFragment(text)
+	return len(lines) > 1 && isScenario(text) && !holdsRun(text)
+}
+
+// holdsRun reports whether a fragment with line breaks contains or names something to open, as a handwritten
+// "#s=servers 3\nat 1s crash s1" does.
+func holdsRun(fragment string) bool {
+	start, err := link.Parse(fragment)
+	switch {
+	case err != nil:
+		return false
+	case start.History != "":
+		return history.Is(start.History)
+	case start.Scenario != "":
+		return isScenario(start.Scenario) || recording.Is(start.Scenario)
+	}
+	return start.Open != "" && !strings.Contains(start.Open, "\n")
 }
 
 // closers maps the characters that may precede a link to those that then follow it.
@@ -65,6 +93,7 @@ var closers = map[rune]string{'"': `"`, '\'': "'", '`': "`", '<': ">", '(': ")",
 // unwrap removes the quotes or brackets around text, and any punctuation after them. A closing one without an opening
 // one stays, because it may be part of a handwritten scenario.
 func unwrap(text string) string {
+	missing := map[string]bool{} // searching for these again would take quadratic time
 	for {
 		text = strings.TrimSpace(text)
 		first, size := utf8.DecodeRuneInString(text)
@@ -73,8 +102,13 @@ func unwrap(text string) string {
 			return text
 		}
 		text = text[size:]
+		if missing[closer] {
+			continue
+		}
 		if end := strings.LastIndex(text, closer); end >= 0 && !strings.ContainsFunc(text[end:], isLetterOrDigit) {
 			text = text[:end]
+		} else {
+			missing[closer] = true
 		}
 	}
 }

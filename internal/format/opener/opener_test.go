@@ -25,6 +25,7 @@ func TestALinkSurvivesItsWayThroughOtherPrograms(t *testing.T) {
 			"in angle brackets":    " <" + url + ">\r\n",
 			"in quotes":            `"` + url + `"`,
 			"wrapped":              url[:wrapAt] + "\r\n  " + url[wrapAt:],
+			"wrapped in a reply":   "> > " + url[:wrapAt] + "\r\n> > " + url[wrapAt:],
 			"without its scheme":   strings.TrimPrefix(url, "https://"),
 			"as a fragment":        "#" + want.Encode(),
 			"as a fragment's keys": want.Encode(),
@@ -52,6 +53,36 @@ func TestOtherTextIsNotALink(t *testing.T) {
 		_, ok := Address(text)
 		expect.Equal(t, fmt.Sprintf("%.40q is a link", text), ok, false)
 	}
+}
+
+func TestAScenariosCommentIsNotALink(t *testing.T) {
+	bodies := []string{"servers 3\n", "# more\nat 1s crash s1", "log s1 1 2"}
+	comments := []string{"#at=1s", "#at=1s&view=keys", "#s=seconds, ms=milliseconds", "#open=lesson-1", "#history=none", "#x=1&event=7", "#digest=0", "# #at=1s"}
+	for _, comment := range comments {
+		texts := []string{"servers 3 " + comment + "\nat 1s crsh s1"}
+		for _, body := range bodies {
+			texts = append(texts, comment+"\n"+body, comment+"\r\n"+body, "seed 1 "+comment+"\n"+body, body+"\n"+comment)
+		}
+		for _, text := range texts {
+			_, ok := Address(text)
+			expect.Equal(t, fmt.Sprintf("%q is a link", text), ok, false)
+		}
+	}
+}
+
+func TestAFragmentThatAlsoParsesAsAScenarioIsALink(t *testing.T) {
+	packed := link.Start{Scenario: "servers 3\n"}.Encode()
+	for _, text := range []string{"#at=1s", "#view=keys\n", "#lesson-1", "#s=servers 3", "#s=seed 1\nservers 3", "#" + packed + "\nservers 4", "#open=lesson-1&\n#x"} {
+		_, ok := Address(text)
+		expect.Equal(t, fmt.Sprintf("%q is a link", text), ok, true)
+	}
+}
+
+// In quadratic time, this would take hours.
+func TestMillionsOfUnclosedBracketsAreRemoved(t *testing.T) {
+	const url = "https://example.org/#lesson-3"
+	address, _ := Address(strings.Repeat("([<“", 1<<19) + url)
+	expect.Equal(t, "the link", address, url)
 }
 
 func TestAFileWithOneCommentIsNotALink(t *testing.T) {
