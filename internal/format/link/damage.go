@@ -30,6 +30,8 @@ func cutPair(pair string, isLast bool) (key, value string, hasValue bool) {
 		return strings.TrimSuffix(key, `\`), strings.TrimSuffix(value, `\`), hasValue // Markdown's "\&"
 	case !hasValue:
 		return trimPunctuation(key), "", false
+	case isNumericKey(key) && trimPunctuation(value) == "": // it's invalid either way, and the error quotes it
+		return key, value, true
 	case key == "view" && strings.Count(value, ":") >= 3:
 		// It ends in a key of the service, such as "a-" or "hi%21". So only remove what Encode would have escaped, a
 		// full stop, and the escapes that a browser adds.
@@ -38,6 +40,10 @@ func cutPair(pair string, isLast bool) (key, value string, hasValue bool) {
 		return key, kept + strings.TrimRight(end, sentenceEnd), true
 	}
 	return key, trimPunctuation(value), true
+}
+
+func isNumericKey(key string) bool {
+	return key == "at" || key == "until" || key == "event" || key == "step"
 }
 
 // sentenceEnd lists the characters that often follow a link in a sentence.

@@ -219,3 +219,14 @@ func TestADamagedPackedValueIsNeverReadAsHandwritten(t *testing.T) {
 		}
 	}
 }
+
+func TestAnErrorQuotesANumberThatIsOnlyPunctuation(t *testing.T) {
+	for _, key := range []string{"at", "until", "event", "step"} {
+		for _, value := range []string{"-", "?", "..."} {
+			_, err := Parse(key + "=" + value)
+			if err == nil || !strings.Contains(err.Error(), `"`+value+`"`) {
+				t.Errorf("Parse(%q) returns the error %v, want one that quotes %q", key+"="+value, err, value)
+			}
+		}
+	}
+}
