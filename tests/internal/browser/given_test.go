@@ -30,9 +30,9 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
 	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
 	// No frame can run during a script. Control and Z takes the 9 back.
-	_, err := Eval[bool](r.Page, `[...'@--12/1/139z//'].every((c) => {
+	_, err := Eval[bool](r.Page, `[...'@12/1/139z//'].every((c) => {
 		const key = c === '/' ? 'Enter' : c;
-		const code = {'@': 'Digit2', '-': 'Minus', '/': 'Enter', z: 'KeyZ'}[c] || 'Digit' + c;
+		const code = {'@': 'Digit2', '/': 'Enter', z: 'KeyZ'}[c] || 'Digit' + c;
 		for (const type of ['keydown', 'keyup']) {
 			document.querySelector('canvas').dispatchEvent(new KeyboardEvent(type, {key, code, ctrlKey: c === 'z', bubbles: true}));
 		}

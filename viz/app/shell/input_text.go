@@ -299,16 +299,21 @@ func (s *Shell) pasteKey(in *ui.Input) {
 	s.Apply(Paste{text})
 }
 
-// editorKeys handles the keyboard in the log editor. Once the user tabs to a button, keys go there until a digit is
-// typed.
+// editorKeys handles the keyboard in the log editor. Once the user tabs to a button, keys go there until a character
+// other than a space is typed.
 func (s *Shell) editorKeys(in *ui.Input) {
 	m := &s.model
 	if m.focus == "button/logs" { // the button that opened the editor
 		m.focus = ""
 	}
 	// Japanese input methods produce full-width digits and an ideographic comma.
-	for _, r := range strings.ReplaceAll(norm.NFKC.String(string(in.Runes)), "、", ",") {
-		if r >= '0' && r <= '9' {
+	typed := strings.ReplaceAll(norm.NFKC.String(string(in.Runes)), "、", ",")
+	// A browser reports the letter of Ctrl+Z as typed. Windows reports AltGr as Ctrl and Alt.
+	if slices.ContainsFunc(in.Keys, func(k ui.Key) bool { return k.Ctrl && !k.Alt }) {
+		typed = ""
+	}
+	for _, r := range strings.ReplaceAll(typed, "@", "") { // the key that opened the editor may repeat
+		if r != ' ' {
 			m.focus = ""
 		}
 		if s.inGrid() {

@@ -150,21 +150,29 @@ func (m *model) openPracticeRun() {
 // The log editor lets the user type each server's log as a list of terms, as in an exam, and start a run from there.
 // The "draft" is the editor's current contents.
 
-// editLogs opens the editor on the logs at the playhead. At time 0 of a run with prepared logs (Config.Given), it uses
-// the scenario's logs instead, minus any inferred terms.
+// editLogs opens the editor. It still has any draft that the user hasn't started, unless they have since opened other
+// prepared logs (Config.Given). Otherwise it gets the run's prepared logs, which a demonstration can't change, or else
+// the logs at the playhead.
 func (m *model) editLogs() {
-	if c := &m.player.Base.Config; m.view.Now == 0 && !c.Given.IsZero() {
-		m.openEditor(logeditor.WithoutInferredTerms(c.Given, c.Servers), c.Servers)
-	} else {
-		m.openEditor(logeditor.LogsOf(m.view), len(m.view.Servers))
+	c := &m.player.Base.Config
+	isOtherQuestion := m.hasInitialLogs() && c.Given.String() != m.editorQuestion
+	switch {
+	case m.editor.HasWork() && !isOtherQuestion:
+	case m.hasInitialLogs():
+		m.editor.Load(logeditor.WithoutInferredTerms(c.Given, c.Servers), c.Servers)
+	default:
+		m.editor.Load(logeditor.LogsOf(m.view), len(m.view.Servers))
 	}
+	m.showEditor()
 }
 
-// openEditor opens the editor with a copy of g for n servers.
-func (m *model) openEditor(g script.Given, n int) {
+// showEditor pauses the run and shows the draft.
+func (m *model) showEditor() {
+	if m.hasInitialLogs() {
+		m.editorQuestion = m.player.Base.Config.Given.String()
+	}
 	m.player.Halt()
 	showDialog{onscreen.DialogLogs}.apply(m)
-	m.editor = logeditor.New(g, n)
 }
 
 // clearLogs empties the draft.
@@ -189,6 +197,7 @@ func (m *model) startFromLogs() {
 		m.screen.CloseDialog() // it would cover the toast
 	} else {
 		m.hasOwnLogs = true
+		m.editor.Keep(false)
 	}
 	m.player.Playing = false
 	m.showRunWarnings()
@@ -218,6 +227,7 @@ func (m *model) showOriginOfLogs() {
 		m.sayError(err)
 		return
 	}
+	m.editor.Keep(true) // the run that had these logs is gone
 	m.player.Playing = false
 	m.guide.PlayDemo(guide.Demo{Title: a.Demo.Title, Last: widget.Item{Label: "Edit logs", Intent: (*model).editLogs}})
 }

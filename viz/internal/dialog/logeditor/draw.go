@@ -47,7 +47,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	}
 
 	body := c.Dialog(d.Window, "dialog", "Edit the logs", width, c.Size(dialogHeight))
-	c.On("dialog/backdrop", nil) // a stray click must not discard the draft
+	c.On("dialog/backdrop", nil) // a click that just misses a cell must not close the editor
 	footer := widget.CutBottom(&body, c.ControlHeight())
 	keys := widget.CutBottom(&body, float32(keyRows)*(c.ControlHeight()+buttonGap)+buttonGap)
 	status := e.status(c.Theme)
@@ -59,6 +59,9 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	note, ink := help(c.Touch), c.Theme.Dim
 	if detailFits := status.draw(c, banner); !detailFits {
 		note, ink = status.detail, c.Theme.Text
+	}
+	if e.typing.hasHiddenText() {
+		note, ink = "You typed: "+e.typing.line(), c.Theme.Text
 	}
 	below := widget.CutBottom(&body, c.ParagraphHeight(body.W, note, draw.Sans, ui.SizeBody)+4)
 	e.drawGrid(c, d, body, rowHeight)
@@ -75,13 +78,13 @@ func help(touch bool) string {
 	if touch {
 		return "Enter each entry's term. Tap an index to mark the entries up to it as committed."
 	}
-	return "Type each entry's term, and press Enter for the next server. Or paste rows of numbers. Click an index to mark the entries up to it as committed."
+	return "Type or paste a row of terms for each server, with “-” for an empty log. Click an index to mark the entries up to it as committed."
 }
 
 func (e *Editor) drawButtons(c widget.Surface, footer draw.Rect) {
 	for _, b := range []ui.Button{
 		{ID: c.On("editor/clear", Clear{}), Label: "Clear"},
-		{ID: c.On("editor/fewer", Key("-")), Label: "− Server", Disabled: len(e.Logs) == 1},
+		{ID: c.On("editor/fewer", func() { e.resize(len(e.Logs) - 1) }), Label: "− Server", Disabled: len(e.Logs) == 1},
 		{ID: c.On("editor/more", Key("+")), Label: "+ Server", Disabled: len(e.Logs) == script.MaxServers},
 	} {
 		c.Button(widget.CutLeft(&footer, c.ButtonWidth(b)), b)
@@ -100,6 +103,8 @@ func (e *Editor) status(th *ui.Theme) status {
 	switch {
 	case e.errorText != "":
 		return status{heading: "That didn't work.", detail: e.errorText, color: th.Warning}
+	case e.typing.err != nil:
+		return status{heading: "Not a set of logs yet.", detail: words.Capitalize(e.typing.err.Error()) + ".", color: th.Text}
 	case o.Impossible:
 		s = status{heading: "Impossible.", detail: o.Reason, color: th.Danger}
 	case e.contradiction != nil:

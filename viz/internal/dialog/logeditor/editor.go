@@ -3,13 +3,16 @@
 //
 // An [Editor] holds a draft: the term of each log entry, any current terms that the user entered, and the commit index.
 // Scenario files call such initial logs "given" logs. Every edit ends by calling Editor.changed, which clamps the
-// cursor, saves the draft for Undo and validates it. Validation is in terms.go, and drawing in draw.go.
+// cursor, saves the draft for Undo and validates it. Typed rows are read in typing.go, validation is in terms.go, and
+// drawing in draw.go.
 package logeditor
 
 import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -17,7 +20,7 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// Editor holds a draft of each server's initial log.
+// Editor holds a draft of each server's initial log. Call [Editor.Load] before using the zero value.
 type Editor struct {
 	script.Given // Terms holds only the current terms that the user entered
 	// row and column are the 0-based cursor position. The cursor can be one past the last server or entry, where typing
@@ -26,13 +29,19 @@ type Editor struct {
 	firstColumn int // horizontal scroll position
 	// revealCursor asks the next layout pass to scroll to the cursor. changed sets it, and drawGrid clears it.
 	revealCursor bool
-	// typedSeparator is set once the user has typed a space or a comma. Until then, each digit from 1 to 9 is
-	// an entry of its own: "112" is three entries. Afterwards, "1 12" is two.
+	// placedCursor is set if the user has put the cursor on its cell with a click or a cursor key.
+	placedCursor bool
+
+	// Typing in a log's first cell replaces the log. In any other cell, a digit overwrites just that cell.
+	typing typing
+	// typedSeparator is set once the user has typed a space or a comma between cells. Until then, each digit from 1 to 9
+	// is an entry of its own: "112" is three entries. Afterwards, "1 12" is two.
 	typedSeparator bool
 	inNumber       bool   // the last input was a digit, so another digit may extend its number
 	errorText      string // set by ShowProblem; cleared by the next input
 	remark         string // a note about the last paste; cleared by the next input
 
+	keep     bool      // see Keep
 	versions []version // undo history, ending with the current draft
 
 	checkedText string // the draft that verdict applies to, in scenario file syntax
@@ -42,23 +51,37 @@ type Editor struct {
 // termColumn is the column that shows each server's current term.
 const termColumn = -1
 
-// New returns an editor for the given number of servers, initialised with a copy of g.
-func New(g script.Given, servers int) Editor {
-	var e Editor
+// Load starts a new draft for the given number of servers from a copy of g. Undo brings the previous draft back.
+func (e *Editor) Load(g script.Given, servers int) {
 	e.replace(g, servers)
 	e.changed()
-	return e
+	e.keep = false
+}
+
+// Keep sets whether the draft exists nowhere else, and so must outlast the dialog. Every edit sets that too.
+func (e *Editor) Keep(keep bool) { e.keep = keep }
+
+// HasWork reports whether the draft must be kept and isn't empty.
+func (e *Editor) HasWork() bool {
+	hasEntries := slices.ContainsFunc(e.Logs, func(log []raft.Term) bool { return len(log) > 0 })
+	return e.keep && (hasEntries || len(e.Terms) > 0 || e.typing.isActive())
 }
 
 // replace starts a new draft from a copy of g, keeping the undo history.
 func (e *Editor) replace(g script.Given, servers int) {
 	// Keep checkedText and its verdict, so that the next call to changed can tell whether the draft differs.
-	*e = Editor{versions: e.versions, checkedText: e.checkedText, verdict: e.verdict}
-	e.Given = script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}
-	maps.Copy(e.Terms, g.Terms)
+	*e = Editor{keep: e.keep, versions: e.versions, checkedText: e.checkedText, verdict: e.verdict}
+	e.Given = clone(g, servers)
+}
+
+// clone returns a deep copy of g with a log for each of the given number of servers.
+func clone(g script.Given, servers int) script.Given {
+	c := script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}
+	maps.Copy(c.Terms, g.Terms)
 	for _, id := range script.FirstServers(servers) {
-		e.Logs = append(e.Logs, slices.Clone(g.Log(id)))
+		c.Logs = append(c.Logs, slices.Clone(g.Log(id)))
 	}
+	return c
 }
 
 // LogsOf extracts the logs from v, without current terms. The result is empty if any log is compacted, or if a log or
@@ -93,13 +116,14 @@ func (e *Editor) changed() {
 	lines := e.String() // Given.String, which does not include the cursor
 	e.record(lines != e.checkedText)
 	if lines != e.checkedText {
+		e.keep = true
 		e.checkedText = lines
 		e.verdict = checkLogs(e.Given, len(e.Logs))
 	}
 }
 
 // Valid reports whether a run can start from the draft. It does not prove that Raft can produce the logs.
-func (e *Editor) Valid() bool { return e.contradiction == nil }
+func (e *Editor) Valid() bool { return e.contradiction == nil && e.typing.err == nil }
 
 // Complete returns the draft with the inferred current term filled in wherever the user didn't enter one.
 func (e *Editor) Complete() script.Given { return withTerm(e.Given, len(e.Logs), e.inferred) }
@@ -129,33 +153,103 @@ var editingKeys = []string{"Enter", "Backspace", "Delete", "ArrowUp", "ArrowDown
 
 // Press handles a key. It returns [Start] for Enter below the last log, and nil otherwise.
 //
-//   - A digit enters a term at the cursor (see typeDigit). A space or comma ends the number.
+//   - Typing in a log's first cell enters whole rows, in any notation that can be pasted (see [typing]).
+//   - In another cell, a digit enters a term (see typeDigit). A space or comma ends the number.
 //   - Enter moves to the next server.
-//   - "+" adds a server, and "-" removes the last one.
-//   - "c" toggles whether the entries up to the cursor are committed.
-//
-// Cursor movement needs no bounds checks here, because Editor.changed clamps the cursor.
+//   - "+" adds a server.
+//   - "c" toggles whether the entries up to the cursor are committed, unless it's part of a label.
 func (e *Editor) Press(k Key) widget.Intent {
-	length := len(e.Log(e.server()))
-	isDigit := len(k) == 1 && k[0] >= '0' && k[0] <= '9'
-	if isDigit {
+	isCharacter := utf8.RuneCountInString(string(k)) == 1
+	switch {
+	case k == "+":
+		e.resize(len(e.Logs) + 1)
+	case (k == "c" || k == "C") && e.isAtEntry():
+		e.toggleCommitted(raft.Index(min(e.column+1, len(e.Log(e.server())))))
+	case isCharacter && e.extendsTypedRows(k):
+		e.typeText(string(k))
+	case k == "Enter" && e.typing.takesEnter():
+		e.typeText("\n")
+	case k == "Enter" && e.row == len(e.Logs):
+		return Start{}
+	case k == "Backspace" && e.typing.isActive():
+		e.typing.removeLastCharacter()
+		e.readTypedRows()
+	default:
+		e.pressInCell(k)
+	}
+	return nil
+}
+
+// isAtEntry reports whether the user is working on an entry, rather than about to type a label.
+func (e *Editor) isAtEntry() bool {
+	if e.typing.isActive() {
+		return e.typing.isAfterEntry()
+	}
+	return e.placedCursor || e.column != 0
+}
+
+// extendsTypedRows reports whether the character k continues or begins the typed rows, rather than editing one cell.
+func (e *Editor) extendsTypedRows(k Key) bool {
+	switch {
+	case e.typing.isActive():
+		return true
+	case k == " " || k == ",":
+		return false
+	}
+	return e.column == 0 || !k.isDigit()
+}
+
+// typeText adds text to the typed rows.
+func (e *Editor) typeText(text string) {
+	if !e.typing.isActive() {
+		e.typing = typing{row: e.row, before: clone(e.Given, len(e.Logs))}
+	}
+	e.typing.text += text
+	e.keep = true
+	e.readTypedRows()
+}
+
+// readTypedRows pastes the typed rows over the draft that they began with. If they can't be read yet, the draft stays.
+func (e *Editor) readTypedRows() {
+	t := e.typing
+	if !t.isActive() { // Backspace has removed all of the text
+		e.Given = clone(t.before, len(t.before.Logs))
+		e.typing = typing{}
+		e.row = t.row
+		e.column = 0
+		e.changed()
+		return
+	}
+
+	var logs script.PastedLogs
+	logs, t.err = t.read()
+	if t.err == nil {
+		e.Given = clone(t.before, len(t.before.Logs))
+		e.row = t.row
+		e.insert(logs)
+		if t.lineIsBlank() {
+			e.row++
+			e.column = 0
+		}
+		if t.committed != nil {
+			e.Committed = *t.committed
+		}
+	}
+	e.typing = t
+	e.changed()
+	e.remark = strings.Join(logs.Remarks, " ") // after changed, which clears it
+}
+
+// pressInCell handles a key that moves the cursor or edits its cell, and ends any typed rows. It needs no bounds checks,
+// because Editor.changed clamps the cursor.
+func (e *Editor) pressInCell(k Key) {
+	if k.isDigit() {
 		e.typeDigit(raft.Term(k[0] - '0'))
 	}
 	switch k {
 	case " ", ",":
 		e.typedSeparator = true
-	case "+":
-		if len(e.Logs) < script.MaxServers {
-			e.Logs = append(e.Logs, nil)
-		}
-	case "-":
-		e.Logs = e.Logs[:max(len(e.Logs)-1, 1)]
-	case "c", "C":
-		e.toggleCommitted(raft.Index(min(e.column+1, length)))
 	case "Enter":
-		if e.row == len(e.Logs) {
-			return Start{}
-		}
 		e.row++
 		e.column = min(e.column, 0) // go to the first entry, or stay in the term column
 	case "Backspace", "Delete":
@@ -171,19 +265,31 @@ func (e *Editor) Press(k Key) widget.Intent {
 	case "Home":
 		e.column = 0
 	case "End":
-		e.column = length
+		e.column = len(e.Log(e.server()))
 	}
 
 	// typeDigit sets inNumber when it accepts a digit. Any other key ends the number.
-	e.inNumber = isDigit && e.inNumber
+	e.inNumber = k.isDigit() && e.inNumber
+	e.placedCursor = k != "Enter"
+	e.typing = typing{}
 	e.changed()
-	return nil
 }
 
+// moveCursor puts the cursor on a cell that the user has clicked, and ends any typed rows.
 func (e *Editor) moveCursor(row, column int) {
 	e.row = row
 	e.column = column
+	e.placedCursor = true
 	e.inNumber = false
+	e.typing = typing{}
+	e.changed()
+}
+
+// resize adds an empty log or removes the last one, to reach the given number of servers if that is allowed.
+func (e *Editor) resize(servers int) {
+	e.Given = clone(e.Given, min(max(servers, 1), script.MaxServers))
+	e.inNumber = false
+	e.typing = typing{}
 	e.changed()
 }
 
@@ -193,32 +299,45 @@ func (e *Editor) toggleCommitted(index raft.Index) {
 		index = 0
 	}
 	e.Committed = index
+	e.typing.committed = &index
+	e.inNumber = false
 	e.changed()
 	e.revealCursor = false // don't scroll away from the index that the user clicked
 }
 
-// PasteLog replaces server's log with the first log in g. If server is None, it replaces the log at the cursor. remark
-// is shown with the verdict.
-func (e *Editor) PasteLog(server raft.ID, g script.Given, remark string) {
-	server = cmp.Or(server, e.server())
-	row := int(server) - 1
-	for len(e.Logs) <= row {
-		e.Logs = append(e.Logs, nil)
+// Paste inserts logs, and shows their remarks with the verdict.
+func (e *Editor) Paste(logs script.PastedLogs) {
+	e.insert(logs)
+	if len(logs.Given.Logs) > 1 {
+		e.row = len(e.Logs) // where Enter starts the run
 	}
-	// g stores the pasted log as S1's, whatever its destination.
-	e.Logs[row] = g.Logs[0]
+	e.inNumber = false
+	e.typing = typing{}
+	e.changed()
+	e.remark = strings.Join(logs.Remarks, " ") // after changed, which clears it
+}
+
+// insert puts logs into the draft, and the cursor after their last entry. Several rows replace the whole draft. A single
+// row replaces the log that its label names, or else the log at the cursor.
+func (e *Editor) insert(logs script.PastedLogs) {
+	g := logs.Given
+	if len(g.Logs) > 1 {
+		e.replace(g, len(g.Logs))
+		e.row = len(g.Logs) - 1
+		e.column = len(g.Logs[e.row])
+		return
+	}
+
+	server := cmp.Or(logs.Only, e.server())
+	e.Given = clone(e.Given, max(len(e.Logs), int(server)))
+	e.row = int(server) - 1
+	e.column = len(g.Logs[0])
+	// g stores a single log as S1's, whatever its destination.
+	e.Logs[e.row] = g.Logs[0]
 	if term, stated := g.Terms[1]; stated {
 		e.Terms[server] = term
 	}
-	e.moveCursor(row, len(g.Logs[0]))
-	e.remark = remark // after moveCursor, which clears it
-}
-
-// PasteLogs replaces all logs. remark is shown with the verdict.
-func (e *Editor) PasteLogs(g script.Given, remark string) {
-	e.replace(g, len(g.Logs))
-	e.moveCursor(len(g.Logs), 0)
-	e.remark = remark // after moveCursor, which clears it
+	e.Committed = cmp.Or(g.Committed, e.Committed)
 }
 
 // Empty removes all entries and current terms, and clears the commit index.
@@ -250,9 +369,6 @@ func (e *Editor) typeDigit(d raft.Term) {
 	case d == 0 || e.column == script.MaxGivenEntries: // invalid term, or the log is full
 		return
 	default:
-		if e.row == len(e.Logs) {
-			e.Logs = append(e.Logs, nil)
-		}
 		e.Logs[e.row] = slices.Replace(log, e.column, min(e.column+1, len(log)), d)
 		e.column++
 	}
@@ -283,19 +399,14 @@ const maxUndo = 200
 type version struct {
 	script.Given
 	row, column    int
+	typing         typing
 	typedSeparator bool
 }
 
 // record pushes the current draft onto the undo history. If isNew is false, the draft hasn't changed and it overwrites
 // the latest version instead, so that cursor movements don't become undo steps.
 func (e *Editor) record(isNew bool) {
-	v := version{row: e.row, column: e.column, typedSeparator: e.typedSeparator}
-	v.Terms = maps.Clone(e.Terms)
-	v.Committed = e.Committed
-	for _, log := range e.Logs {
-		v.Logs = append(v.Logs, slices.Clone(log))
-	}
-
+	v := version{Given: clone(e.Given, len(e.Logs)), row: e.row, column: e.column, typing: e.typing, typedSeparator: e.typedSeparator}
 	if !isNew && len(e.versions) > 0 {
 		e.versions = e.versions[:len(e.versions)-1]
 	}
@@ -308,8 +419,12 @@ func (e *Editor) Undo() {
 		return
 	}
 	v := e.versions[len(e.versions)-2]
-	e.versions = e.versions[:len(e.versions)-2] // moveCursor records v again
+	e.versions = e.versions[:len(e.versions)-2] // changed records v again
 	e.Given = v.Given
 	e.typedSeparator = v.typedSeparator
-	e.moveCursor(v.row, v.column)
+	e.typing = v.typing
+	e.row = v.row
+	e.column = v.column
+	e.inNumber = false
+	e.changed()
 }

@@ -11,3 +11,5 @@ type (
 	// ShowOrigin opens a run that leads from empty logs to the draft.
 	ShowOrigin struct{}
 )
+
+func (k Key) isDigit() bool { return len(k) == 1 && k[0] >= '0' && k[0] <= '9' }

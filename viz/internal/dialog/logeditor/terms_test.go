@@ -54,7 +54,8 @@ func TestTheEditorInfersUnspecifiedTermsInsteadOfRefusingLogs(t *testing.T) {
 	random, inferred, refused := rand.New(rand.NewPCG(5, 1)), 0, 0
 	for range 600 {
 		g := randomDraft(random)
-		e := New(g, 3)
+		var e Editor
+		e.Load(g, 3)
 		complete := e.Complete()
 		starts, possible := bestChoice(g)
 		if e.Valid() != starts {
@@ -79,7 +80,9 @@ func TestTheEditorInfersUnspecifiedTermsInsteadOfRefusingLogs(t *testing.T) {
 				t.Fatalf("completing the draft\n%sgives %v term %d, want the user's term %d", g, id, complete.Term(id), term)
 			}
 		}
-		if again := New(WithoutInferredTerms(complete, 3), 3); again.Complete().String() != complete.String() {
+		var again Editor
+		again.Load(WithoutInferredTerms(complete, 3), 3)
+		if again.Complete().String() != complete.String() {
 			t.Fatalf("the completed draft\n%sopens again as\n%swant it unchanged", complete, again.Complete())
 		}
 		if e.inferred != 0 {

@@ -1,0 +1,235 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/ui"
+)
+
+// typeRows types text as it stands, with Enter for each line break.
+func (r *rig) typeRows(text string) {
+	for i, line := range strings.Split(text, "\n") {
+		if i > 0 {
+			r.key("Enter")
+		}
+		r.typeText(line)
+	}
+	r.tick(1)
+}
+
+// randomQuestion returns the logs of two to seven servers, in one of the notations of the manual.
+func randomQuestion(random *rand.Rand) string {
+	labels := []func(i int) string{
+		func(int) string { return "" },
+		func(int) string { return "" },
+		func(i int) string { return fmt.Sprintf("S%d: ", i+1) },
+		func(i int) string { return fmt.Sprintf("%d: ", i+1) },
+		func(i int) string { return fmt.Sprintf("S%d (term 14): ", i+1) },
+		func(i int) string { return fmt.Sprintf("(%c) ", 'a'+i) },
+		func(i int) string { return fmt.Sprintf("%c: ", 'A'+i) },
+		func(i int) string { return []string{"Cy", "Alice", "Bob", "Dan", "Eve", "Flo", "Gus"}[i] + ": " },
+	}
+	label := labels[random.IntN(len(labels))]
+	separator := []string{"", " ", ",", ", "}[random.IntN(4)]
+	firstTerm := 1
+	if separator != "" && random.IntN(3) == 0 {
+		firstTerm = 9
+	}
+
+	rows := make([]string, 2+random.IntN(6))
+	longRow := random.IntN(len(rows))
+	for i := range rows {
+		length := random.IntN(4)
+		if i == longRow {
+			length = 4
+		}
+		var terms []string
+		for term := firstTerm; len(terms) < length; term += random.IntN(2) {
+			terms = append(terms, fmt.Sprint(term))
+		}
+		if length == 0 {
+			terms = []string{"-"}
+		}
+		rows[i] = label(i) + strings.Join(terms, separator)
+	}
+	return strings.Join(rows, "\n")
+}
+
+// playedRun returns a paused run whose logs have several entries.
+func playedRun(t *testing.T) *rig {
+	t.Helper()
+	r := open(t, laptop).lead()
+	r.mustDo("fire 5")
+	r.must(r.Pass(time.Second))
+	return r
+}
+
+func TestTypingAQuestionGivesTheSameLogsAsPastingIt(t *testing.T) {
+	starts := map[string]func(*testing.T) *rig{
+		"a new run":    func(t *testing.T) *rig { return open(t, laptop) },
+		"a played run": playedRun,
+		"another question": func(t *testing.T) *rig {
+			r := open(t, laptop)
+			r.Apply(Open{"a.txt", "servers 3\nlog s1 1 1 1 1 1\nlog s2 1 1 1 1 1\nterm s1 20\ncommitted 4\n"})
+			return r
+		},
+	}
+	count := 12
+	if slow.On() {
+		count = 150
+	}
+	for name, start := range starts {
+		random := rand.New(rand.NewPCG(1, uint64(len(name))))
+		questions := []string{"11\n11\n1\n-\n-", "-\n-\n1", "S2: 1\nS1: 1 2", "S1: 1 1 2", "Question 3:\n1 1\n1", "[[1,1,2],[1]]", "committed 1\nS1: 1\nS2: 1"}
+		for range count {
+			questions = append(questions, randomQuestion(random))
+		}
+		for _, question := range questions {
+			typed, pasted := start(t), start(t)
+			pasted.key("@")
+			pasted.Apply(Paste{question})
+			pasted.tick(1)
+			typed.key("@")
+			typed.typeRows(question)
+
+			when := fmt.Sprintf("%q typed over %s, compared with pasting it", question, name)
+			expect.Equal(t, when+": the draft", typed.editor.String(), pasted.editor.String())
+			expect.Equal(t, when+": the status", typed.node("editor/status").Label, pasted.node("editor/status").Label)
+		}
+	}
+}
+
+func TestADashIsAnEmptyLog(t *testing.T) {
+	r := playedRun(t)
+	r.enterKeys("@11/11/1/-/-//")
+	expect.Equal(t, "the run's logs", r.player.Base.Config.Given.String(), "log s1 1 1\nlog s2 1 1\nlog s3 1\nlog s4\nlog s5\n")
+}
+
+func TestATypedRowReplacesItsLogButALaterCellOnlyItself(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Paste{"1 1 1\n1 1 1\n1 1 1"})
+	r.tick(1)
+	r.click("editor/2/1")
+	r.enterKeys("1")
+	r.click("editor/3/2")
+	r.enterKeys("2")
+	expect.Equal(t, "the draft", r.editor.String(), "log s1 1 1 1\nlog s2 1\nlog s3 1 2 1\n")
+}
+
+func TestRowsThatCannotBeReadDoNotStart(t *testing.T) {
+	r := open(t, laptop)
+	r.key("@")
+	r.typeRows("S1: 1\nS3: 1")
+	expect.Contains(t, "the status", r.node("editor/status").Label, "server 2 has no row")
+	expect.Contains(t, "the text below the logs", r.node("editor/help").Label, "S3: 1")
+	expect.Equal(t, "Start is disabled", r.node("dialog/ok").Disabled, true)
+	r.enterKeys("<<<<2: 1")
+	expect.Equal(t, "the corrected draft", r.editor.String(), "log s1 1\nlog s2 1\n")
+}
+
+func TestAShortcutsLetterIsNotTyped(t *testing.T) {
+	r := open(t, laptop)
+	r.enterKeys("@12")
+	r.do(Tick{Devices: ui.Devices{Runes: []rune{'a'}, Keys: []ui.Key{{Name: "A", Ctrl: true}}}})
+	expect.Equal(t, "the draft is valid after Ctrl+A", r.editor.Valid(), true)
+}
+
+func TestTheEditorKeepsWhatWasTyped(t *testing.T) {
+	const want = "log s1 1 1 2\nlog s2 1 1\nlog s3 1\n"
+	showOrigin := func(r *rig) {
+		r.click("editor/show")
+		r.settle()
+	}
+	for name, leave := range map[string]func(*rig){
+		"Escape":           func(r *rig) { r.key("Escape") },
+		"the close button": func(r *rig) { r.click("dialog/close") },
+		"Show me":          showOrigin,
+		"Start, and Show me in the editor": func(r *rig) {
+			r.click("dialog/ok")
+			r.key("@")
+			showOrigin(r)
+		},
+		"Start, and an answer's demonstration": func(r *rig) {
+			r.click("dialog/ok")
+			r.pressNodes("cell/1/3", "card/explanation", "steps/outlook", "outlook/show")
+			r.toLastStop()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := playedRun(t)
+			r.enterKeys("@112/11/1")
+			leave(r)
+			r.key("@")
+			expect.Equal(t, "the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogLogs))
+			expect.Equal(t, "the draft", r.editor.String(), want)
+		})
+	}
+}
+
+func TestAnotherQuestionReplacesTheDraftUntilCtrlZ(t *testing.T) {
+	r := open(t, laptop)
+	r.enterKeys("@12/1")
+	r.key("Escape")
+	r.do(Tick{Files: []File{{Name: "a.txt", Text: "servers 2\nlog s1 3\nlog s2 3\n"}}})
+	r.key("@")
+	expect.Equal(t, "the draft in another question", r.editor.String(), "log s1 3\nlog s2 3\n")
+	r.shortcut("Z")
+	expect.Equal(t, "the draft after Ctrl+Z", r.editor.String(), "log s1 1 2\nlog s2 1\n")
+}
+
+func TestAnEditorWithoutWorkFollowsTheRun(t *testing.T) {
+	r := playedRun(t)
+	r.enterKeys("@12")
+	r.click("editor/clear")
+	r.key("Escape")
+	r.key("@")
+	expect.Equal(t, "the length of S1's log", len(r.editor.Logs[0]), int(r.server(1).Raft.Last()))
+}
+
+// playAtRandom presses keys that act, play, go back and change the view, and ends with nothing open.
+func (r *rig) playAtRandom(random *rand.Rand, presses int) {
+	keys := strings.Fields("A A G F T R H | V V Escape Backspace Home ArrowLeft ArrowRight Shift+ArrowRight Space")
+	for range presses {
+		r.key(keys[random.IntN(len(keys))])
+		r.tick(random.IntN(20))
+	}
+	r.player.Halt()
+	for r.screen.Modal() || r.card != nil {
+		r.key("Escape")
+	}
+	r.settle()
+}
+
+func TestTypingContinuesAfterRandomPlay(t *testing.T) {
+	for _, seed := range slow.OneIn(10, seedsUpTo(60)) {
+		random := rand.New(rand.NewPCG(seed, 2))
+		question := randomQuestion(random)
+		pasted, r := open(t, laptop), open(t, laptop)
+		pasted.Apply(Paste{question})
+
+		cut := 1 + random.IntN(len(question)-1)
+		r.playAtRandom(random, 8)
+		r.key("@")
+		r.typeRows(question[:cut])
+		r.key("Escape")
+		r.playAtRandom(random, 8)
+		r.key("@")
+		r.typeRows(question[cut:])
+		when := fmt.Sprintf("seed %d: the draft after typing %q, playing, and typing %q", seed, question[:cut], question[cut:])
+		expect.Equal(t, when, r.editor.String(), pasted.editor.String())
+	}
+}
+
+func seedsUpTo(n uint64) (seeds []uint64) {
+	for seed := range n {
+		seeds = append(seeds, seed)
+	}
+	return seeds
+}

@@ -1,0 +1,72 @@
+package logeditor
+
+import (
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// typing is the text that the user has typed since the cursor last moved by other means. After each key, the editor
+// pastes the whole text over the draft that it began with, so typed and pasted logs can't be read differently.
+//
+// For example, "11" replaces the log at the cursor. "11\n-" is a table, and so it replaces the draft with two servers.
+// The zero value means that the user isn't typing rows.
+type typing struct {
+	text   string
+	row    int          // the cursor's row at the first key
+	before script.Given // the draft at the first key; never modified
+	// committed is the commit index that the user has marked since, or nil. It overrides the text's.
+	committed *raft.Index
+	err       error // why text can't be read yet, or nil
+}
+
+func (t *typing) isActive() bool { return t.text != "" }
+
+// line returns the last line, which is the one being typed.
+func (t *typing) line() string { return t.text[strings.LastIndex(t.text, "\n")+1:] }
+
+func (t *typing) lineIsBlank() bool { return strings.TrimSpace(t.line()) == "" }
+
+// takesEnter reports whether Enter adds a line to the text. Only a text that begins in the first row can be a whole
+// question, and a blank line ends it. A text that can't be read yet is never dropped.
+func (t *typing) takesEnter() bool {
+	return t.err != nil || (t.row == 0 && !t.lineIsBlank())
+}
+
+var endsInTerms = regexp.MustCompile(`(^|:) *\d[\d ,]*$`)
+
+// isAfterEntry reports whether the line ends in a log's entries, rather than in its label.
+func (t *typing) isAfterEntry() bool { return endsInTerms.MatchString(t.line()) }
+
+// hasHiddenText reports whether the line has more than the terms that the grid shows, such as a label.
+func (t *typing) hasHiddenText() bool { return strings.Trim(t.line(), "0123456789 ,") != "" }
+
+func (t *typing) removeLastCharacter() {
+	_, size := utf8.DecodeLastRuneInString(t.text)
+	t.text = t.text[:len(t.text)-size]
+}
+
+var (
+	onlyEmptyLogs = regexp.MustCompile(`^(\s*-)+\s*$`)
+	onlyDigits    = regexp.MustCompile(`^[\d\n-]+$`)
+	termWithZeros = regexp.MustCompile(`[1-9]0*`)
+)
+
+// read parses the text like a paste. It also accepts two things that a paste refuses: a table without any entry, which
+// is how a question may begin, and "110" for the terms 1 and 10, because the keypad has no space.
+func (t *typing) read() (script.PastedLogs, error) {
+	logs, err := script.ReadLogs(t.text)
+	if err == nil {
+		return logs, nil
+	}
+	if rows := len(strings.Fields(t.text)); onlyEmptyLogs.MatchString(t.text) && rows <= script.MaxServers {
+		return script.PastedLogs{Given: script.Given{Logs: make([][]raft.Term, rows)}}, nil
+	}
+	if onlyDigits.MatchString(t.text) {
+		return script.ReadLogs(termWithZeros.ReplaceAllString(t.text, "[$0]"))
+	}
+	return logs, err
+}
