@@ -17,6 +17,7 @@ import (
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/app/shell"
 )
 
 // eventBudget is the number of events that a call of Work computes.
@@ -52,6 +53,20 @@ func checkScenario(t *testing.T, s *sample) {
 	checkVerdict(t, s)
 	checkFutures(t, s, scenario)
 	checkRun(t, s, scenario)
+	checkOpening(t, s, scenario)
+}
+
+// checkOpening checks where the visualizer opens a file, as in `opens = paused at 1.5s`.
+func checkOpening(t *testing.T, s *sample, scenario *script.Scenario) {
+	for _, f := range s.take("opens") {
+		v := newVisualizer(t, newHost(), shell.Options{Scenario: scenario, Text: scenario.Source.Text})
+		v.settle()
+		got := "playing"
+		if state := v.State(); !state.Playing {
+			got = fmt.Sprintf("paused at %vs", state.Time)
+		}
+		f.check(t, got)
+	}
 }
 
 // checkContents checks what a file was read as. `header NAME` is the value of a setting. Futures count from 1.

@@ -69,7 +69,11 @@ func (m *model) reopenEditedFile() (changed bool) {
 		return true
 	}
 
-	reopen := func() { m.openUserFile(*f) }
+	reopen := func() {
+		if m.openScenarioFile(*f) {
+			m.startFile()
+		}
+	}
 	if inCourse {
 		file := m.updateCourse(m.origin.file.Name, f.Text)
 		reopen = func() { openFromLibrary{Scenario: file}.apply(m) }

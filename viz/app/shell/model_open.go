@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/format/link"
 	"raftarium/internal/format/opener"
 	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim/cluster/check"
@@ -59,6 +60,7 @@ func (m *model) open(o openRequest) error {
 
 	// After replaceRun, m.guide and m.player refer to the new run.
 	old := m.run
+	oldToast := m.screen.Toast()
 	m.replaceRun(next)
 	m.guide.Begin(m.code)
 	if o.base != nil { // only now, because the guide looks for stops in the futures that the run really has
@@ -83,8 +85,12 @@ func (m *model) open(o openRequest) error {
 		m.origin = old.origin
 		m.origin.modified = old.origin.modified || !reflect.DeepEqual(o.scenario, old.played.Base)
 	}
-	if old.isWorthKeeping() {
+	// Several changes of the settings in a row are undone together. Only their toasts have both a Line and a Restore.
+	continuesChange := o.toast.Line != "" && oldToast.Line != "" && oldToast.Restore != nil && !old.hasWork()
+	if old.isWorthKeeping() && !continuesChange {
 		o.toast.Restore = restoreRun{&old}
+	} else {
+		o.toast.Restore = oldToast.Restore
 	}
 	m.screen.ShowToast(o.toast)
 	return nil
@@ -301,8 +307,8 @@ func (m *model) openUserFile(f File) {
 		m.showError(f.Name+" was not opened", f.Err.Error())
 		return
 	}
-	if link, ok := opener.AddressInFile(f.Text); ok {
-		m.openUserAddress(link)
+	if url, ok := opener.AddressInFile(f.Text); ok {
+		m.openUserAddress(url)
 		return
 	}
 	if opener.IsHistory(f.Text) {
@@ -310,20 +316,55 @@ func (m *model) openUserFile(f File) {
 		return
 	}
 
+	if m.openScenarioFile(f) && !m.goToSavedPosition() {
+		m.startFile()
+	}
+}
+
+// openScenarioFile opens the user's scenario or recording, and reports whether it succeeded.
+func (m *model) openScenarioFile(f File) bool {
 	replacesHistory := m.showsWrittenHistory()
 	if !m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
-		return
+		return false
 	}
 	if replacesHistory { // the user didn't choose the Histories view
 		m.screen.ShowTab(m.firstTab())
 	}
 	m.origin.onDisk = address.NewDiskFile(f.Path, m.player.Base.Source.Text)
+	return true
+}
 
+// startFile starts the user's file from its beginning.
+func (m *model) startFile() {
 	// Going to a lesson's first stop would leave the future in which the user saved it.
 	isSavedAttempt := m.guide.PausesAtStops() && m.player.Base.Current > 0 && m.failed == nil
 	if !isSavedAttempt {
 		m.startAtStep(0)
 	}
+}
+
+// savedPosition returns the position at which the run's file was saved. ok is false if the file doesn't say, or if it
+// opens elsewhere: at its first stop, or at a test's failure.
+func (m *model) savedPosition() (l link.Start, ok bool) {
+	if m.guide.Active() || m.guide.FindingStops() || m.failed != nil || m.player.Recording != nil {
+		return l, false
+	}
+	l.At, l.Events, ok = address.SavedPosition(m.player.Base.Source.Text)
+	return l, ok
+}
+
+// goToSavedPosition pauses at the saved position, and reports whether there is one.
+func (m *model) goToSavedPosition() bool {
+	l, ok := m.savedPosition()
+	if !ok {
+		return false
+	}
+	toast, hasToast := m.screen.Toast(), m.screen.HasToast()
+	m.restorePosition(l, m.travel.Current(), nil)
+	if hasToast { // a jump dismisses it, but it may warn about the file
+		m.screen.ShowToast(toast)
+	}
+	return true
 }
 
 // openRecording opens a recorded run of another implementation, such as one saved by `raftarium lab`. The user can move
