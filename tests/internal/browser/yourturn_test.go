@@ -10,7 +10,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// This file has the parts of TestTheManual that play a puzzle inside a chapter. The shell's tests solve all puzzles in
+// This file has the parts of TestTheManual that play a puzzle or a lesson from a chapter. The shell's tests solve all puzzles in
 // the sizes of that frame.
 
 // withPuzzles returns a view in which the visualizer starts quickly, and its turns take no time.
@@ -89,6 +89,26 @@ func solveInTheChapter(t *testing.T, r *rig) {
 	r.js(`localStorage.removeItem('raftarium.course')`) // other tests share the browser
 }
 
+func resumeALesson(_ *testing.T, r *rig) {
+	const link = `document.querySelector('.chapter a').hash`
+	r.read("lesson-2.html")
+	r.untilEqual("the link to a lesson that was never opened", link, "#open=lesson-2")
+
+	r.ok(r.Go(r.base + "../index.html#open=lesson-2&step=3"))
+	r.untilTrue(`JSON.parse(localStorage.getItem('raftarium.course'))?.lessons['lesson-2']?.step === 3`)
+	r.read("lesson-2.html")
+	r.untilEqual("the link to a lesson that was left at step 3", link, "#open=lesson-2&step=3")
+	r.tapElement(".chapter a")
+	r.untilTrue(`window.raftarium && location.hash.includes('step=3')`)
+
+	r.read("lesson-2.html")
+	r.js(`localStorage.setItem('raftarium.course', '{"lessons": {"lesson-2": {"step": 3, "done": true}}}')`)
+	r.read("lesson-2.html")
+	r.untilEqual("the link to a finished lesson", link, "#open=lesson-2")
+
+	r.js(`localStorage.removeItem('raftarium.course')`) // other tests share the browser
+}
+
 func playOnAPhone(_ *testing.T, r *rig) {
 	r.read("whole-book.html")
 	r.js(element(".poster") + `.scrollIntoView({block: 'center'})`)
@@ -97,6 +117,13 @@ func playOnAPhone(_ *testing.T, r *rig) {
 	r.untilEqual("the puzzle's [width, bottom, height > 600] in pixels on a 390×664 phone", `((box) => [box.width, box.bottom, box.height > 600])(`+element(".puzzle iframe")+`.getBoundingClientRect())`, "390,664,true")
 	r.tapElement(".puzzle .close")
 	r.untilEqual("[open puzzles, scrollY, the focused element's class] after Close", `[frames.length, scrollY, document.activeElement.className]`, "0,"+before+",poster")
+
+	r.untilEqual("Close leaves the puzzle's history entry", `navigation.canGoForward`, "true")
+	chapter := r.js(`location.href`)
+	r.tapElement(".poster")
+	r.untilPuzzleSays("")
+	r.js(`history.back()`)
+	r.untilEqual("[open puzzles, scrollY, the address] after Back", `[frames.length, scrollY, location.href]`, "0,"+before+","+chapter)
 
 	// Only a larger window lets the reader reach a second puzzle while one runs.
 	r.resize(laptopReader)

@@ -1,4 +1,5 @@
-// Replaces a puzzle's screenshot with the visualizer, which isn't loaded until the reader clicks.
+// Replaces a puzzle's screenshot with the visualizer, which isn't loaded until the reader clicks. It also applies the
+// progress that the visualizer has saved to the puzzles and to the links that play a chapter as a lesson.
 (() => {
   'use strict';
 
@@ -21,12 +22,29 @@
 
     if (smallWindow.matches) {
       dialog.showModal();
+      addHistoryEntry();
     } else {
       puzzle.scrollIntoView({ block: 'nearest' });
       dialog.show();
     }
     frame.focus({ preventScroll: true });
   }
+
+  // A puzzle that fills the window looks like a page of its own, so it gets a history entry, and Back closes it.
+  let hasHistoryEntry = false;
+
+  function addHistoryEntry() {
+    history.scrollRestoration = 'manual'; // the old position is wrong if the reader rotates the phone
+    history.pushState(null, '');
+    hasHistoryEntry = true;
+  }
+
+  addEventListener('popstate', () => {
+    setTimeout(() => { history.scrollRestoration = 'auto'; });
+    if (!hasHistoryEntry) return;
+    hasHistoryEntry = false;
+    running?.close();
+  });
 
   // passFocus focuses the puzzle's canvas once it's ready, unless the reader has moved on.
   async function passFocus(frame) {
@@ -56,6 +74,7 @@
       dialog.querySelector('iframe').remove();
       if (running !== dialog) return; // another puzzle replaced this one and has focus
       running = null;
+      if (hasHistoryEntry) history.back();
       poster.focus({ preventScroll: !isOutOfView(poster) });
     });
   }
@@ -69,16 +88,22 @@
     }
   }
 
-  function markSolved() {
+  function showProgress() {
     const bookmarks = storedBookmarks();
+    for (const link of document.querySelectorAll('.chapter a[href*="#open="]')) {
+      const name = new URLSearchParams(link.hash.slice(1)).get('open');
+      const { step, done } = bookmarks[name] ?? {};
+      const resumes = Number.isInteger(step) && step > 1 && !done; // as in the library, a finished lesson starts again
+      link.hash = resumes ? `open=${name}&step=${step}` : `open=${name}`;
+    }
     for (const puzzle of document.querySelectorAll('.puzzle')) {
       const isSolved = bookmarks[puzzle.dataset.name]?.done === true;
       puzzle.querySelector('.unsolved').hidden = isSolved;
       puzzle.querySelector('.solved').hidden = !isSolved;
     }
   }
-  addEventListener('storage', markSolved); // a puzzle's iframe or another tab saved something
-  addEventListener('pageshow', markSolved); // the page has loaded, or the reader has come back to it
+  addEventListener('storage', showProgress); // a puzzle's iframe or another tab saved something
+  addEventListener('pageshow', showProgress); // the page has loaded, or the reader has come back to it
 
   // Rotating a phone during a puzzle reflows the page, which can move it out of view.
   function isOutOfView(element) {
