@@ -124,11 +124,11 @@ func TestATypedRowReplacesItsLogButALaterCellOnlyItself(t *testing.T) {
 }
 
 func TestRowsThatCannotBeReadDoNotStart(t *testing.T) {
-	r := open(t, laptop)
+	r := open(t, handset)
 	r.key("@")
 	r.typeRows("S1: 1\nS3: 1")
 	expect.Contains(t, "the status", r.node("editor/status").Label, "server 2 has no row")
-	expect.Contains(t, "the text below the logs", r.node("editor/help").Label, "S3: 1")
+	expect.Contains(t, "the text below the logs", r.node("editor/help").Label, "S3: 1", "server 2 has no row")
 	expect.Equal(t, "Start is disabled", r.node("dialog/ok").Disabled, true)
 	r.enterKeys("<<<<2: 1")
 	expect.Equal(t, "the corrected draft", r.editor.String(), "log s1 1\nlog s2 1\n")

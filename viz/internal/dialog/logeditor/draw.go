@@ -55,13 +55,17 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	rows := float32(max(len(e.Logs), minServers) + 1) // with the new-server row
 	rowHeight := draw.Clamp((body.H-c.Size(minRowHeight+helpHeight))/rows, c.Size(minRowHeight), c.Size(maxRowHeight))
 
-	// The banner never grows, so a detail that doesn't fit there replaces the help.
-	note, ink := help(c.Touch), c.Theme.Dim
-	if detailFits := status.draw(c, banner); !detailFits {
-		note, ink = status.detail, c.Theme.Text
-	}
+	// The banner never grows, so a detail that doesn't fit there replaces the help. So does a label that is being typed.
+	var notes []string
 	if e.typing.hasHiddenText() {
-		note, ink = "You typed: "+e.typing.line(), c.Theme.Text
+		notes = append(notes, "You typed “"+e.typing.line()+"”.")
+	}
+	if detailFits := status.draw(c, banner); !detailFits {
+		notes = append(notes, status.detail)
+	}
+	note, ink := help(c.Touch), c.Theme.Dim
+	if len(notes) > 0 {
+		note, ink = strings.Join(notes, " "), c.Theme.Text
 	}
 	below := widget.CutBottom(&body, c.ParagraphHeight(body.W, note, draw.Sans, ui.SizeBody)+4)
 	e.drawGrid(c, d, body, rowHeight)
@@ -76,7 +80,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 
 func help(touch bool) string {
 	if touch {
-		return "Enter each entry's term. Tap an index to mark the entries up to it as committed."
+		return "Enter each entry's term. “+ Server” adds an empty log. Tap an index to mark the entries up to it as committed."
 	}
 	return "Type or paste a row of terms for each server, with “-” for an empty log. Click an index to mark the entries up to it as committed."
 }
