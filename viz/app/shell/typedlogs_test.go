@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/ui"
 )
@@ -100,6 +101,10 @@ func TestTypingAQuestionGivesTheSameLogsAsPastingIt(t *testing.T) {
 			typed.typeRows(question)
 
 			when := fmt.Sprintf("%q typed over %s, compared with pasting it", question, name)
+			if _, err := script.ReadLogs(question); err != nil { // the first row may look like a heading
+				expect.Equal(t, when+": Start is disabled, since the paste is refused", typed.node("dialog/ok").Disabled, true)
+				continue
+			}
 			expect.Equal(t, when+": the draft", typed.editor.String(), pasted.editor.String())
 			expect.Equal(t, when+": the status", typed.node("editor/status").Label, pasted.node("editor/status").Label)
 		}
@@ -211,19 +216,19 @@ func TestTypingContinuesAfterRandomPlay(t *testing.T) {
 	for _, seed := range slow.OneIn(10, seedsUpTo(60)) {
 		random := rand.New(rand.NewPCG(seed, 2))
 		question := randomQuestion(random)
-		pasted, r := open(t, laptop), open(t, laptop)
-		pasted.Apply(Paste{question})
+		uninterrupted, r := open(t, laptop), open(t, laptop)
+		uninterrupted.key("@")
+		uninterrupted.typeRows(question)
 
 		cut := 1 + random.IntN(len(question)-1)
-		r.playAtRandom(random, 8)
 		r.key("@")
 		r.typeRows(question[:cut])
 		r.key("Escape")
-		r.playAtRandom(random, 8)
+		r.playAtRandom(random, 16)
 		r.key("@")
 		r.typeRows(question[cut:])
 		when := fmt.Sprintf("seed %d: the draft after typing %q, playing, and typing %q", seed, question[:cut], question[cut:])
-		expect.Equal(t, when, r.editor.String(), pasted.editor.String())
+		expect.Equal(t, when, r.editor.String(), uninterrupted.editor.String())
 	}
 }
 
