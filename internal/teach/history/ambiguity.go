@@ -8,15 +8,7 @@ import (
 )
 
 // Some input is ambiguous. "Rab" could read the value ab, or read b from key a, and the full stop in "get x -> 1."
-// could be part of the value. We pick the likelier reading but keep the other, so that the answer can warn if their
-// verdicts differ.
-
-// alternative is another reading of the same text. An answer mentions it if its verdict differs.
-type alternative struct {
-	history *History
-	// These go before and after the alternative's verdict in the note.
-	difference, advice string
-}
+// could be part of the value. We pick the likelier reading and keep the other as an [alternative].
 
 // declaresKeyless reports whether a line is `keys none`.
 func declaresKeyless(line string) bool {
@@ -42,7 +34,8 @@ func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 
 	switch {
 	case withKeys.err == nil:
-		if keyless.err == nil {
+		readsEmpty := func(o Op) bool { return o.Kind == Get && o.hasStatedResult() && o.Result == "" }
+		if keyless.err == nil && !slices.ContainsFunc(withKeys.history.Ops, readsEmpty) { // "Rxnil" doesn't read xnil
 			addKeylessAlternative(withKeys.history, keyless.history)
 		}
 		return withKeys
@@ -87,20 +80,10 @@ func (a attempt) failedFormValidIn(other reading) *shortFormError {
 }
 
 func addKeylessAlternative(h *History, keyless *History) {
-	var keys []string
-	for _, key := range h.Keys {
-		keys = append(keys, quoteIfNeeded(key))
-	}
-	noun := "keys"
-	if len(keys) == 1 {
-		noun = "a key"
-	}
-	h.alternatives = append(h.alternatives, alternative{
-		history: keyless,
-		difference: fmt.Sprintf("this answer treats %s as %s, as in %s. If there is just one variable and no keys, as in %s,",
-			joinWords(keys, "and", 6), noun, &h.Ops[0], &keyless.Ops[0]),
-		advice: "If that's what you meant, add the line `keys none`.",
-	})
+	first := &h.Ops[0]
+	advice := fmt.Sprintf("If %s is a key, write at least one operation in full, like `%s`. If there is just one variable, as in %s, add the line `keys none`.",
+		quoteIfNeeded(first.Key), first, &keyless.Ops[0])
+	h.alternatives = append(h.alternatives, alternative{keyless, first.Line, advice})
 }
 
 // resolvePunctuation decides whether the punctuation in a line like `get x -> 1.` is part of the value. h is the
@@ -122,7 +105,8 @@ func resolvePunctuation(h *History, lines []string, options reading) *History {
 	}
 	h.noteReading("%s in line %d is read with its punctuation. If the punctuation is part of the value, put the value in quotes.", quoteExcerpt(place.text), place.line)
 	if err == nil {
-		h.alternatives = append(h.alternatives, alternative{without, "without such punctuation,", "If that's what you meant, remove the punctuation."})
+		advice := fmt.Sprintf("If the punctuation of %s is part of the value or key, put it in quotes wherever it appears. Otherwise remove the punctuation.", quoteExcerpt(place.text))
+		h.alternatives = append(h.alternatives, alternative{without, place.line, advice})
 	}
 	return h
 }
@@ -145,15 +129,45 @@ func writesPunctuation(h *History) bool {
 	})
 }
 
-// addLateAssignmentAlternative adds the reading in which an assignment below the operations is the initial state.
-func addLateAssignmentAlternative(h *History, all []string, options reading) {
-	if h.lateAssignment == 0 {
+// addThousandsAlternative adds the reading in which "put x 1,500" writes one number, not 1 with the version 500.
+func addThousandsAlternative(h *History) {
+	if h.firstGrouped.line == 0 {
 		return
 	}
-	options.acceptsLateInitial = true
-	if other, err := options.read(all); err == nil {
-		other = resolvePunctuation(other, all, options)
-		difference := fmt.Sprintf("with line %d as the initial state,", h.lateAssignment)
-		h.alternatives = append(h.alternatives, alternative{other, difference, "This answer does not use that line."})
+	advice := fmt.Sprintf("If %s is one number, put it in quotes wherever it appears. If it's a value and a version, write each version with a v, like `put x 1 v500 -> OK`.", h.firstGrouped.text)
+	addAlternative(h, h.firstGrouped.line, advice, func(other *History) {
+		for i := range other.Ops {
+			joinVersion(&other.Ops[i])
+		}
+	})
+}
+
+// joinVersion makes o's version the last three digits of its value.
+func joinVersion(o *Op) {
+	digits := fmt.Sprintf(",%03d", o.Version)
+	switch {
+	case o.Version == noVersion:
+	case o.Kind == VersionedPut:
+		o.Kind = Put
+		o.Value += digits
+		o.Result = ""
+	case o.Result != "":
+		o.Result += digits
 	}
+	o.Version = noVersion
+}
+
+// addDashAlternative adds the reading in which the dashes in "|--put x 1--slow--|" separate a value from a remark.
+func addDashAlternative(h *History) {
+	if h.firstDashed.line == 0 {
+		return
+	}
+	advice := fmt.Sprintf("If %s is one value, put it in quotes wherever it appears. Otherwise remove the text after its dashes.", quoteExcerpt(h.firstDashed.text))
+	addAlternative(h, h.firstDashed.line, advice, func(other *History) {
+		for i := range other.Ops {
+			o := &other.Ops[i]
+			o.Value = beforeStrokes(o.Value)
+			o.Result = beforeStrokes(o.Result)
+		}
+	})
 }

@@ -12,6 +12,8 @@ import (
 type Answer struct {
 	*History
 	Linearizable check.Answer
+	// Ambiguous means that there is no verdict, because it depends on how a line is read. Reason names the line.
+	Ambiguous bool
 	// Order is a linearization. It includes pending operations only where it needs them.
 	Order []Step
 	// Results lists the possible results of each "?" and the possible values of each Put(x,?). Finals lists each key's
@@ -22,7 +24,7 @@ type Answer struct {
 	Minimal bool
 	// Reason explains a "no" or an "unknown".
 	Reason string
-	// Notes state the assumptions on which the answer may depend.
+	// Notes say how the text was read.
 	Notes []string
 
 	anomaly anomaly // set only for a "no"
@@ -63,6 +65,9 @@ func joinWords(items []string, conjunction string, limit int) string {
 
 // Verdict returns the answer in one sentence.
 func (a *Answer) Verdict() string {
+	if a.Ambiguous {
+		return "The answer depends on a line with two meanings."
+	}
 	switch a.Linearizable {
 	case check.Yes:
 		return "Yes, this history is linearizable."

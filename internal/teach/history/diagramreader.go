@@ -63,6 +63,9 @@ func (r diagramReader) skipRemark(number int, text string, laterBars []bar) erro
 	if len(laterBars) > 0 || !inParentheses || looksLikeOperation(text) {
 		return errors.New("found " + quoteExcerpt(text) + " outside an operation: give each operation its own two bars, like `|-Wx1-||-Rx1-|`, or begin a comment with #")
 	}
+	if saysFailure(text) {
+		r.history.failedOps = append(r.history.failedOps, len(r.history.Ops)-1)
+	}
 	r.history.noteReading("the remark %s in line %d was ignored.", quoteExcerpt(text), number)
 	return nil
 }
@@ -107,6 +110,8 @@ func (r diagramReader) addBetweenBars(o Op, text string) error {
 	if err := r.operations.addOperation(o, words); err != nil {
 		return err
 	}
-	r.history.noteReading("%s in line %d is read with its dashes. If that is intended, put it in quotes.", quoteExcerpt(words[joined].text), o.Line)
+	if r.history.firstDashed.line == 0 {
+		r.history.firstDashed = excerpt{o.Line, words[joined].text}
+	}
 	return nil
 }

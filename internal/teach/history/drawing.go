@@ -83,3 +83,11 @@ func splitAtStrokes(words []word) (parts []word) {
 	}
 	return parts
 }
+
+// beforeStrokes returns text up to its first inner strokes.
+func beforeStrokes(text string) string {
+	if at := innerStrokes.FindStringIndex(text); at != nil {
+		return text[:at[0]]
+	}
+	return text
+}

@@ -34,12 +34,14 @@ type History struct {
 	// client's operations are in chronological order.
 	generated bool
 
-	// The parser's assumptions, which become the answer's notes.
+	// The parser's assumptions, which become the answer's notes, or its reason to give no verdict.
 	readingNotes    []string
 	alternatives    []alternative
 	firstPunctuated excerpt // the first word with leading or trailing punctuation
+	firstGrouped    excerpt // the first value and version that could be one number, such as "1,500"
+	firstDashed     excerpt // the first value in a diagram that has strokes inside it
+	failedOps       []int   // indexes of the operations with a remark such as "(failed)"
 	ignoredLines    []int   // line numbers of titles and other prose
-	lateAssignment  int     // an ignored line such as "x = 0" below the operations, or 0
 }
 
 type excerpt struct {
@@ -138,12 +140,23 @@ func (h *History) noteReading(format string, args ...any) {
 
 // Check decides whether the history is linearizable, with a bounded amount of work. A "yes" comes with a linearization,
 // and a "no" with a few results that contradict each other. The answer is "unknown" if a search reaches its limit, or
-// if tied times prevent the keys' orders from being merged.
+// if tied times prevent the keys' orders from being merged. It's also "unknown", and [Answer.Ambiguous], if another
+// reading of the text has a different answer.
 func (h *History) Check() *Answer { return h.checkWithin(fullBudget) }
 
 // checkWithin is Check with the given budget. Each stage starts with the whole budget and divides it among its own
 // searches.
 func (h *History) checkWithin(limit budget) *Answer {
+	a := h.answerWithin(limit)
+	if other := findAmbiguity(a, limit); other != nil {
+		return refusal(h, other)
+	}
+	a.addNotes()
+	return a
+}
+
+// answerWithin returns the answer for the reading that h holds, without notes.
+func (h *History) answerWithin(limit budget) *Answer {
 	a, key := h.decideKeys(limit)
 	switch a.Linearizable {
 	case check.Yes:
@@ -153,11 +166,10 @@ func (h *History) checkWithin(limit budget) *Answer {
 	default:
 		a = refuter{h, key}.refutePartOrGiveUp(limit)
 	}
-	a.addNotes(limit)
 	return a
 }
 
-// decide returns the same verdict as checkWithin, without its evidence.
+// decide returns the same verdict as answerWithin, without its evidence.
 func (h *History) decide(limit budget) check.Answer {
 	a, key := h.decideKeys(limit)
 	switch a.Linearizable {

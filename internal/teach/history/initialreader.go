@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,8 +16,8 @@ import (
 //	initial x 0 v1                 with a version
 //	Initially, x = 0 and y is 1.   signs and filler words have no meaning
 //
-// An exam often gives the initial state as a bare "x = 0". The reader accepts such lines too, and adds a note to
-// the answer whenever it has to guess. Line numbers count from 1.
+// An exam often gives the initial state as a bare "x = 0". The reader accepts such lines above the operations
+// too, and says so in a note. Line numbers count from 1.
 type initialReader struct {
 	history *History
 	keyless bool
@@ -92,30 +93,19 @@ func isValueName(name string) bool { return oneOf(name, "x v value register") }
 // readAssignments takes initial values from the ignored lines. It runs after all operations are read, because "x = 0"
 // is an initial value only if x is a key. A line such as "N = 3" stays ignored.
 //
-// Below the operations, "x = 0" could also be the final state, so it counts only if acceptLate is set. Otherwise
-// skippedLate is the last such line, or 0.
-func (r initialReader) readAssignments(all []string, acceptLate bool) (skippedLate int) {
+// Below the operations, "x = 0" could also be the final state, so it stays ignored too.
+func (r initialReader) readAssignments(all []string) {
 	var stillIgnored []int
 	for _, number := range r.history.ignoredLines {
-		line := all[number-1]
-		states := r.assignedStates(line)
-		isLate := number > r.history.Ops[0].Line
-		if len(states) > 0 && (acceptLate || !isLate) {
-			maps.Copy(r.history.initial, states)
-			r.history.noteReading("line %d is read as the initial state.", number)
+		states := r.assignedStates(all[number-1])
+		if len(states) == 0 || number > r.history.Ops[0].Line {
+			stillIgnored = append(stillIgnored, number)
 			continue
 		}
-
-		stillIgnored = append(stillIgnored, number)
-		if len(states) > 0 {
-			skippedLate = number
-			r.history.noteReading("line %d is below the operations, so it is not read as the initial state. If it is the initial state, move it above them.", number)
-		} else if r.assignsToKey(line) {
-			r.history.noteReading("line %d is not read as the initial state. If you meant it to be, write it like `initial x 0`.", number)
-		}
+		maps.Copy(r.history.initial, states)
+		r.history.noteReading("line %d is read as the initial state.", number)
 	}
 	r.history.ignoredLines = stillIgnored
-	return skippedLate
 }
 
 // assignedStates returns the initial states that a line assigns to the history's keys. It returns nil if any of those
@@ -144,17 +134,56 @@ func (r initialReader) keyNamed(name string) (key string, used bool) {
 	return name, slices.Contains(r.history.Keys, name)
 }
 
-// assignsToKey reports whether a key precedes an equals sign, as in "Let x = 0".
-func (r initialReader) assignsToKey(line string) bool {
-	parts := strings.Split(line, "=")
-	return slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool {
-		words, _ := split(part)
-		if len(words) == 0 {
-			return false
+var (
+	// mentionedValue matches "x = 0", "x = y = 0" or "x holds 0" in a sentence. It captures the names, the verb and the value.
+	mentionedValue = regexp.MustCompile(`((?:[\pL\d_]+\s*:?=\s*)*[\pL\d_]+)\s*(:?=|\s(?:is|was|holds|contains|equals|has the value)\s)\s*("[^"]*"|-?[\pL\d]+)`)
+	saysAtFirst    = regexp.MustCompile(`(?i)\b(at first|beginning|start|before|initial)`)
+)
+
+// mentionedStates returns the values that an ignored line may give to the history's keys, as in "Let x = 0".
+func (r initialReader) mentionedStates(line string) map[string]state {
+	states := map[string]state{}
+	for _, match := range mentionedValue.FindAllStringSubmatch(line, -1) {
+		names, _ := split(match[1])
+		values, _ := split(match[3])
+		isValue := strings.HasSuffix(match[2], "=") || isDigits(match[3]) || saysAtFirst.MatchString(line) // unlike "x is shared"
+		for _, name := range names {
+			if key, used := r.keyNamed(name.text); used && isValue {
+				states[key] = state{value: wordAt(values, 0).value()}
+			}
 		}
-		_, used := r.keyNamed(words[len(words)-1].text)
-		return used
-	})
+	}
+	return states
+}
+
+// addInitialAlternative adds the reading in which the ignored lines give the initial values that they mention.
+func addInitialAlternative(h *History, lines []string) {
+	r := initialReader{history: h, keyless: h.Keys[0] == noKey}
+	initial := map[string]state{}
+	firstLine, example := 0, ""
+	for _, number := range h.ignoredLines {
+		if isQuestion(lines[number-1]) {
+			continue
+		}
+		states := r.mentionedStates(lines[number-1])
+		for _, key := range slices.Sorted(maps.Keys(states)) {
+			s := states[key]
+			if _, stated := h.initial[key]; stated && number > h.Ops[0].Line {
+				continue // it's the final state
+			}
+			if s.value != "" && h.versioned(key) {
+				s.version = 1
+			}
+			initial[key] = s
+			if firstLine == 0 {
+				firstLine, example = number, initialLine(key, s.value)
+			}
+		}
+	}
+	if firstLine != 0 {
+		advice := "If it states the initial value, write it like " + example + ". Otherwise begin it with #."
+		addAlternative(h, firstLine, advice, func(other *History) { maps.Copy(other.initial, initial) })
+	}
 }
 
 type assignment struct{ name, value word }

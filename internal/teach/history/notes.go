@@ -2,47 +2,15 @@ package history
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
-
-	"raftarium/netsim/cluster/check"
 )
 
-// An answer can depend on something that the text leaves open, such as a key's initial value. The notes list these
-// assumptions, so users can check that we answered the question they meant.
-
-// otherVerdicts completes the note on an alternative reading.
-var otherVerdicts = map[check.Answer]string{
-	check.Yes:     "the history is linearizable",
-	check.No:      "the history is not linearizable",
-	check.Unknown: "the answer is unknown",
-}
-
-func (a *Answer) addNotes(limit budget) {
+// addNotes says how the text was read, so users can check that we answered the question they meant.
+func (a *Answer) addNotes() {
 	add := func(format string, args ...any) { a.Notes = append(a.Notes, "Note: "+fmt.Sprintf(format, args...)) }
-	onStatuses := statusNote(a.History)
-	if onStatuses != "" {
-		add("%s", onStatuses)
-	}
-	for _, other := range a.alternatives {
-		verdict := other.history.decide(limit) // with less, "unknown" could be due to the budget alone
-		if verdict != a.Linearizable {
-			add("%s %s. %s", other.difference, otherVerdicts[verdict], other.advice)
-		}
-	}
 	for _, note := range a.readingNotes {
 		add("%s", note)
-	}
-	mayLackInitial := a.Linearizable == check.No && onStatuses == ""
-	if lines, h := guessInitial(a.History); mayLackInitial && lines != nil {
-		subject := "keys start"
-		if a.Keys[0] == noKey {
-			subject = "the value starts"
-		}
-		verdict := h.decide(limit / 4)
-		add("%s empty. If the question assumes another value, add the line %s.%s", subject, joinWords(lines, "and the line", maxOps),
-			map[check.Answer]string{check.Yes: " The history is then linearizable.", check.No: " The answer is then still no."}[verdict])
 	}
 	if slices.ContainsFunc(a.Ops, func(o Op) bool { return o.writesUnknown }) {
 		add("a Put with ? writes an unknown value, which need not depend on an earlier Get. The history is linearizable if some choice of that value explains all the results. "+
@@ -68,28 +36,6 @@ func (a *Answer) addNotes(limit budget) {
 	} else if numbers != nil {
 		add("lines %s have no operations, and were ignored.", joinWords(numbers, "and", 8))
 	}
-}
-
-// guessInitial suggests "initial" lines for values that are read but never written, and returns a copy of h with those
-// lines applied.
-func guessInitial(h *History) (lines []string, guessed *History) {
-	guessed = new(*h)
-	guessed.initial = maps.Clone(h.initial)
-	for _, get := range h.Ops {
-		_, stated := guessed.initial[get.Key]
-		// Appends could produce many values, but 0 is the usual initial value in exams.
-		mayProduce := func(write Op) bool {
-			composes := write.Kind == Append && get.Result != "0"
-			return write.Key == get.Key && write.Kind != Get && (write.Value == get.Result || write.writesUnknown || composes)
-		}
-		readsValue := get.Kind == Get && get.Result != ""
-		if !readsValue || stated || h.versioned(get.Key) || slices.ContainsFunc(h.Ops, mayProduce) {
-			continue
-		}
-		guessed.initial[get.Key] = state{value: get.Result}
-		lines = append(lines, initialLine(get.Key, get.Result))
-	}
-	return lines, guessed
 }
 
 // overlapOfOneClient returns the indexes of two completed, overlapping operations by the same client, or 0, 0.

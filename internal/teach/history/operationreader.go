@@ -20,7 +20,6 @@ type operationReader struct {
 	options       reading
 	wordlikeForms []wordlikeForm
 	errorResults  []int // the Gets whose unquoted result is the name of an error, as indexes in Ops
-	notedVersion  bool  // noteBareVersion has added its note
 }
 
 // addOperation calls readOperation, and wraps the error for a one-word operation in a shortFormError.
@@ -73,14 +72,12 @@ func (r *operationReader) readOperation(o Op, words []word) error {
 	return nil
 }
 
-// noteBareVersion adds a note for the first Put whose value and version could also be one number, as in "put x 1,500".
+// noteBareVersion records the first Put whose value and version could also be one number, as in "put x 1,500".
 func (r *operationReader) noteBareVersion(line int, value, version word) {
-	if r.notedVersion || value.quoted || !isDigits(value.text) || !isDigits(version.text) {
-		return
+	number := value.text + "," + version.text
+	if r.history.firstGrouped.line == 0 && !value.quoted && thousands.MatchString(number) {
+		r.history.firstGrouped = excerpt{line, number}
 	}
-	r.notedVersion = true
-	r.history.noteReading("the Put in line %d is read as the value %s with the version %s. If you mean one number, put it in quotes wherever it appears.",
-		line, value.text, version.text)
 }
 
 // handlePunctuation records the first word with leading or trailing punctuation. It strips such punctuation from the

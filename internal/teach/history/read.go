@@ -22,8 +22,8 @@ const (
 )
 
 // Read parses a history written as a table or diagram, in any encoding that package plaintext supports. Syntax errors
-// include the line number. If the text is ambiguous, Read picks the likeliest meaning, and the answer's notes explain
-// the choice.
+// include the line number. If the text is ambiguous, Read picks the likeliest meaning, and [History.Check] finds out
+// whether the choice matters.
 func Read(text string) (*History, error) { return readWithin(text, MaxText, maxOps) }
 
 // ReadLong is like [Read], but accepts 10,000 operations instead of 256, which is too many to draw.
@@ -38,13 +38,17 @@ func readWithin(text string, byteLimit, opLimit int) (*History, error) {
 	}
 	all := decodeLines(text)
 
-	// Resolve three ambiguities. The first step picks a reading, and the others try variants of it.
+	// The first two steps pick a reading, and the others add variants of it.
 	best := readWithOrWithoutKeys(all, opLimit) // is the a of "Rab" a key?
 	if best.err != nil {
 		return nil, best.err
 	}
 	h := resolvePunctuation(best.history, all, best.options) // is the full stop of "1." in the value?
-	addLateAssignmentAlternative(h, all, best.options)       // is a final "x = 0" the initial state?
+	addStatusAlternatives(h, all)
+	addRemarkAlternatives(h, all)
+	addInitialAlternative(h, all)
+	addThousandsAlternative(h)
+	addDashAlternative(h)
 	h.Text = strings.Join(all, "\n")
 	return h, nil
 }

@@ -70,7 +70,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
 		}
 	}
-	r.history.lateAssignment = r.initials.readAssignments(all, r.options.acceptsLateInitial)
+	r.initials.readAssignments(all)
 	return r.history, cmp.Or(r.operations.checkWordlikeForms(), r.operations.checkErrorResults())
 }
 

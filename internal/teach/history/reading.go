@@ -5,12 +5,11 @@ import "fmt"
 // reading is a set of parser options that selects one interpretation of ambiguous text. Read tries several; see
 // ambiguity.go.
 type reading struct {
-	keyless            bool // operations have no keys and share one value
-	saysKeysNone       bool // the text has the line `keys none`; implies keyless
-	dropsPunctuation   bool // trim punctuation from unquoted keys and values
-	acceptsLateInitial bool // a line such as "x = 0" is the initial state even below the operations
-	widths             widths
-	opLimit            int
+	keyless          bool // operations have no keys and share one value
+	saysKeysNone     bool // the text has the line `keys none`; implies keyless
+	dropsPunctuation bool // trim punctuation from unquoted keys and values
+	widths           widths
+	opLimit          int
 }
 
 // read parses the lines and validates the resulting history.

@@ -2,53 +2,139 @@ package history
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
 
-// Test tools such as Jepsen log a single variable, with a status after each value. In our notation, "write 5 timeout"
-// writes the value "timeout" to the key 5. That's a valid history too, so we answer it as written, and add a note.
+// Our notation has no word for an operation that failed, but people write one in three places: as a status after the
+// value, as a remark after the bars, or in a sentence. Such an operation either had no effect or just got no reply, so
+// each of these gets two alternative readings.
 
-// statusWords lists the usual statuses, in addition to errorWords.
-const statusWords = "ok done ack success succeeded committed aborted info unknown pending maybe crashed"
+// failure is a meaning of "failed". It edits an operation accordingly.
+type failure func(*Op)
 
-func isStatus(value string) bool {
-	w := word{text: trimPunctuation(value)}
-	return w.isAnyOf(statusWords) || namesError(w)
+var failures = []failure{removeEffect, removeReply}
+
+// removeEffect turns o into a pending Get, which neither changes nor shows anything.
+func removeEffect(o *Op) {
+	*o = Op{Line: o.Line, Client: o.Client, Start: o.Start, End: Never, Kind: Get, Key: o.Key, Version: noVersion}
 }
 
-// isNumberOrNil reports whether a key looks more like the value of a variable.
-func isNumberOrNil(key string) bool {
-	digits := strings.Replace(strings.TrimPrefix(key, "-"), ".", "", 1)
-	return isDigits(digits) || oneOf(key, emptyWords)
+func removeReply(o *Op) {
+	o.End = Never
+	o.Result = ""
+	o.Asked = false
 }
 
-// statusNote returns a note if all of h's keys are numbers and all its values are statuses. Otherwise it returns "".
-func statusNote(h *History) string {
-	if slices.ContainsFunc(h.Keys, func(key string) bool { return !isNumberOrNil(key) }) {
-		return ""
+// addFailureAlternatives adds the readings in which the operations with the given indexes failed.
+func addFailureAlternatives(h *History, line int, problem string, failed []int) {
+	for _, fail := range failures {
+		addAlternative(h, line, problem+" "+failureAdvice(h), func(other *History) {
+			for _, i := range failed {
+				fail(&other.Ops[i])
+			}
+		})
+	}
+}
+
+func failureAdvice(h *History) string {
+	return "Delete an operation that had no effect. If it may have taken effect, as after a timeout, " + noReplyAdvice(h) + "."
+}
+
+var (
+	failureWord = regexp.MustCompile(`(?i)\b(fail|err|abort|reject|refus|denied|cancel|lost|dropped|discard|crash|time[sd]?[ -]?out|` +
+		`unavailable|unknown|unsuccessful|uncommitted|maybe|info\b|nack|gave up|gives up|roll(ed )?back|no\b|not\b|never)|n['’]t\b`)
+	// failureSentence matches "The first write timed out.", but not "A write may fail."
+	failureSentence = regexp.MustCompile(`(?i)\b(write|put|append|cas|read|get|operation|request)\b.{0,40}` +
+		`\b(failed|fails|timed out|times out|aborted|(was|is) (lost|rejected|refused)|(got|gets) no|never return|did(n['’]t| not))`)
+)
+
+// saysFailure reports whether a remark may say that its operation failed, unlike "(retry after a timeout)".
+func saysFailure(remark string) bool {
+	aboutOperation, _, _ := strings.Cut(remark, "after ")
+	return failureWord.MatchString(aboutOperation)
+}
+
+// addRemarkAlternatives adds the readings in which a remark such as "(failed)" counts, or a sentence that says so.
+func addRemarkAlternatives(h *History, lines []string) {
+	if h.failedOps != nil {
+		problem := "A remark in parentheses can't say that an operation failed. Begin it with # if the operation succeeded."
+		addFailureAlternatives(h, h.Ops[h.failedOps[0]].Line, problem, h.failedOps)
 	}
 
-	var note string
+	i := slices.IndexFunc(h.ignoredLines, func(n int) bool {
+		return !isQuestion(lines[n-1]) && failureSentence.MatchString(lines[n-1])
+	})
+	if i < 0 {
+		return
+	}
+	// We can't tell which operation the sentence means. If all of them may fail, each one may.
+	all := make([]int, len(h.Ops))
+	for k := range all {
+		all[k] = k
+	}
+	addFailureAlternatives(h, h.ignoredLines[i], "A sentence can't say that an operation failed, so begin this line with #.", all)
+}
+
+func isQuestion(line string) bool { return strings.Contains(line, "?") }
+
+// The usual statuses, in addition to errorWords.
+const (
+	successWords = "ok done ack success succeeded committed"
+	statusWords  = successWords + " aborted info unknown pending maybe crashed"
+)
+
+// statusOf returns the word that an operation such as "write 5 timeout" has in place of a value.
+func statusOf(o *Op) word {
+	if o.Kind == Get {
+		return word{text: trimPunctuation(o.Result)}
+	}
+	return word{text: trimPunctuation(o.Value)}
+}
+
+// addStatusAlternatives adds the readings of a log as test tools such as Jepsen write it: with a single variable, and a
+// status after each value. In our notation, "write 5 timeout" writes the value "timeout" to the key 5.
+func addStatusAlternatives(h *History, lines []string) {
+	first := slices.IndexFunc(h.Ops, func(o Op) bool { return statusOf(&o).text != "" })
+	if first < 0 || h.Keys[0] == noKey || len(h.initial) > 0 {
+		return
+	}
 	for i := range h.Ops {
-		o := &h.Ops[i]
-		value := o.Value
-		if o.Kind == Get {
-			value = o.Result
-		}
-		if value == "" {
-			continue
-		}
-		if !isStatus(value) {
-			return ""
-		}
-		if note == "" {
-			note = fmt.Sprintf("line %d is read with %s as a key and %q as its value. "+
-				"If that word is a status, and there is just one variable, remove the statuses and add the line `keys none`. "+
-				"For a write that may or may not have taken effect, as after a timeout, %s. "+
-				"Remove any other operation that didn't succeed.",
-				o.Line, quoteIfNeeded(o.Key), value, noReplyAdvice(h))
+		status := statusOf(&h.Ops[i])
+		isStatus := status.text == "" || status.isAnyOf(statusWords) || namesError(status)
+		if words, _ := split(lines[h.Ops[i].Line-1]); !isStatus || slices.ContainsFunc(words, isArrow) {
+			return
 		}
 	}
-	return note
+
+	o := &h.Ops[first]
+	advice := fmt.Sprintf("If %q is a value and %s is a key, add the line %s. If it's a status, remove the statuses and add the line `keys none`. %s",
+		statusOf(o).text, quoteIfNeeded(o.Key), initialLine(o.Key, ""), failureAdvice(h))
+	h.alternatives = slices.DeleteFunc(h.alternatives, func(a alternative) bool { return a.history.Keys[0] == noKey }) // superseded
+	for _, fail := range failures {
+		addAlternative(h, o.Line, advice, func(other *History) {
+			other.Keys = []string{noKey}
+			for i := range other.Ops {
+				applyStatus(&other.Ops[i], fail)
+			}
+		})
+	}
+	h.noteReading("line %d is read with %s as a key and %q as its value. If that word is a status, remove the statuses and add the line `keys none`.",
+		o.Line, quoteIfNeeded(o.Key), statusOf(o).text)
+}
+
+// applyStatus takes o's key as its value, and its value as its status.
+func applyStatus(o *Op, fail failure) {
+	status := statusOf(o)
+	value := word{text: o.Key}.value()
+	o.Key = noKey
+	if o.Kind == Get {
+		o.Result = value
+	} else {
+		o.Value = value
+	}
+	if !status.isAnyOf(successWords) {
+		fail(o)
+	}
 }

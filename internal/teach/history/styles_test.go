@@ -43,7 +43,7 @@ func examHistory(r *rand.Rand) (p *plainHistory, initial string) {
 // style is a way to print a history.
 type style struct {
 	name string
-	// exact styles must give the right answer. The others may also be refused, or get a note.
+	// exact styles must give the right answer. The others may also be refused.
 	exact   bool
 	keyless bool
 	call    func(o plainOp) string
@@ -186,7 +186,18 @@ func outcomesOf(a *Answer) (list []string) {
 	return list
 }
 
-// The rule: no style changes an answer in silence.
+// withoutPunctuation drops the marks that a style adds to a written value.
+func withoutPunctuation(outcomes []string) []string {
+	for i, o := range outcomes {
+		if strings.ContainsAny(o, ".!") {
+			outcomes[i] = strings.NewReplacer(".", "", "!", "", `"`, "").Replace(o)
+		}
+	}
+	slices.Sort(outcomes)
+	return slices.Compact(outcomes)
+}
+
+// The rule: no style changes an answer.
 func TestNoStyleIsSilentlyMisread(t *testing.T) {
 	for seed := range uint64(slow.Count(3, 500)) {
 		p, initial := examHistory(rand.New(rand.NewPCG(seed, 45)))
@@ -212,13 +223,14 @@ func TestNoStyleIsSilentlyMisread(t *testing.T) {
 					t.Fatalf("seed %d, style %q: Is = false, want this recognized as a history:\n%s", seed, s.name, text)
 				}
 			}
-			// A diagram that also has a reading with keys keeps it. Its verdict must be right, or name the other.
+			// A diagram that also has a reading with keys keeps it if the verdict is the same.
 			readWithKeys := s.keyless && h.Keys[0] != noKey
 			switch {
-			case readWithKeys && !sameVerdict && !strings.Contains(said(a), "`keys none`"):
-				t.Fatalf("seed %d, style %q: the verdict is wrong, want a note that suggests `keys none` for\n%s%s", seed, s.name, text, said(a))
-			case !readWithKeys && !slices.Equal(outcomesOf(a), want) && len(h.readingNotes)+len(h.ignoredLines) == 0:
-				t.Fatalf("seed %d, style %q: got the outcomes %v, want %v (operation=result, key=final value) or a note on the reading of\n%s%s", seed, s.name, outcomesOf(a), want, text, said(a))
+			case a.Ambiguous:
+			case !sameVerdict:
+				t.Fatalf("seed %d, style %q: the verdict is wrong, want the right one or a refusal for\n%s%s", seed, s.name, text, said(a))
+			case !readWithKeys && !slices.Equal(withoutPunctuation(outcomesOf(a)), want):
+				t.Fatalf("seed %d, style %q: got the outcomes %v, want %v (operation=result, key=final value) or a refusal of\n%s%s", seed, s.name, outcomesOf(a), want, text, said(a))
 			}
 		}
 	}

@@ -159,9 +159,14 @@ func parseVersion(words []word) (version int, rest []word) {
 }
 
 // quoteExcerpt quotes user input for a message, truncated to 40 characters.
-func quoteExcerpt(s string) string {
-	if r := []rune(s); len(r) > 40 {
-		s = string(r[:40]) + "…"
+func quoteExcerpt(s string) string { return quoteWithin(s, 40) }
+
+// quoteLine is like quoteExcerpt, but leaves enough to recognise a diagram's row.
+func quoteLine(s string) string { return quoteWithin(strings.Join(strings.Fields(s), " "), 100) }
+
+func quoteWithin(s string, limit int) string {
+	if r := []rune(s); len(r) > limit {
+		s = string(r[:limit]) + "…"
 	}
 	return strconv.Quote(s)
 }

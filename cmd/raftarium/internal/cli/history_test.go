@@ -20,7 +20,8 @@ func TestHistoryHasAStatusForEachAnswer(t *testing.T) {
 		status     int
 	}{
 		"linearizable":         {"C1: |-Wx1-| |-Rx1-|", "Yes, this history", StatusOK},
-		"unwritten value read": {"C1: |-Wx1-| |-Rx0-|", "`initial x 0`", StatusNotLinear},
+		"unwritten value read": {"C1: |-Wx1-| |-Rx0-|", "No, this history", StatusNotLinear},
+		"ambiguous line":       {"C1: |-Wx1-|\nC2:  |-Rx0-|", `Line 2 is "C2: |-Rx0-|"`, StatusMisuse},
 		"40 concurrent puts":   {crowd + "c 10 11 get x -> 1\nc 12 13 get x -> 2", "It is unknown", StatusLinearUnsure},
 		"Unix times":           {"c1 1700000000001 1700000000003 put x 1", "At time 1700000000002,", StatusOK},
 		"syntax error":         {"c1 0 4 put x", "standard input: line 1: an argument is missing", StatusMisuse},
