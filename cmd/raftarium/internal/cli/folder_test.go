@@ -131,17 +131,17 @@ at 100ms solution Cut off S3, Time out S1, Cut off S1, Time out S3, Write at S3,
 at 100ms note Play.
 `
 	for name, c := range map[string]struct {
-		text   string
-		status int
-		want   string
+		text  string
+		opens bool
+		want  string
 	}{
-		"a move is skipped":  {puzzle, StatusOK, `a.txt:12: The solution also wins with one-vote-per-term switched on, because the replay on real Raft skips the move "Write at S3"`},
-		"no move is skipped": {strings.Replace(puzzle, "Write at S3, ", "", 1), StatusExpectation, "so the goal does not depend on the flaw"},
+		"a move is skipped":  {puzzle, true, `The solution also wins with one-vote-per-term switched on, because the replay on real Raft skips the move "Write at S3"`},
+		"no move is skipped": {strings.Replace(puzzle, "Write at S3, ", "", 1), false, "so the goal does not depend on the flaw"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := folderWith(t, map[string]string{"a.txt": c.text})
 			r := invoke(t, "", "run", filepath.Join(dir, "a.txt"))
-			r.wantStatus(c.status)
+			r.wantStatus(StatusExpectation)
 			r.wantInOutput(c.want)
 			r.wantNotInStdout("the same moves do not win")
 
@@ -150,7 +150,7 @@ at 100ms note Play.
 			if err != nil {
 				ofWeb.WriteString(err.Error())
 			}
-			expect.Equal(t, fmt.Sprintf("readCourse accepts the folder (error: %v)", err), err == nil, c.status == StatusOK)
+			expect.Equal(t, fmt.Sprintf("readCourse accepts the folder (error: %v)", err), err == nil, c.opens)
 			expect.Contains(t, "readCourse's warnings and error", ofWeb.String(), c.want)
 		})
 	}
