@@ -106,6 +106,13 @@ func Schedule(cfg script.Config) []script.Step {
 	return steps
 }
 
+const (
+	minFaultGap    = 200 * time.Millisecond
+	minFaultLength = 100 * time.Millisecond
+	// EarliestFaultEnd is the earliest time at which a random fault can end. A run whose [HealAt] isn't later has none.
+	EarliestFaultEnd = minFaultGap + minFaultLength
+)
+
 // drawFamily draws one family of faults, such as crashes, up to time end. position is the family's index in
 // Config.Faults. Short gaps separate the faults.
 func drawFamily(cfg *script.Config, kind *faultKind, position uint64, end netsim.Time) []script.Step {
@@ -116,8 +123,8 @@ func drawFamily(cfg *script.Config, kind *faultKind, position uint64, end netsim
 			return netsim.Draw(cfg.Seed, domainSchedule, position<<32|i, purpose, uint64(len(kind.name)))
 		}
 		// A gap of 0.2 to 2 s, then a fault that lasts 0.1 to 2 s.
-		at = at.Add(200*time.Millisecond + time.Duration(netsim.Below(draw(forGap), uint64(1800*time.Millisecond))))
-		until := at.Add(100*time.Millisecond + time.Duration(netsim.Below(draw(forLength), uint64(1900*time.Millisecond))))
+		at = at.Add(minFaultGap + time.Duration(netsim.Below(draw(forGap), uint64(1800*time.Millisecond))))
+		until := at.Add(minFaultLength + time.Duration(netsim.Below(draw(forLength), uint64(1900*time.Millisecond))))
 		if until >= end {
 			return steps
 		}

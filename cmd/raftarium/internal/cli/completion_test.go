@@ -24,7 +24,7 @@ func TestHelpCompletionAndErrorsListTheSameValues(t *testing.T) {
 		for _, value := range values {
 			expect.Contains(t, "the error for "+flag+" zzz", refusal, value)
 			expect.Contains(t, "the help of "+flag, usage, value)
-			invoke(t, "", "run", "--for", "10ms", flag, value).wantStatus(StatusOK)
+			invoke(t, "", "run", "--for", "3s", "--clients", "0", flag, value).wantStatus(StatusOK)
 		}
 	}
 }

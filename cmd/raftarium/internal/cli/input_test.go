@@ -153,8 +153,8 @@ func TestFlagsAreReadAsPeopleTypeThem(t *testing.T) {
 	p.Window = func(_ context.Context, o Opening) error { got = o; return nil }
 	invokeWith(t.Context(), t, p, "", "figure8.txt", "—at", "1,5 s").wantStatus(StatusOK)
 	expect.Equal(t, "the time of —at 1,5 s", got.At, 1500*time.Millisecond)
-	_, want, _ := command(t.Context(), p, "", false, "run", "--for", "2s", "--latency", "8ms..16ms", "--loss", "0.5%", "--faults", "crash,pause", "--json")
-	_, same, stderr := command(t.Context(), p, "", false, "run", "–for", "2 s", "--Latency", "8 - 16 ms", "--LOSS=0,5 %", "--faults", "Crash; pause", "——json")
+	_, want, _ := command(t.Context(), p, "", false, "run", "--for", "3s", "--latency", "8ms..16ms", "--loss", "0.5%", "--faults", "crash,pause", "--json")
+	_, same, stderr := command(t.Context(), p, "", false, "run", "–for", "3 s", "--Latency", "8 - 16 ms", "--LOSS=0,5 %", "--faults", "Crash; pause", "——json")
 	digest := func(text string) string {
 		_, rest, _ := strings.Cut(text, `"digest"`)
 		return rest

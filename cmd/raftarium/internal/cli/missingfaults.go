@@ -13,6 +13,26 @@ import (
 // minLossDuration is how long message loss must last to affect more than the first election.
 const minLossDuration = 500 * time.Millisecond
 
+// checkFaultFlags returns a usage error if --faults or --loss can't have any effect, whatever the seed. The same
+// settings in a file only get a note, because saved files must keep running.
+func checkFaultFlags(cfg script.Config, given func(flag string) bool) error {
+	hasFaults := given("faults") && len(cfg.Faults) > 0
+	hasLoss := given("loss") && cfg.Loss > 0
+	endless := cfg.For == 0 // loss then never ends
+	recovery := cluster.HealAt(cfg.For)
+	switch {
+	case hasFaults && cfg.Servers == 1 && slices.Equal(cfg.Faults, []script.Fault{script.FaultPartition}):
+		return usageErrorf("--faults: a single server can't be partitioned; try --servers 3")
+	case hasFaults && endless:
+		return usageErrorf("--faults: random faults need a run with a length; try --for 60s")
+	case hasFaults && recovery <= cluster.EarliestFaultEnd:
+		return usageErrorf("--faults: %s", tooShortFor("random faults", cfg.For))
+	case hasLoss && !endless && recovery < minLossDuration:
+		return usageErrorf("--loss: %s", tooShortFor("message loss", cfg.For))
+	}
+	return nil
+}
+
 // missingFaultNotes returns notes about any random faults or message loss that cfg asks for but the run won't get.
 // Otherwise the user would assume that the verdict covers them.
 func missingFaultNotes(cfg script.Config) (notes []string) {
@@ -34,8 +54,11 @@ func missingFaultNotes(cfg script.Config) (notes []string) {
 	if len(missing) == 0 {
 		return notes
 	}
+	return append(notes, tooShortFor(strings.Join(missing, " and "), cfg.For))
+}
 
-	longer := max(10*time.Second, 2*cfg.For)
-	return append(notes, fmt.Sprintf("the run is too short for %s, because its last %v are reserved for recovery; try --for %v",
-		strings.Join(missing, " and "), max(cfg.For-recovery, cluster.ProgressBound), longer))
+func tooShortFor(what string, length time.Duration) string {
+	recovery := max(length-cluster.HealAt(length), cluster.ProgressBound)
+	longer := max(10*time.Second, 2*length)
+	return fmt.Sprintf("the run is too short for %s, because its last %v are reserved for recovery; try --for %v", what, recovery, longer)
 }

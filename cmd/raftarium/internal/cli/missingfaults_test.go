@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"fmt"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
 
+	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -27,6 +30,58 @@ func TestANoteSaysWhyFaultsAreMissing(t *testing.T) {
 		got := strings.Join(missingFaultNotes(sc.Config), "\n")
 		if !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("the settings %q give the notes %q, want a match for %#q (^$ is no note)", settings, got, want)
+		}
+	}
+}
+
+func TestFaultFlagsWithoutEffectAreRefused(t *testing.T) {
+	for _, c := range []struct {
+		file, flags string
+		refusal     string
+	}{
+		{"", "--loss 20% --for 2s", "--loss: the run is too short"},
+		{"", "--loss 20% --for 2s --at 1s", "--loss: the run is too short"},
+		{"for 1s", "--loss 20%", "--loss: the run is too short"},
+		{"", "--faults crash --for 2.3s", "--faults: the run is too short"},
+		{"", "--faults crash --for 0 --at 1s", "need a run with a length"},
+		{"", "--faults partition --servers 1", "try --servers 3"},
+		{"", "--faults crash --for 2.4s", ""},
+		{"", "--loss 20% --for 2.5s", ""},
+		{"", "--loss 20% --for 0 --at 1s", ""},
+		{"", "--loss 0% --faults none --for 1s", ""},
+		{"loss 20%\nfaults crash", "--for 1s", ""},
+	} {
+		t.Run(c.file+" "+c.flags, func(t *testing.T) {
+			r := invoke(t, "workload none\n"+c.file, append([]string{"run", "-"}, strings.Fields(c.flags)...)...)
+
+			if c.refusal == "" {
+				r.wantStatus(StatusOK)
+				return
+			}
+			r.wantStatus(StatusMisuse)
+			r.wantInOutput(c.refusal)
+		})
+	}
+}
+
+// The rule: the trace up to --at is the start of the whole run's trace.
+func TestAtPlaysTheRunThatIsChecked(t *testing.T) {
+	t.Chdir(t.TempDir())
+	trace := func(file string, flags ...string) string {
+		invoke(t, file, append([]string{"run", "-", "--trace", "trace.jsonl"}, flags...)...).wantStatus(StatusOK)
+		text, err := os.ReadFile("trace.jsonl")
+		if err != nil {
+			t.Fatalf("reading the trace: %v", err)
+		}
+		return string(text)
+	}
+	for _, faults := range []string{"faults crash,partition", "loss 10%"} {
+		for _, ending := range []string{"", "for 0s", "at 70s put c1 x 1", "for 0s\nat 70s put c1 x 1"} {
+			file := "servers 3\nworkload none\n" + faults + "\n" + ending
+
+			whole, part := trace(file), trace(file, "--at", "58s")
+
+			expect.Equal(t, fmt.Sprintf("%q: the run begins with the events of --at", file), strings.HasPrefix(whole, part), true)
 		}
 	}
 }
