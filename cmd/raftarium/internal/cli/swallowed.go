@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -10,17 +8,18 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// warnOfSwallowedFlags warns if a flag that needs a path has taken the next flag instead, as in `--trace --json`. That
-// isn't an error, because a file can have such a name.
-func warnOfSwallowedFlags(cmd *cobra.Command, w io.Writer) {
+// rejectSwallowedFlags returns an error if a flag that needs a path has taken the next flag instead, as in
+// `--trace --json`.
+func rejectSwallowedFlags(cmd *cobra.Command) (err error) {
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		kind, _ := pflag.UnquoteUsage(f)
 		takesPath := slices.Contains([]string{"file", "folder", "directory"}, kind)
 		if takesPath && isFlagOf(cmd, f.Value.String()) {
-			fmt.Fprintf(w, "warning: --%[1]s took %[2]q as its %[3]s name. If you meant that as a flag, put a %[3]s name right after --%[1]s\n",
+			err = usageErrorf("--%[1]s needs a %[3]s name, but the flag %[2]s follows it. If that is the %[3]s's name, write ./%[2]s",
 				f.Name, f.Value.String(), kind)
 		}
 	})
+	return err
 }
 
 // isFlagOf reports whether an argument such as --json, --seed=2 or -h names one of cmd's flags.
