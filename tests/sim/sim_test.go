@@ -50,6 +50,7 @@ func TestConcurrentAppendsApplyOnceAndRepeat(t *testing.T) {
 				for _, call := range calls {
 					call.Wait()
 				}
+				c.Wait(time.Second) // for a random fault
 				got := a.Get("my key")
 				what := fmt.Sprintf("seed %d: the value %q after five Appends per client", seed, got)
 				expect.Equal(t, what+": bytes", len(got), 15)
@@ -151,11 +152,9 @@ func TestFailuresNameTheirCause(t *testing.T) {
 }
 
 func TestLogNamesTheEndOfRandomFaults(t *testing.T) {
-	for length, want := range map[string]string{"2s": "too short for random faults", "2.2s": "too short", "20s": "end at 16s"} {
-		r := &recorder{}
-		Test(r, Set("faults", "crash"), Set("for", length))
-		contains(t, "the log of a run of "+length, r.String(), want)
-	}
+	r := &recorder{}
+	Test(r, Set("faults", "crash"), Set("for", "20s"))
+	contains(t, "the log of a run of 20s", r.String(), "end at 16s")
 }
 
 func TestFailedTestSavesItsRun(t *testing.T) {

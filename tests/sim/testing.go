@@ -45,7 +45,7 @@ type TestCluster struct {
 //
 // All checkers run when the test ends. If it failed or panicked, Test saves the run and logs the command that opens it
 // in the visualizer. The file goes into the temporary folder, or with `go test -artifacts` into the test's ArtifactDir.
-// If the test passed, Test logs what it left untested, such as random faults that never began.
+// A test that sets "faults" fails if none of them happened. If the test passed, Test logs what it left untested.
 //
 // If calls from two goroutines overlap, they run one after the other, and the test fails when it ends.
 func Test(t TB, options ...Option) *TestCluster {
@@ -74,12 +74,7 @@ func (c *TestCluster) logFaults() {
 	if len(schedule) == 0 {
 		return
 	}
-	end := schedule[len(schedule)-1].At
-	if end == 0 || len(c.config.Faults) > 0 && schedule[0].At == end {
-		c.t.Logf(`the run is too short for random faults, because its last %v are reserved for recovery; try sim.Set("for", "10s")`, cluster.ProgressBound)
-		return
-	}
-	c.t.Logf("random faults and loss end at %v", end)
+	c.t.Logf("random faults and loss end at %v", schedule[len(schedule)-1].At)
 }
 
 // must ends the test if err is not nil. It also ends a goroutine that has outlived a test with overlapping calls,
@@ -123,9 +118,17 @@ func (c *TestCluster) finish() {
 		c.t.Logf("%s", c.report(&verdict))
 		return
 	}
+	if err := missingFaults(c.run.Session); err != nil && !isSkipped(c.t) {
+		c.t.Errorf("%v", err)
+	}
 	for _, line := range untested(c.run.Session, &verdict) {
 		c.t.Logf("%s", line)
 	}
+}
+
+func isSkipped(t TB) bool {
+	skipper, ok := t.(interface{ Skipped() bool })
+	return ok && skipper.Skipped()
 }
 
 // report saves the run of a failed test, and describes the failure.

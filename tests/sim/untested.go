@@ -2,16 +2,18 @@ package sim
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
 
-// A test may pass only because too little happened in it. This file writes the lines of its log that say so.
+// A test may pass only because too little happened in it. This file finds out, and says what was missing.
 
 // undoneActions describes the actions that were accepted but never took effect.
 func undoneActions(s *cluster.Session) (lines []string) {
@@ -30,10 +32,6 @@ func undoneActions(s *cluster.Session) (lines []string) {
 
 // untested describes what a passed test didn't show. verdict is the session's final verdict.
 func untested(s *cluster.Session, verdict *check.Verdict) (lines []string) {
-	if first, ok := firstRandomFault(s.Config()); ok && s.Now() < first.At {
-		const text = "no random fault happened: the test ended at %v, and the first fault was due at %v; call c.Wait to let more time pass"
-		lines = append(lines, fmt.Sprintf(text, s.Now().Duration().Truncate(time.Millisecond), first.At.Duration().Truncate(time.Millisecond)))
-	}
 	if verdict.Progress == check.Unknown && verdict.Judges(check.Progress) {
 		reason := cmp.Or(verdict.Stall, s.Obstacle(), "no result was due before the test ended")
 		lines = append(lines, "progress not judged: "+reason)
@@ -44,15 +42,57 @@ func untested(s *cluster.Session, verdict *check.Verdict) (lines []string) {
 	return lines
 }
 
-// firstRandomFault returns the earliest step that injects a random fault. ok is false if the run has none.
-func firstRandomFault(config script.Config) (first script.Step, ok bool) {
-	faults := slices.DeleteFunc(cluster.Schedule(config), func(step script.Step) bool {
-		return step.At.Duration() >= cluster.HealAt(config.For) // the recovery
-	})
-	if len(faults) == 0 {
-		return script.Step{}, false
+// missingFaults returns an error if the test asked for random faults or loss, but got none.
+func missingFaults(s *cluster.Session) error {
+	config := s.Config()
+	recovery := cluster.HealAt(config.For)
+	lengthen := fmt.Sprintf("the last %v of the run are reserved for recovery, so lengthen `for`, as in sim.Set(\"for\", \"%v\")",
+		max(config.For-recovery, cluster.ProgressBound), max(10*time.Second, 2*config.For))
+	if config.Loss > 0 && config.For > 0 && recovery == 0 {
+		return errors.New("no message could be lost: " + lengthen)
 	}
-	return slices.MinFunc(faults, func(a, b script.Step) int { return cmp.Compare(a.At, b.At) }), true
+	if len(config.Faults) == 0 {
+		return nil
+	}
+
+	happened := 0
+	var due []netsim.Time
+	for _, step := range cluster.Schedule(config) {
+		switch {
+		case !injectsFault(step.Action):
+		case step.At <= s.Now():
+			happened++
+		default:
+			due = append(due, step.At)
+		}
+	}
+	for _, skipped := range s.Skipped() { // such as a crash of the leader while there is none
+		if skipped.Random && injectsFault(skipped.Step.Action) {
+			happened--
+		}
+	}
+
+	switch {
+	case happened > 0:
+		return nil
+	case due != nil:
+		return fmt.Errorf("no random fault happened: the test ended at %v, and the next fault was due at %v; call `Wait` to let more time pass",
+			s.Now().Duration().Truncate(time.Millisecond), slices.Min(due).Duration().Truncate(time.Millisecond))
+	case config.Servers == 1 && slices.Equal(config.Faults, []script.Fault{script.FaultPartition}):
+		return errors.New("no random fault happened: a single server can't be partitioned, so add sim.Servers(3)")
+	}
+	return errors.New("no random fault happened: " + lengthen)
+}
+
+// injectsFault reports whether an action from [cluster.Schedule] starts a fault, rather than ending one.
+func injectsFault(action script.Action) bool {
+	switch a := action.(type) {
+	case script.Heal, script.Resume, script.Restart, script.Free, script.Disk, script.Loss:
+		return false
+	case script.Clock:
+		return a.Drift != 0
+	}
+	return true
 }
 
 // onlyUnfinishedOperations reports whether clients started operations, but none of them got a result.

@@ -21,7 +21,6 @@ func (idle) Step(raft.Event, *raft.Effects) {}
 func (m idle) Clone() raft.Machine          { return m }
 
 const (
-	noFault     = "no random fault happened"
 	noProgress  = "progress not judged: "
 	noOperation = "no operation completed"
 )
@@ -50,7 +49,6 @@ func TestLogNamesAnEmptyPass(t *testing.T) {
 	}{
 		{"a completed Put", nil, put, nil},
 		{"loss without faults", []Option{Set("loss", "1%"), Set("for", "60s")}, put, []string{noProgress + "1% of messages are lost"}},
-		{"a run too short for faults", []Option{Set("faults", "crash"), Set("for", "2s")}, put, nil},
 		{"no steps", nil, func(*TestCluster) {}, []string{noProgress}},
 		{"an operation without a wait", nil, func(c *TestCluster) { c.Client().StartGet("x") }, []string{noProgress, noOperation}},
 		{"an operation without a majority", nil, func(c *TestCluster) {
@@ -89,18 +87,55 @@ func TestLogNamesIgnoredRequests(t *testing.T) {
 	expect.Equal(t, "the log with our own Raft", finalLog(t, steps, Set("snapshot", "100")), "")
 }
 
-func TestLogSaysThatNoFaultHappenedExactlyIfNoneDid(t *testing.T) {
-	seen := map[bool]int{}
-	for seed := range uint64(40) {
-		var faults []script.Step
-		log := finalLog(t, func(c *TestCluster) {
-			c.Wait(800 * time.Millisecond)
-			faults = c.Scenario().Steps
-		}, Seed(seed), Set("faults", "crash,partition,pause"), Set("for", "60s"))
+// finish runs a test with the given steps, and returns its outcome.
+func finish(steps func(*TestCluster), options ...Option) *recorder {
+	log := new(recorder)
+	steps(Test(log, options...))
+	log.cleanup()
+	return log
+}
 
-		saysNone := strings.Contains(log, noFault)
-		seen[saysNone]++
-		expect.Equal(t, fmt.Sprintf("seed %d, after the faults %v: the log %q says that none happened", seed, faults, log), saysNone, len(faults) == 0)
+func TestATestFailsExactlyIfNoFaultHappened(t *testing.T) {
+	seen := map[bool]int{}
+	for seed := range uint64(60) {
+		var faults []script.Step
+		log := finish(func(c *TestCluster) {
+			c.Wait(800 * time.Millisecond)
+			faults = slices.DeleteFunc(c.Scenario().Steps, func(s script.Step) bool { return !injectsFault(s.Action) })
+		}, Seed(seed), Set("faults", "crash,partition,pause"), Set("for", "60s"), Set("election", "600ms..900ms"))
+
+		seen[log.failed]++
+		what := fmt.Sprintf("seed %d, after the faults %v, with the log %q", seed, faults, log)
+		expect.Equal(t, what+": failed", log.failed, len(faults) == 0)
+		expect.Equal(t, what+": says to wait", strings.Contains(log.String(), "call `Wait`"), len(faults) == 0)
 	}
 	expect.Len(t, "the outcomes among all seeds", slices.Collect(maps.Keys(seen)), 2)
 }
+
+func TestATestWithoutRoomForItsFaultsFails(t *testing.T) {
+	for _, c := range []struct {
+		options []Option
+		want    string
+	}{
+		{[]Option{Set("faults", "crash"), Set("for", "2s")}, "lengthen `for`"},
+		{[]Option{Set("faults", "clock,disk"), Set("for", "2.4s")}, "lengthen `for`"},
+		{[]Option{Set("loss", "10%"), Set("for", "2s")}, "lengthen `for`"},
+		{[]Option{Set("faults", "partition"), Set("for", "10s"), Servers(1)}, "sim.Servers(3)"},
+	} {
+		log := finish(func(c *TestCluster) { c.Wait(3 * time.Second) }, c.options...)
+
+		expect.Equal(t, fmt.Sprintf("the test with the log %q failed", log), log.failed, true)
+		expect.Contains(t, "the log", log.String(), c.want)
+	}
+}
+
+func TestASkippedTestNeedsNoFaults(t *testing.T) {
+	log := skippedRecorder{new(recorder)}
+	Test(log, Set("faults", "crash"), Set("for", "10s"))
+	log.cleanup()
+	expect.Equal(t, "the skipped test failed", log.failed, false)
+}
+
+type skippedRecorder struct{ *recorder }
+
+func (skippedRecorder) Skipped() bool { return true }
