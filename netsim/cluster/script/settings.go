@@ -47,7 +47,7 @@ var settings = []VerbInfo{
 	{Name: "disk", Usage: "disk DURATION", Help: "How long a disk write takes.",
 		Examples: []string{"disk 200us"}, synonyms: []string{"fsync"},
 		field: field(func(c *Config) *time.Duration { return &c.Disk }, readDuration, durationString)},
-	{Name: "for", Usage: "for DURATION", Help: "How long the run lasts; 0 means no limit.",
+	{Name: "for", Usage: "for DURATION", Help: "How long the run lasts. With 0 in a file, the visualizer has no limit, and `run` uses the default.",
 		Examples: []string{"for 30s"}, synonyms: []string{"duration", "length", "until", "time"},
 		field: field(func(c *Config) *time.Duration { return &c.For }, readDuration, durationString)},
 	{Name: "without", Usage: "without RULE...", Help: "Which of Raft's rules are switched off, or none.",
