@@ -79,6 +79,7 @@ func TestAnAmbiguousLineIsRefusedUntilItIsRewritten(t *testing.T) {
 func TestTextThatCannotChangeTheAnswerIsNoReasonToRefuse(t *testing.T) {
 	for text, want := range map[string]check.Answer{
 		"C1: |-Wx1-|\nC2:         |-Rx2-| |-Wx2-|":                    check.No,
+		"|-Wxa-| |-Wyb-| |-Rxa-|":                                     check.Yes,
 		"|-Wx1-| |-Rx0-|":                                             check.No,
 		"|-Wx1-| |-Rx1-|\nx = 1":                                      check.Yes,
 		"initial x 0\n|-Rx?-| |-Wx1-|\nx = 1":                         check.Yes,

@@ -34,8 +34,7 @@ func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 
 	switch {
 	case withKeys.err == nil:
-		readsEmpty := func(o Op) bool { return o.Kind == Get && o.hasStatedResult() && o.Result == "" }
-		if keyless.err == nil && !slices.ContainsFunc(withKeys.history.Ops, readsEmpty) { // "Rxnil" doesn't read xnil
+		if keyless.err == nil && !hasObviousKeys(withKeys.history) {
 			addKeylessAlternative(withKeys.history, keyless.history)
 		}
 		return withKeys
@@ -47,6 +46,14 @@ func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 	h := keyless.history
 	h.noteReading("the operations are read without keys, so they all read and write one shared variable. For example, the first is read as %s.", &h.Ops[0])
 	return keyless
+}
+
+// hasObviousKeys reports whether h follows the usual convention, as "Wxa" and "Ryb" do: x is a key, and no value is
+// spelt with a key's letter. Nobody who writes that means the values xa and yb.
+func hasObviousKeys(h *History) bool {
+	letters := strings.Join(h.Keys, "")
+	usesKeyAsValue := func(o Op) bool { return strings.ContainsAny(o.Value+o.Result, letters) }
+	return slices.Contains(h.Keys, "x") && !slices.ContainsFunc(h.Ops, usesKeyAsValue)
 }
 
 func isTableOfWrites(h *History) bool {

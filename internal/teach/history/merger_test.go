@@ -109,11 +109,11 @@ func TestASmallBudgetListsOnlyPossibleOutcomesOfTiedTimes(t *testing.T) {
 
 func TestClientsThatSwitchKeysTogetherNeedOneOrderForAllKeys(t *testing.T) {
 	for text, want := range map[string]string{
-		"c1 0 1 Wxa\nc1 1 2 Wyb\nc2 0 1 Wzc\nc2 1 2 Wwd\nc3 3 4 get x a": "Yes, this history",
-		"c1 0 1 Rx1\nc1 1 2 Wy1\nc2 0 1 Ry1\nc2 1 2 Wx1":                 "no order for all keys together. At time 1,",
-		"c1 0 1 Rx1\nc1 1 2 Wy1\nc2 0 1 Ry?\nc2 1 2 Wx1":                 `c2's Get(y) must be "".`,
-		"c1 0 1 Rx1\nc1 1 2 Wy1\nc2 0 1 Wy2\nc2 1 2 Wx1":                 "The final value of y must be 1.",
-		"c1 0 1 Rx1\nc1 1 2 Wy?\nc2 0 1 Wy2\nc2 1 2 Wx1\nc3 3 4 Ry2":     "c1's Put(y,?) must be 2.",
+		"c1 0 1 Wxa\nc1 1 2 Wyb\nc2 0 1 Wzc\nc2 1 2 Wwd\nc3 3 4 Rxa": "Yes, this history",
+		"c1 0 1 Rx1\nc1 1 2 Wy1\nc2 0 1 Ry1\nc2 1 2 Wx1":             "no order for all keys together. At time 1,",
+		"c1 0 1 Rx1\nc1 1 2 Wy1\nc2 0 1 Ry?\nc2 1 2 Wx1":             `c2's Get(y) must be "".`,
+		"c1 0 1 Rx1\nc1 1 2 Wy1\nc2 0 1 Wy2\nc2 1 2 Wx1":             "The final value of y must be 1.",
+		"c1 0 1 Rx1\nc1 1 2 Wy?\nc2 0 1 Wy2\nc2 1 2 Wx1\nc3 3 4 Ry2": "c1's Put(y,?) must be 2.",
 	} {
 		if got := said(answer(t, text)); !strings.Contains(got, want) {
 			t.Errorf("the history %q gets the answer %q, want %q in it", text, got, want)
