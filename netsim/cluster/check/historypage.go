@@ -233,7 +233,7 @@ func (p *historyPage) write(w io.Writer) error {
 	}
 
 	// The margin leaves room for Porcupine's legend.
-	notes := `<div style="margin-top: 45px; max-width: 60em">`
+	notes := `<div style="margin-top: 45px; max-width: 60em"><p>Row 0 shows the client C1, row 1 shows C2, and so on.</p>`
 	for _, text := range p.wrong {
 		notes += "<p><strong>Not linearizable:</strong> " + html.EscapeString(text) + "</p>"
 	}
