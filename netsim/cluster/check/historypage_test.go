@@ -3,11 +3,13 @@ package check
 import (
 	"encoding/json"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/kv"
 )
 
 // drawnPage is the data that Porcupine's script draws.
@@ -19,10 +21,10 @@ type drawnPage struct {
 	Annotations []struct{ Description, BackgroundColor string }
 }
 
-func drawPage(t *testing.T, h *History) (text string, page drawnPage) {
+func drawPage(t *testing.T, write func(io.Writer) error) (text string, page drawnPage) {
 	t.Helper()
 	var b strings.Builder
-	if err := h.WriteHTML(&b); err != nil {
+	if err := write(&b); err != nil {
 		t.Fatalf("WriteHTML: %v", err)
 	}
 	_, data, _ := strings.Cut(b.String(), "const data = ")
@@ -64,7 +66,7 @@ func TestThePageOfAHistoryAgreesWithTheVerdict(t *testing.T) {
 		}
 		j := register(rand.New(rand.NewPCG(seed, 9)), clients, 1, operations, true, seed%2 == 1)
 
-		_, page := drawPage(t, j.History())
+		_, page := drawPage(t, j.History().WriteHTML)
 
 		what := fmt.Sprintf("seed %d: the errors on the page", seed)
 		if j.Final().Linearizable != No {
@@ -88,7 +90,7 @@ func TestThePageOfAHistoryStatesItsCuts(t *testing.T) {
 	} {
 		h := register(rand.New(rand.NewPCG(5, 5)), 3, 1, c.operations, true, c.lie).History()
 
-		text, _ := drawPage(t, h)
+		text, _ := drawPage(t, h.WriteHTML)
 
 		what := fmt.Sprintf("%d operations, a wrong one: %t", c.operations, c.lie)
 		expect.Len(t, what+": the omissions", h.Omissions(), len(c.want))
@@ -103,7 +105,7 @@ func TestAWrongFirstResultIsMarked(t *testing.T) {
 	p := led()
 	p.do(1, 1, get("x"), "a lie")
 
-	_, page := drawPage(t, p.j.History())
+	_, page := drawPage(t, p.j.History().WriteHTML)
 
 	expect.Len(t, "the errors on the page", page.errors(), 1)
 }
@@ -113,15 +115,15 @@ func TestAnUndecidedKeyIsDrawnAsPlainBars(t *testing.T) {
 	key := &keyState{name: "x"}
 	var ops []*historyOp
 	for i := range uint64(40) {
-		ops = append(ops, &historyOp{client: 1, kind: put("", "").Kind, value: fmt.Sprint(i % 20), call: i + 1, ret: 100 + i})
+		ops = append(ops, &historyOp{client: 1, kind: kv.Put, value: fmt.Sprint(i % 20), call: i + 1, ret: 100 + i})
 	}
 	for i, result := range []string{"1", "2"} {
-		ops = append(ops, &historyOp{client: 2, kind: get("").Kind, resultDigest: valueOf(result).digest(), call: uint64(200 + 2*i), ret: uint64(201 + 2*i)})
+		ops = append(ops, &historyOp{client: 2, kind: kv.Get, resultDigest: valueOf(result).digest(), call: uint64(200 + 2*i), ret: uint64(201 + 2*i)})
 	}
 	p := new(historyPage)
 	p.addKey(key, ops, nil, new(0))
 
-	text, page := drawPage(t, &History{page: func() *historyPage { return p }})
+	text, page := drawPage(t, p.write)
 
 	expect.Len(t, "the errors on the page", page.errors(), 0)
 	expect.Len(t, "the plain bars", page.Annotations, len(ops))
