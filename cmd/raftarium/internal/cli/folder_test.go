@@ -115,7 +115,7 @@ func TestReadCourseSkipsCheckingAVeryLongTask(t *testing.T) {
 	expect.Contains(t, "the warnings", diag.String(), "a.txt: the run is too long to check its tasks here")
 }
 
-func TestAWinOnRealRaftAfterASkippedMoveIsOnlyAWarning(t *testing.T) {
+func TestAWinOnRealRaftAfterASkippedMoveFailsButOpens(t *testing.T) {
 	const puzzle = `servers 3
 clients 1
 election 1h..2h
