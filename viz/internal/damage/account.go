@@ -96,11 +96,8 @@ func (r Report) Account(missing string) Account {
 
 // describeHarm returns the severity, headline and client of the worst visible harm, or the zero value.
 func (r Report) describeHarm() Account {
-	switch lost := r.LostWriters(); {
-	case len(lost) == 1:
-		return Account{Severity: LostWrite, Headline: words.Client(lost[0]) + " lost a confirmed write."}
-	case len(lost) > 1:
-		return Account{Severity: LostWrite + Severity(len(lost)-1), Headline: fmt.Sprint(len(lost), " clients lost confirmed writes.")}
+	if lost := r.LostWrites(); len(lost) > 0 {
+		return describeLoss(lost)
 	}
 
 	worst := r.Worst()
@@ -127,6 +124,25 @@ func (r Report) describeHarm() Account {
 		return Account{Severity: TwoLeaders, Headline: fmt.Sprintf(text, first.Raft.Term, words.Name(first.ID), words.Name(second.ID))}
 	}
 	return Account{}
+}
+
+// describeLoss returns the severity and headline for one or more lost writes.
+func describeLoss(lost []cluster.ConfirmedWrite) Account {
+	clients := map[kv.ClientID]bool{}
+	for _, w := range lost {
+		clients[w.Client] = true
+	}
+
+	a := Account{Severity: LostWrite + Severity(len(clients)-1)}
+	switch {
+	case len(clients) > 1:
+		a.Headline = fmt.Sprint(len(clients), " clients lost confirmed writes.")
+	case len(lost) > 1:
+		a.Headline = words.Client(lost[0].Client) + " lost confirmed writes."
+	default:
+		a.Headline = words.Client(lost[0].Client) + " lost a confirmed write."
+	}
+	return a
 }
 
 // describeStaleServer returns a clause about the replaced leader that has answered the worst violation's read, or "".

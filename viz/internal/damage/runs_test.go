@@ -236,12 +236,11 @@ func (w *witness) checkLostWrite(c *cluster.ClientView) {
 	for i := range w.view.Servers {
 		s := &w.view.Servers[i]
 		stores := slices.ContainsFunc(s.Raft.Log, isTheWrite)
-		session := facts.SessionAt(s, c.ID)
 		isStored = isStored || stores
-		isOnLeader = isOnLeader || (facts.Leads(s) && (stores || (session != nil && session.Seq >= c.Last.Seq)))
+		isOnLeader = isOnLeader || (facts.Leads(s) && stores)
 	}
 
-	isMarked := w.report.LostWrite(c)
+	isMarked := w.report.ShowsLostWrite(c)
 	if isMarked {
 		w.marks["lost write"]++
 	}

@@ -407,7 +407,7 @@ func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 	state := viewtext.ClientState(t, c)
 	if flaw := cv.Damage.OfClient(c); flaw != "" {
 		state = t.Begin().Str(state).Str(", its result is ").Str(flaw).End()
-	} else if cv.Damage.LostWrite(c) {
+	} else if cv.Damage.ShowsLostWrite(c) {
 		state = t.Begin().Str(state).Str(", but its write is lost").End()
 	}
 	cv.AddThing(me, ui.Node{
