@@ -60,6 +60,7 @@ func (m *model) open(o openRequest) error {
 
 	// After replaceRun, m.guide and m.player refer to the new run.
 	old := m.run
+	old.tab = m.screen.Tab()
 	oldToast := m.screen.Toast()
 	m.replaceRun(next)
 	m.guide.Begin(m.code)
@@ -68,7 +69,7 @@ func (m *model) open(o openRequest) error {
 	}
 	if m.player.Recording != nil {
 		o.from = onscreen.FromRecording
-		m.screen.PreferTab(m.firstTab())
+		m.screen.RestoreTab(m.firstTab())
 	}
 	if m.opensPaused() { // even a restart, which otherwise keeps playing, must wait
 		m.player.Playing = false
@@ -84,6 +85,7 @@ func (m *model) open(o openRequest) error {
 	if o.name == old.name { // restarting the same file, perhaps with a different seed or settings
 		m.origin = old.origin
 		m.origin.modified = old.origin.modified || !reflect.DeepEqual(o.scenario, old.played.Base)
+		m.screen.RestoreTab(m.firstTab())
 	}
 	// Several changes of the settings in a row are undone together. Only their toasts have both a Line and a Restore.
 	continuesChange := o.toast.Line != "" && oldToast.Line != "" && oldToast.Restore != nil && !old.hasWork()
@@ -166,6 +168,7 @@ func (m *model) replaceRun(r run) {
 	m.selection = selection{}
 	m.step = singleStep{}
 	m.screen.CloseMenu()
+	m.screen.RestoreTab(r.tab)
 	m.stage = stage.Panel{}
 	m.inspector = inspector.Panel{}
 	m.eventLog = eventlog.Panel{}
@@ -266,7 +269,7 @@ func (m *model) applyFileMetadata(name, text string) {
 	}
 
 	// firstTab reads the new origin. readFailedTest goes last so that a failed test's name overrides the heading.
-	m.screen.PreferTab(m.firstTab())
+	m.screen.RestoreTab(m.firstTab())
 	if m.origin.file.Summary() != "" {
 		m.name = m.origin.file.Heading()
 	}
@@ -323,12 +326,8 @@ func (m *model) openUserFile(f File) {
 
 // openScenarioFile opens the user's scenario or recording, and reports whether it succeeded.
 func (m *model) openScenarioFile(f File) bool {
-	replacesHistory := m.showsWrittenHistory()
 	if !m.openInNewEntry(Open{Name: f.Name, Text: f.Text}, onscreen.FromFile) {
 		return false
-	}
-	if replacesHistory { // the user didn't choose the Histories view
-		m.screen.ShowTab(m.firstTab())
 	}
 	m.origin.onDisk = address.NewDiskFile(f.Path, m.player.Base.Source.Text)
 	return true

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/scene"
 )
@@ -98,4 +99,67 @@ func TestOnlyAnEntryWithAKeyOffersAGet(t *testing.T) {
 			t.Errorf("entry %d (%s): the first menu item is %q, want the prefix %q", cell.Index, c.entry, got, c.want)
 		}
 	}
+}
+
+// waysToStartAgain lists the inputs that replace an experiment with a new run.
+var waysToStartAgain = []struct {
+	name  string
+	input func(*rig)
+}{
+	{"Start again", func(r *rig) { r.click(r.more("button/rewind")) }},
+	{"its key", func(r *rig) { r.key("Shift+Home") }},
+	{"Free play", func(r *rig) { r.key(">"); r.click("library/free") }},
+	{"a new seed", func(r *rig) { r.key("N") }},
+}
+
+func TestANewRunOpensOnTheClusterAndUndoReturnsToTwoFutures(t *testing.T) {
+	for _, way := range waysToStartAgain {
+		t.Run(way.name, func(t *testing.T) {
+			r := brokenRun(t, laptop, "election-restriction")
+			r.click("violation/compare")
+			r.settle()
+			expect.Equal(t, "the view of the replay", nameOf(r.screen.Tab()), nameOf(onscreen.TabFutures))
+
+			way.input(r)
+			r.settle()
+			expect.Equal(t, "the view of the new run", nameOf(r.screen.Tab()), nameOf(onscreen.TabCluster))
+			r.node("server/1")
+
+			r.click(undoID)
+			r.settle()
+			expect.Equal(t, "the view after Undo", nameOf(r.screen.Tab()), nameOf(onscreen.TabFutures))
+			r.wantFutures("the futures after Undo", 2)
+		})
+	}
+}
+
+func TestANewRunOpensOnTheClusterAfterRandomPlay(t *testing.T) {
+	for seed := range uint64(slow.Count(2, 20)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			dice := rand.New(rand.NewPCG(seed, 0))
+			r := brokenRun(t, laptop, breakages[dice.IntN(len(breakages))].rule)
+			r.compare()
+			for range 4 {
+				for range dice.IntN(6) {
+					keys := []string{"V", "#", "$", "%", "Escape", "A", "Y", "ArrowUp", "ArrowLeft", "Shift+ArrowRight"}
+					r.key(keys[dice.IntN(len(keys))])
+					r.settle()
+				}
+				way := waysToStartAgain[dice.IntN(len(waysToStartAgain))]
+				way.input(r)
+				r.settle()
+				expect.Equal(t, "the view after "+way.name, nameOf(r.screen.Tab()), nameOf(onscreen.TabCluster))
+				r.node("server/1")
+			}
+		})
+	}
+}
+
+func TestAScenarioStartsAgainInItsOwnView(t *testing.T) {
+	r := open(t, laptop)
+	r.do(Tick{Files: []File{{Name: "a.txt", Text: "# view: service\n# hint: Look at x.\nservers 3\n"}}})
+	expect.Equal(t, "the file's view", nameOf(r.screen.Tab()), nameOf(onscreen.TabService))
+	r.key("#")
+	r.key("Shift+Home")
+	expect.Equal(t, "the view after Start again", nameOf(r.screen.Tab()), nameOf(onscreen.TabService))
 }

@@ -256,24 +256,12 @@ func (s *State) OpenRun(from Source, hasStops bool) {
 	case FromBugList:
 		s.dialog = NoDialog
 		s.drawer = DrawerIfWide // the user must find the first wrong event in the event log
-		s.tab = TabCluster
-	case FromLibrary, FromLogEditor:
-		s.dialog = NoDialog
-		s.drawer = NoDrawer
-		s.tab = TabCluster
-	case FromLogsOrigin:
+	case FromLibrary, FromLogEditor, FromLogsOrigin:
 		s.dialog = NoDialog
 		s.drawer = NoDrawer
 	}
 }
 
-// RestoreTab switches to the tab saved in a link. This can happen after a long seek, so it leaves any open menu alone.
+// RestoreTab switches to the tab that a run or a link starts with. This can happen after a long seek, so it leaves any
+// open menu alone.
 func (s *State) RestoreTab(t Tab) { s.tab = t }
-
-// PreferTab switches to a run's preferred starting tab. TabCluster is just the default, so it doesn't override the
-// user's choice.
-func (s *State) PreferTab(first Tab) {
-	if first != TabCluster {
-		s.tab = first
-	}
-}
