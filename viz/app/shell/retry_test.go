@@ -352,3 +352,45 @@ func TestALostReplyEndsWithTheRowOfTheSessionTable(t *testing.T) {
 		})
 	}
 }
+
+// lostReply returns free play, paused just after the user has pressed Lose a reply and Fire.
+func lostReply(t *testing.T, size draw.Point) *rig {
+	r := open(t, size).lead()
+	r.key("-")
+	r.key("A")
+	if r.player.Playing {
+		r.key("Space")
+	}
+	return r
+}
+
+func TestTheNextNotableEventAfterARetryIsItsRecognition(t *testing.T) {
+	r := lostReply(t, laptop)
+	for r.view.Service.Duplicate.Of == nil && r.view.Now.Duration() < 10*time.Second {
+		r.key("Shift+ArrowRight")
+		r.settle()
+	}
+	expect.Equal(t, "the playhead, which should be where a server recognizes the duplicate", r.view.Now, r.view.Service.Duplicate.At)
+}
+
+func TestALostReplysCrossIsDrawnOverTheClientsBars(t *testing.T) {
+	for _, size := range laptopAndPhone {
+		r := lostReply(t, size)
+		r.perform("100ms")
+		r.key("#")
+		r.settle()
+
+		strokes := 0
+		for i, c := range r.list.Cmds {
+			if c.Op != draw.OpLine || c.Stroke != r.Theme().Danger || !c.Round {
+				continue
+			}
+			strokes++
+			ends := r.list.Points(&c)
+			centre := draw.Mix(ends[0], ends[1], 0.5)
+			covers := func(later draw.Cmd) bool { return later.Op == draw.OpRect && later.Rect.Inset(-1).Contains(centre) }
+			expect.Equal(t, r.where()+": a later box covers the cross", slices.ContainsFunc(r.list.Cmds[i:], covers), false)
+		}
+		expect.Equal(t, r.where()+": the red strokes", strokes, 2)
+	}
+}
