@@ -76,6 +76,17 @@ func (q *Practice) storedNumber(key string) uint64 {
 	return n
 }
 
+// PressDigit answers an open question with Yes for 1, or No for 2. It ignores other digits.
+func (q *Practice) PressDigit(digit int) {
+	switch {
+	case q.chosen != "":
+	case digit == 1:
+		q.choose(cluster.Yes)
+	case digit == 2:
+		q.choose(cluster.No)
+	}
+}
+
 // choose records the user's answer to the current question.
 func (q *Practice) choose(d cluster.Decision) {
 	q.chosen = d

@@ -80,8 +80,8 @@ func (q *Practice) card(c widget.Surface, narrow bool) *card {
 	card.addLead("practice/question", question, c.Theme.Text)
 	if q.chosen == "" {
 		card.addText("practice/setting", setting, c.Theme.Dim)
-		card.addButton(ui.Button{ID: c.On("practice/yes", func() { q.choose(cluster.Yes) }), Label: "Yes"})
-		card.addButton(ui.Button{ID: c.On("practice/no", func() { q.choose(cluster.No) }), Label: "No"})
+		card.addButton(ui.Button{ID: c.On("practice/yes", func() { q.choose(cluster.Yes) }), Label: "Yes", Key: "1"})
+		card.addButton(ui.Button{ID: c.On("practice/no", func() { q.choose(cluster.No) }), Label: "No", Key: "2"})
 		return card
 	}
 
