@@ -71,3 +71,39 @@ func TestLesson10NamesTheMajoritiesOnlyAfterAnAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnsolvedCaseTagsNoClock(t *testing.T) {
+	const text = `# A stale read
+# topic: Find the bug
+servers 3
+clients 1
+election 1h..2h
+reads lease
+workload none
+at 10ms   timeout s1
+at 60ms   clock s1 -60%
+at 100ms  get c1 x via s1
+at 200ms  note C1 read an old value.
+at 210ms  note S1 renews its lease.
+at 220ms  note S2 waits.
+at 220ms  ask "Which step is wrong?" right "S1 in step 1" "Its clock is slow." | "S2 in step 2" "It may wait."
+at 230ms  note S1's clock was too slow.
+`
+	for _, size := range laptopAndPhone {
+		r := open(t, size)
+		r.do(Tick{Files: []File{{Name: "case.txt", Text: text}}})
+		r.settle()
+		for presses := 0; r.guide.Case.Unsolved(); presses++ {
+			if picture := r.pictureText() + r.wordsOf("server/") + r.wordsOf("leases"); strings.Contains(picture, "clock") || presses > 10 {
+				t.Fatalf("%s: after %d keys, the unsolved case says %q, want no clock", r.where(), presses, picture)
+			}
+			if r.offersChoices() {
+				r.key("1")
+			} else {
+				r.key("PageDown")
+			}
+			r.passUntilPaused()
+		}
+		expect.Contains(t, r.where()+": the solved case", r.pictureText(), "slow clock")
+	}
+}
