@@ -38,6 +38,19 @@ func (g *choiceGrid) columns(narrow bool) int {
 	return max(columns, 1)
 }
 
+// enlarge raises the font size towards limit, while the choices get no taller. A box is never lower than a touch target,
+// so short choices needn't shrink along with a long translated question.
+func (g *choiceGrid) enlarge(columns int, limit float32) {
+	for g.fontSize < limit {
+		larger := *g
+		larger.fontSize = min(g.fontSize+1, limit)
+		if larger.layOut(columns, measuring) > g.layOut(columns, measuring) {
+			return
+		}
+		*g = larger
+	}
+}
+
 func (g *choiceGrid) cellWidth(columns int) float32 {
 	return (g.area.W+widget.Gap)/float32(columns) - widget.Gap
 }

@@ -26,7 +26,10 @@ type In struct {
 	smaller float32 // points to take off each font size, so that a translation fits
 }
 
-func (in *In) layout() layout {
+func (in *In) layout() layout { return in.englishLayout().smallerBy(in.smaller).scaledBy(in.Scale) }
+
+// englishLayout returns the layout before it shrinks for a translation, and before scaling.
+func (in *In) englishLayout() layout {
 	set := in.layouts()
 	m := set.card
 	switch {
@@ -37,7 +40,7 @@ func (in *In) layout() layout {
 	case in.isPlainCaption():
 		m = set.caption
 	}
-	return m.smallerBy(in.smaller).scaledBy(in.Scale)
+	return m
 }
 
 // Margin returns the text's side margin, in points.

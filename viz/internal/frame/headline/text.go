@@ -86,7 +86,9 @@ func layOutText(c widget.Surface, in *In, r draw.Rect, fontSize float32, pass la
 	}
 
 	choices := choiceGrid{c: c, options: in.Options, fontSize: col.layout.body, area: col.next}
-	bottom := col.next.Y + choices.layOut(choices.columns(in.Narrow), pass)
+	columns := choices.columns(in.Narrow)
+	choices.enlarge(columns, in.englishLayout().scaledBy(in.Scale).body)
+	bottom := col.next.Y + choices.layOut(columns, pass)
 	if fontSize == automaticSize {
 		// Short text still takes up the full height, so that the cluster doesn't move.
 		bottom = max(bottom, mainTop+col.layout.textHeight)
