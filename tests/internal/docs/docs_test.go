@@ -143,8 +143,9 @@ func TestScenariosInTheManualParseAndMeetTheirExpectations(t *testing.T) {
 				if err := os.WriteFile(file, []byte(b[2]), 0o644); err != nil {
 					t.Fatalf("writing the scenario: %v", err)
 				}
-				if out := run(t, "run", file); strings.Count(out, "✓") != strings.Count(b[2], " expect ") {
-					t.Errorf("%s: want one ✓ for each expect line of the scenario\n%sgot:\n%s", page, b[2], out)
+				checks := strings.Count(b[2], " expect ") + strings.Count(b[2], " solution ")
+				if out := run(t, "run", file); strings.Count(out, "✓") != checks {
+					t.Errorf("%s: want one ✓ for each expect and solution line of the scenario\n%sgot:\n%s", page, b[2], out)
 				}
 			}
 		}
