@@ -21,3 +21,9 @@ func TestTwoSeedsShareNoQuestion(t *testing.T) {
 	}
 	expect.Equal(t, "seed 1's first question", (&practiceOptions{seed: 1}).questionNumber(0), 1)
 }
+
+func TestTooManyPracticeQuestionsNameEveryCount(t *testing.T) {
+	r := invoke(t, "", "practice", "--students", "500", "--questions", "6", "--histories", "6")
+	r.wantStatus(2)
+	r.wantInOutput("--students 500, --questions 6 and --histories 6")
+}
