@@ -16,6 +16,8 @@ type system struct {
 	// The settings, which do not change during a run.
 	code Code
 	cfg  script.Config
+	// Premises qualify the answers about the initial logs. They don't affect the run.
+	Premises script.Premises
 
 	sim      *netsim.Sim
 	servers  serverList
@@ -128,6 +130,16 @@ func (sys *system) currentLog(s *server) proof.Log {
 
 // durableLog returns the log that a crash would leave.
 func (sys *system) durableLog(s *server) proof.Log { return sys.currentLog(&server{disk: s.disk}) }
+
+// examCluster is like proofCluster, for an exam answer. A server that is labelled as leader runs as a follower, but at
+// the start of the run, a proof must allow for its leading.
+func (sys *system) examCluster() *proof.Cluster {
+	c := sys.proofCluster()
+	for _, id := range sys.Premises.Leaders {
+		c.Servers[id-1].LabelledLeader = c.Now == 0
+	}
+	return c
+}
 
 // proofCluster describes the world for package proof. The result is valid until the next event.
 func (sys *system) proofCluster() *proof.Cluster {

@@ -74,6 +74,20 @@ func (g Given) highestEntryTerm() (term raft.Term) {
 	return term
 }
 
+// highestTerm returns the highest term of any entry or server.
+func (g Given) highestTerm() raft.Term {
+	return slices.Max(append(slices.Collect(maps.Values(g.Terms)), g.highestEntryTerm()))
+}
+
+// withTerm returns a copy of g that states a server's current term.
+func (g Given) withTerm(id raft.ID, term raft.Term) Given {
+	terms := map[raft.ID]raft.Term{}
+	maps.Copy(terms, g.Terms)
+	terms[id] = term
+	g.Terms = terms
+	return g
+}
+
 // Vote returns the vote to store on server id's disk in an n-server cluster. It's normally raft.None. But if a lagging
 // server could otherwise win a term that already had a leader, the possible voters are taken to have voted for the
 // server with the most entries from that term.
@@ -205,10 +219,7 @@ func readGiven(args arguments, g *Given) raft.ID {
 
 	// Copy on write, because other copies of g share its map and slice.
 	if args.verb.Name == "term" {
-		terms := map[raft.ID]raft.Term{}
-		maps.Copy(terms, g.Terms)
-		terms[id] = raft.Term(args.number(0, MaxGivenTerm))
-		g.Terms = terms
+		*g = g.withTerm(id, raft.Term(args.number(0, MaxGivenTerm)))
 		return id
 	}
 	logs := make([][]raft.Term, max(len(g.Logs), int(id)))

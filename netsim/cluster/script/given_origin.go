@@ -3,6 +3,7 @@ package script
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"raftarium/netsim/cluster/origin"
 	"raftarium/raft"
@@ -59,6 +60,30 @@ func (s originSearch) answer(extras rowExtras) Origin {
 		return forLogs
 	}
 	return forLeaders
+}
+
+// decisiveUnstatedTerm returns a server without a stated term if answer, a result of [originSearch.answer], is a no that
+// later terms for such servers might overturn. Otherwise it returns raft.None. A labelled leader bounds those terms.
+func (s originSearch) decisiveUnstatedTerm(extras rowExtras, answer Origin) raft.ID {
+	unstated := slices.DeleteFunc(FirstServers(s.servers), s.given.hasExplicitTerm)
+	statesSomeTerms := len(unstated) > 0 && len(unstated) < s.servers
+	hasOtherCause := extras.hole != "" || extras.conflict != "" || len(newLeaderClaim(s.given, s.servers, extras.leaders).leaders) > 0
+	if !answer.Impossible || !statesSomeTerms || hasOtherCause {
+		return raft.None
+	}
+	anyTerms := s.decideForAnyTerms()
+	if !anyTerms.Possible {
+		return raft.None
+	}
+
+	late := max(anyTerms.Terms[0], s.given.highestTerm())
+	for _, id := range unstated {
+		s.given = s.given.withTerm(id, late)
+	}
+	if s.decideForCurrentTerms().Impossible {
+		return raft.None
+	}
+	return unstated[0]
 }
 
 const possibleWithTerms = "The logs are possible if all current terms are %d."

@@ -21,8 +21,8 @@ type PastedLogs struct {
 }
 
 // ReadLogs parses either a scenario's header lines or a row of terms per server. Unlike [Parse], it accepts a single
-// row and arbitrary labels. It rejects logs with holes, except in a `log` line with consecutive tabs, which may just be
-// alignment.
+// row and arbitrary labels. It rejects a text that could get other answers as a file, because a [Given] has only logs and
+// terms.
 func ReadLogs(text string) (PastedLogs, error) {
 	if len(text) > logrows.MaxText || !hasHeaders(text) {
 		return readPastedRows(text)
@@ -38,58 +38,76 @@ func readPastedScenario(text string) (PastedLogs, error) {
 	if err != nil || len(sc.Config.Given.Logs) == 0 {
 		return PastedLogs{}, logrows.ErrNoRows
 	}
-	if err := refuseHoles(Source{Text: text}); err != nil {
-		return PastedLogs{}, err
-	}
 
 	// The result doesn't record the cluster size, so pad it with empty logs.
 	given := sc.Config.Given
 	for sc.Set["servers"] && len(given.Logs) < sc.Config.Servers {
 		given.Logs = append(given.Logs, nil)
 	}
-	return PastedLogs{Given: given, Remarks: pastedRemarks(sc, given)}, nil
-}
-
-// refuseHoles returns an error for the first log with a missing entry, such as "log s1 1,,2". Parse accepts
-// that line, and closes the hole.
-func refuseHoles(source Source) error {
-	for n, line := range source.numberedLines {
-		mayBeAlignment := strings.Contains(line, "\t\t")
-		if _, err := logrows.Line(line); errors.Is(err, logrows.ErrHole) && !mayBeAlignment {
-			return &logrows.Error{Line: n, Err: err}
-		}
+	extras := readRowExtras(sc.Source, given)
+	if err := checkPasted(sc.Source, given, extras); err != nil {
+		return PastedLogs{}, err
 	}
-	return nil
-}
-
-// pastedRemarks explains how the state taken from a scenario differs from its text. Warnings come first.
-func pastedRemarks(sc *Scenario, taken Given) (remarks []string) {
-	extras := readRowExtras(sc.Source, sc.Config.Given)
-	if extras.hole != "" {
-		remarks = append(remarks, extras.hole+" The later entries were moved up to fill the gap.")
-	}
-	remarks = append(remarks, conflictWarnings(extras.conflict)...)
-	remarks = append(remarks, leaderWarnings(taken, len(taken.Logs), extras.leaders)...)
-	remarks = append(remarks, extras.remarks...)
-
 	if len(sc.Steps) > 0 || len(sc.Config.Without) > 0 {
-		remarks = append(remarks, "Only the logs were copied. To keep the rules and the actions, open the text as a file.")
+		extras.remarks = append(extras.remarks, "Only the logs were copied. To keep the rules and the actions, open the text as a file.")
 	}
-	return remarks
+	return PastedLogs{Given: given, Remarks: extras.remarks}, nil
 }
 
-// readPastedRows parses rows of terms. A [Given] can't represent roles or crashes, so those labels become remarks.
+// readPastedRows parses rows of terms.
 func readPastedRows(text string) (PastedLogs, error) {
 	p, err := logrows.Read(text)
 	if err != nil {
 		return PastedLogs{}, err
 	}
 	g := Given{Logs: p.Logs, Terms: p.Terms}
-	remarks := slices.Concat(conflictWarnings(p.Conflict), downRemarks(p.Down), p.Remarks, sizeRemarks(len(p.Logs)))
+	extras := rowExtras{down: p.Down, doubts: p.Doubts}
 	if len(p.Logs) > 1 { // a single row is only a part of the cluster
-		remarks = slices.Concat(leaderWarnings(g, len(p.Logs), p.Leaders), remarks, leaderRemarks(g, p.Leaders))
+		extras.leaders = p.Leaders
+		extras.oldLeaders = p.OldLeaders
 	}
-	return PastedLogs{g, p.Only, remarks}, nil
+	if err := checkPasted(Source{Text: text}, g, extras); err != nil {
+		return PastedLogs{}, err
+	}
+	return PastedLogs{g, p.Only, slices.Concat(p.Remarks, sizeRemarks(len(p.Logs)), leaderRemarks(g, extras.leaders))}, nil
+}
+
+// checkPasted returns an error if an answer about g alone could differ from the answer about the whole text.
+func checkPasted(source Source, g Given, extras rowExtras) error {
+	const asFile = "To keep the label, save the text and open it as a file."
+	n := len(g.Logs)
+	if err, ok := errors.AsType[*Error](newPremises(source, g, n, extras).Check(logrows.AllQuestions)); ok {
+		if err.Line == 0 {
+			return errors.New(err.Want)
+		}
+		return fmt.Errorf("line %w", err)
+	}
+	if len(extras.down) > 0 {
+		return fmt.Errorf("the editor can't hold a crashed server such as S%d. %s", extras.down[0], asFile)
+	}
+	if reasons := leaderWarnings(g, n, extras.leaders); reasons != nil {
+		return errors.New(reasons[0])
+	}
+	for _, id := range slices.Concat(extras.leaders, extras.oldLeaders) {
+		// The latest term's leader changes no answer, because a majority found its log up to date.
+		isLatest := slices.Contains(extras.leaders, id) && g.Terms[id] == g.highestTerm()
+		if g.hasExplicitTerm(id) && !isLatest && lacksOlderEntry(g, id) {
+			return fmt.Errorf("the editor can't hold a leader of an earlier term such as S%d. %s", id, asFile)
+		}
+	}
+	return nil
+}
+
+// lacksOlderEntry reports whether a server lacks an entry from before its current term. As leader, it could overwrite
+// that entry.
+func lacksOlderEntry(g Given, id raft.ID) bool {
+	t := newLogTable(g, len(g.Logs))
+	for entry, term := range t.cells {
+		if term < g.Terms[id] && !t.has(id, entry) {
+			return true
+		}
+	}
+	return false
 }
 
 // hasHeaders reports whether text contains a scenario header that describes the logs.

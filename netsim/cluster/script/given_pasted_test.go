@@ -83,8 +83,8 @@ func TestOnlyLogLinesKeepTheDefaultClusterSize(t *testing.T) {
 
 func TestPrintedCurrentTermsAreRead(t *testing.T) {
 	for _, text := range []string{
-		"S1 (term 3): 1 1\nS2 (term 2): 1", "S2: 1 (currentTerm=2)\nS1: 1 1 (leader, term 3)", "S1, term 3: 1 1\nS2 in term 2  1",
-		"Leader for term 3  1 1\nFollower (current term: 2): 1", "S1 (term 3): 1 1\nS2: 1\nterm s2 2", "log s1 1 1 (term 3)\nS2 (term 2): 1\ncommitted 0",
+		"S1 (term 3): 1 1\nS2 (term 2): 1", "S2: 1 (currentTerm=2)\nS1: 1 1 (candidate, term 3)", "S1, term 3: 1 1\nS2 in term 2  1",
+		"Candidate for term 3  1 1\nFollower (current term: 2): 1", "S1 (term 3): 1 1\nS2: 1\nterm s2 2", "log s1 1 1 (term 3)\nS2 (term 2): 1\ncommitted 0",
 	} {
 		const want = "log s1 1 1\nlog s2 1\nterm s1 3\nterm s2 2\n"
 		pasted, err := script.ReadLogs(text)
@@ -179,16 +179,12 @@ func TestRandomTextIsReadOrRefused(t *testing.T) {
 	}
 }
 
-func TestDifferentCommandsGetAWarningInARunAndInTheEditor(t *testing.T) {
+func TestDifferentCommandsGetAWarningInARunAndAnErrorInTheEditor(t *testing.T) {
 	const rows = "S1: 1(x=2)\nS2: 1(x=3)\nS3: -\n"
 	for _, text := range []string{rows, "servers 3\n" + rows} {
-		pasted, err := script.ReadLogs(text)
-		if err != nil {
-			t.Fatalf("ReadLogs(%q) failed: %v", text, err)
-		}
-		for place, sentences := range map[string][]string{"a file": parse(t, text).Warnings(), "the editor": pasted.Remarks} {
-			expect.Contains(t, fmt.Sprintf("warnings for %q in %s", text, place), strings.Join(sentences, " "), "Log Matching")
-		}
+		_, err := script.ReadLogs(text)
+		expect.Contains(t, fmt.Sprintf("the error of ReadLogs(%q)", text), fmt.Sprint(err), "Log Matching")
+		expect.Contains(t, fmt.Sprintf("the warnings for %q", text), strings.Join(parse(t, text).Warnings(), " "), "Log Matching")
 	}
 }
 
@@ -218,7 +214,7 @@ func TestRowWithAGenericCornerCellIsAHeading(t *testing.T) {
 		{begin: "\\begin{tabular}{|l|c|c|c|}\n\\hline\n", row: "%s \\\\ \\hline\n", border: " & ", end: "\\end{tabular}\n"},
 	}
 	corners := []string{"", "#", "Server", "Node", "Log", "ID"}
-	styles := []string{"S1/S2/S3/S4/S5", "Ann/Bob/Cy/Dee/Eve", "A/B/C/D/E", "Node 1/Node 2/Node 3/Node 4/Node 5", "Leader/F1/F2/F3/F4"}
+	styles := []string{"S1/S2/S3/S4/S5", "Ann/Bob/Cy/Dee/Eve", "A/B/C/D/E", "Node 1/Node 2/Node 3/Node 4/Node 5", "Follower/F1/F2/F3/F4"}
 	random := rand.New(rand.NewPCG(3, 3))
 	for range slow.Count(300, 3000) {
 		f := formats[random.IntN(len(formats))]

@@ -13,10 +13,13 @@ import (
 
 // rowExtras holds the information in rows like "S1 (leader): 1 2" that a [Given] can't represent.
 type rowExtras struct {
-	hole     string    // describes the first hole in a log, if any
-	conflict string    // describes conflicting commands in one entry, if any
-	leaders  []raft.ID // servers labelled as leader
-	remarks  []string  // notes on how the rows were interpreted
+	hole       string    // describes the first hole in a log, if any
+	conflict   string    // describes conflicting commands in one entry, if any
+	leaders    []raft.ID // servers labelled as leader
+	oldLeaders []raft.ID // see [logrows.LogSet]
+	down       []raft.ID // servers labelled as crashed
+	remarks    []string  // notes on how the rows were interpreted
+	doubts     []logrows.Doubt
 }
 
 // readRowExtras reparses the source's rows. Parse has already accepted the text, so a logrows error just means that
@@ -24,7 +27,7 @@ type rowExtras struct {
 func readRowExtras(source Source, g Given) rowExtras {
 	p, hasOnlyRows, _ := parseRowsOnly(source.Text)
 	if !hasOnlyRows {
-		return headerRowExtras(source.Text, g)
+		return headerRowExtras(source, g)
 	}
 
 	remarks := p.remarks()
@@ -32,40 +35,63 @@ func readRowExtras(source Source, g Given) rowExtras {
 		remarks = append(remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
 	}
 	remarks = append(remarks, leaderRemarks(g, p.Leaders)...)
-	return rowExtras{conflict: p.Conflict, leaders: p.Leaders, remarks: remarks}
+	return rowExtras{conflict: p.Conflict, leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down, remarks: remarks, doubts: p.Doubts}
 }
 
 // headerRowExtras collects the extras from the rows above a scenario's first step.
-func headerRowExtras(text string, g Given) (extras rowExtras) {
-	var down []raft.ID
+func headerRowExtras(source Source, g Given) (extras rowExtras) {
 	var rows []logrows.Row
-	for line := range strings.Lines(text) {
+	for n, line := range source.numberedLines {
 		if strings.HasPrefix(line, "at ") {
 			break
 		}
 		row, err := logrows.Line(strings.TrimRight(line, "\n"))   // the zero Row for other lines
 		if errors.Is(err, logrows.ErrHole) && extras.hole == "" { // Parse reads "log s1 1,,2" as two entries
 			extras.hole = fmt.Sprintf("In S%d's log, %v.", row.ID, err)
+			extras.doubts = append(extras.doubts, holeDoubt(n, line))
+		}
+		if row.ID == raft.None {
+			continue
+		}
+		row.Line = n
+		for _, d := range row.Doubts {
+			d.Line = n
+			extras.doubts = append(extras.doubts, d)
+		}
+		if row.OldLeader {
+			extras.oldLeaders = append(extras.oldLeaders, row.ID)
 		}
 		if row.Leader {
 			extras.leaders = append(extras.leaders, row.ID)
 		}
 		if row.Down {
-			down = append(down, row.ID)
+			extras.down = append(extras.down, row.ID)
 		}
 		extras.remarks = append(extras.remarks, row.Remarks...)
-		if row.ID != raft.None {
-			rows = append(rows, row)
-		}
+		rows = append(rows, row)
 	}
 
-	conflict, doubts := logrows.CompareCommands(rows)
+	conflict, remarks, doubts := logrows.CompareCommands(rows)
+	extras.doubts = append(extras.doubts, doubts...)
 	extras.conflict = conflict
-	extras.remarks = append(extras.remarks, slices.Concat(doubts, downRemarks(down), leaderRemarks(g, extras.leaders))...)
+	extras.remarks = append(extras.remarks, slices.Concat(remarks, downRemarks(extras.down), leaderRemarks(g, extras.leaders))...)
 	if hint := digitsHint(g); hint != "" {
 		extras.remarks = append(extras.remarks, hint)
+		extras.doubts = append(extras.doubts, logrows.Doubt{Affects: logrows.AllQuestions,
+			Advice: hint + " For one entry, also state the server's term, in a line like `term s1 12`."})
 	}
 	return extras
+}
+
+// holeDoubt returns the doubt about a `log` line with a gap. The gap makes the logs impossible, unless it consists of
+// tabs, which may only align the terms.
+func holeDoubt(number int, line string) logrows.Doubt {
+	d := logrows.Doubt{Line: number, Affects: AboutElections | AboutEntries}
+	d.Advice = logrows.ErrHole.Error() + ": write a term for every index, like `log s1 1 1 2`"
+	if strings.Contains(line, "\t\t") {
+		d.Affects |= AboutOrigin
+	}
+	return d
 }
 
 // leaderRemarks explains the effect of any "leader" labels, or returns nil.

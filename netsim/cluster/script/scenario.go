@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"raftarium/internal/words"
+	"raftarium/raft"
 )
 
 // Scenario describes a run by its settings and its steps.
@@ -84,13 +84,34 @@ func (s *Scenario) Misfits() (list []int) {
 
 // Origin determines whether Raft, as in Figure 2 of the paper, can produce the initial logs with fixed membership and
 // intact disks. Without `term` lines, any current terms are allowed. It works even for logs that [Scenario.Check]
-// rejects as impossible, but returns an *[Errors] if they exceed the limits.
+// rejects as impossible, but returns an *[Errors] if they exceed the limits, and an *[Error] if the answer would rest on
+// a guess.
 func (s *Scenario) Origin() (Origin, error) {
 	g, n := s.Config.Given, s.Config.Servers
 	if !g.fits(n) {
 		return Origin{}, s.Check(nil)
 	}
-	return originSearch{g, n}.answer(readRowExtras(s.Source, g)), nil
+	if err := s.Premises().Check(AboutOrigin); err != nil {
+		return Origin{}, err
+	}
+	search, extras := originSearch{g, n}, readRowExtras(s.Source, g)
+	answer := search.answer(extras)
+	if id := search.decisiveUnstatedTerm(extras, answer); id != raft.None && s.Source.Text != "" {
+		return Origin{}, &Error{File: s.Source.Name,
+			Want: fmt.Sprintf("the answer depends on the terms that aren't stated: state every server's term, in lines like `term %v 3`", id)}
+	}
+	return answer, nil
+}
+
+// Premises returns the conditions for an exam answer about the initial logs.
+func (s *Scenario) Premises() Premises {
+	g, n := s.Config.Given, s.Config.Servers
+	if s.Source.Text == "" || g.IsZero() || !g.fits(n) {
+		return Premises{}
+	}
+	extras := readRowExtras(s.Source, g)
+	extras.doubts = slices.Concat(extras.doubts, sizeDoubts(s), crashDoubts(s.Steps, extras.down))
+	return newPremises(s.Source, g, n, extras)
 }
 
 // Warnings describes likely mistakes that [Scenario.Check] accepts: initial logs that Raft can't produce or that the
@@ -102,22 +123,6 @@ func (s *Scenario) Warnings() []string {
 // Remarks explains how the initial logs were interpreted, such as which server the label "Leader" became and what text
 // was ignored. [Scenario.Warnings] includes these remarks.
 func (s *Scenario) Remarks() []string { return readRowExtras(s.Source, s.Config.Given).remarks }
-
-// AddedServers returns a warning if the default cluster size adds servers beyond those with initial logs, or "". Extra
-// servers change the majority, and therefore the answers.
-func (s *Scenario) AddedServers() string {
-	rows, n := len(s.Config.Given.Logs), s.Config.Servers
-	for id := range s.Config.Given.Terms {
-		rows = max(rows, int(id))
-	}
-	if s.Set["servers"] || len(s.Config.Given.Logs) == 0 || rows >= n {
-		return ""
-	}
-	added := FirstServers(n)[rows:]
-	effect := words.ByCount(len(added), "starts with an empty log, and can vote", "start with empty logs, and can vote")
-	return fmt.Sprintf("The cluster has %d servers: %s %s. For a cluster of %d, write the line `servers %d`.",
-		n, words.Names(added), effect, rows, rows)
-}
 
 // Format returns the oldest file format that can hold the scenario. docs/reference/scenarios.md lists the syntax that
 // each format adds.

@@ -31,7 +31,7 @@ func TestSplicedScenariosDoNotPanic(t *testing.T) {
 		sc.Remarks()
 		sc.Branches()
 		sc.Misfits()
-		sc.AddedServers()
+		sc.Premises()
 		_, err = sc.WriteTo(io.Discard)
 		return err
 	}

@@ -118,6 +118,7 @@ func TestNoLogStyleIsSilentlyMisread(t *testing.T) {
 				text := s.print(logs)
 				judge := func(place string, got [][]raft.Term, remarks []string, err error) {
 					switch {
+					case place == "ReadLogs" && strings.Contains(fmt.Sprint(err), "could "): // a guess, which only a run accepts
 					case err != nil && s.exact:
 						t.Fatalf("%s refuses the supported style %q: %v\n%s", place, s.name, err, text)
 					case err != nil || fmt.Sprint(got) == fmt.Sprint(logs):
@@ -161,7 +162,7 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 		{"leader lacks its own entry", "S1 (leader, term 2): 1 2\nS2: 1 2 2\nS3: 1", false, "lacks the entry from that term that S2 has at index 3"},
 		{"two leaders of one term", "S1 (leader, term 2): 1\nS2 (leader, term 2): 1\nS3: 1", false, "cannot both lead term 2"},
 		{"no voter reached the term", "S1 (leader, term 3): 1\nS2 (term 2): 1\nS3 (term 2): 1", false, "only S1 reached term 3"},
-		{"hole in a log", "servers 3\nlog\ts1\t1\t\t2\nlog\ts2\t1\nlog\ts3\t1", false, "index 2 is empty"},
+		{"hole in a log", "servers 3\nlog s1 1,,2\nlog s2 1\nlog s3 1", false, "can't have gaps"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			sc := parse(t, c.text)
@@ -172,13 +173,13 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 			expect.Equal(t, fmt.Sprintf("Origin().Possible for %q", c.text), o.Possible, c.possible)
 			expect.Equal(t, fmt.Sprintf("Origin().Impossible for %q", c.text), o.Impossible, !c.possible)
 			expect.Contains(t, fmt.Sprintf("Origin().Reason for %q", c.text), o.Reason, c.reason)
-			pasted, err := script.ReadLogs(c.text)
-			if err != nil {
+			_, err = script.ReadLogs(c.text)
+			if err != nil && c.possible {
 				t.Fatalf("ReadLogs(%q) failed: %v", c.text, err)
 			}
 			if !c.possible {
 				expect.Contains(t, fmt.Sprintf("warnings of Parse(%q)", c.text), strings.Join(sc.Warnings(), " "), c.reason)
-				expect.Contains(t, fmt.Sprintf("remarks of ReadLogs(%q)", c.text), strings.Join(pasted.Remarks, " "), c.reason)
+				expect.Contains(t, fmt.Sprintf("error of ReadLogs(%q)", c.text), fmt.Sprint(err), c.reason)
 			}
 		})
 	}

@@ -11,6 +11,7 @@ import (
 type setup struct {
 	code      cluster.Code
 	base      script.Scenario // without steps
+	premises  script.Premises // from the text, which base lacks
 	options   cluster.Options
 	recording Moment // see Options.Recording
 }
@@ -20,12 +21,17 @@ func newSetup(code cluster.Code, sc *script.Scenario, o Options) *setup {
 	options.Narrate = true
 	options.Observe = nil
 	options.Memory = cmp.Or(options.Memory, Memory())
-	return &setup{code: code, base: script.Scenario{Config: sc.Config, Set: sc.Set}, options: options, recording: o.Recording}
+	base := script.Scenario{Config: sc.Config, Set: sc.Set}
+	return &setup{code: code, base: base, premises: sc.Premises(), options: options, recording: o.Recording}
 }
 
 // newSession returns a session at the start of the run. Its only steps are the random faults.
 func (s *setup) newSession() (*cluster.Session, error) {
-	return cluster.Open(s.code, &s.base, s.options)
+	session, err := cluster.Open(s.code, &s.base, s.options)
+	if err == nil {
+		session.Premises = s.premises
+	}
+	return session, err
 }
 
 func (s *setup) isRecording() bool { return s.recording != Moment{} }

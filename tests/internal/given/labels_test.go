@@ -83,7 +83,7 @@ func TestTheExampleEndsWithTheLabelledLeaders(t *testing.T) {
 	}
 }
 
-func TestAnnotationsInPastedLogsAffectTheAnswerOrGetARemark(t *testing.T) {
+func TestAnnotationsInPastedLogsAffectTheAnswer(t *testing.T) {
 	const behind = "S1: 1\nS2: 1 2\nS3: 1 2\n"
 	for _, c := range []struct {
 		name, text string
@@ -99,14 +99,10 @@ func TestAnnotationsInPastedLogsAffectTheAnswerOrGetARemark(t *testing.T) {
 		{"T3 in a sentence", "S1 leads T3\n" + behind, cluster.No, "impossible that S1 leads term 3"},
 		{"T3 in a label", "S1 (leader in T3): 1\nS2: 1 2\nS3: 1 2", cluster.No, "impossible that S1 leads term 3"},
 		{"leader's row without a server", "Leader in T3: 1\n(a) 1 2\n(b) 1 2", cluster.No, "impossible that S1 leads term 3"},
-		{"unrecognised sentence", "Suppose that S1 has just been elected.\n" + behind, cluster.Yes, `answer ignores "Suppose that S1`},
 		{"crash in a sentence", "S2 has crashed.\n" + behind, cluster.Yes, "begins with `crash s2`"},
 		{"conflicting commands", "S1: 1(x=1) 1(x=2)\nS2: 1(x=1) 1(x=3)\nS3: 1(x=1)", cluster.No, `At index 2, in term 1, S1 has "x=2" and S2 has "x=3"`},
 		{"conflicting commands with arrows", "servers 3\nS1: 1 (y←1) 1 (x←2)\nS2: 1 (y←2)\nS3: 1", cluster.No, "At index 1"},
 		{"consistent commands", "S1: 1(x=1) 1(x=2)\nS2: 1(x ← 1) 2(x=3)\nS3: 1(x=1)", cluster.Yes, "Ignored"},
-		{"words that may be commands", "S1: 1(add) 1(mov)\nS2: 1(add) 1(jmp)\nS3: 1(add)", cluster.Yes, "If these are commands, Raft cannot produce the logs"},
-		{"starred entry", "S1: 1 1 2*\nS2: 1 1\nS3: 1", cluster.Yes, "A * beside an entry is ignored"},
-		{"bold entry", "servers 3\nS1: 1 **1**\nS2: 1 1\nS3: 1", cluster.Yes, "A * beside an entry is ignored"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			sc := parse(t, c.text)
@@ -132,10 +128,7 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	if expect.Len(t, "steps that the label (crashed) adds", sc.Steps, 1) {
 		expect.Equal(t, "the step that the label (crashed) adds", sc.Steps[0].Action.String(), "crash s1")
 	}
-	pasted, err := script.ReadLogs(rows)
-	if err != nil {
-		t.Fatalf("reading the pasted logs %q: %v", rows, err)
-	}
-	expect.Contains(t, "the remarks on pasted logs", strings.Join(pasted.Remarks, " "), "doesn't crash S1")
+	_, err := script.ReadLogs(rows)
+	expect.Contains(t, "the error for pasted logs", fmt.Sprint(err), "crashed server such as S1")
 	expect.Contains(t, "the remarks on a file with steps", strings.Join(parse(t, rows+"at 1s heal").Remarks(), " "), "doesn't crash S1")
 }

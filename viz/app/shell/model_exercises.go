@@ -63,7 +63,7 @@ func (m *model) askExamQuestion(question exam.Ask) {
 	m.screen.MakeRoomForAnswer()
 	m.logs.Follow()
 	m.examAnswer = &examAnswer{
-		AnswerPanel: exam.AnswerPanel{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())},
+		AnswerPanel: exam.AnswerPanel{Asked: question, Answer: answer, Remarks: p.Base.Warnings()},
 		askedAt:     p.Playhead(),
 	}
 }

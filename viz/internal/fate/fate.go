@@ -61,6 +61,8 @@ func Of(v *cluster.View, s *cluster.ServerView, e *raft.Entry) Fate {
 	switch {
 	case IsCommitted(v, entry):
 		return Safe
+	case v.HasUnclearLogs():
+		return Open
 	case rivalOf(v, entry) != EntryID{}:
 		return doomedFate(v, s, entry)
 	case isProvedSafe(v, entry):

@@ -141,7 +141,7 @@ func TestQuestionsOnGivenLogsGetAnAnswerOrAdvice(t *testing.T) {
 	const (
 		impossible = "servers 3\nlog s1 1 2\nlog s2 1 4\nlog s3 1 3 5\n"
 		crashed    = "log s1 1 1\nlog s2 1 1\nlog s3 1\nlog s4 1\nlog s5 1\nat 0s crash s1 s5\n"
-		hole       = "log s1 1,1,,2,2\n"
+		hole       = "servers 5\nlog s1 1,1,,2,2\n"
 	)
 	for _, c := range []struct {
 		file, args string
@@ -162,7 +162,10 @@ func TestQuestionsOnGivenLogsGetAnAnswerOrAdvice(t *testing.T) {
 		{hole, "--about possible", 0, "No. In S1's log, index 3 is empty"},
 		{hole, "--at 0s", 0, "The run moves the later entries up to fill the gap."},
 		{"servers 3\nlog s1 124\nlog s2 1 2\nlog s3 1 2\n", "--at 0s", 2, "`1 2 4`"},
-		{"log s1 5 6 7\nlog s2 5 8\nlog s3 5 8\n", "--at 0s --about electable:s1", 0, "`servers 3`"},
+		{"log s1 5 6 7\nlog s2 5 8\nlog s3 5 8\n", "--at 0s --about electable:s1", 2, "`servers 3`"},
+		{"log s1 5 6 7\nlog s2 5 8\nlog s3 5 8\n", "--at 0s --about electable:s1 --servers 5", 0, "3 of 5 votes"},
+		{"log s1 1 1\nlog s2 1\n", "--about possible --servers 5", 0, "Yes."},
+		{"log s1 5 6 7\nlog s2 5 8\nlog s3 5 8\n", "--at 0s", 0, "S5"},
 		{crashed, "--at 0s --about electable:s3", 0, "No with the servers that are up. Yes after a restart of S1 and S5."},
 		{crashed, "--at 0s --about electable:s2", 0, "Yes with the servers that are up, and also"},
 		{crashed, "--at 0s --about safe:2", 0, "No with the servers that are up. Yes after"},

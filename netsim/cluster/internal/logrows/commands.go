@@ -56,8 +56,9 @@ var (
 //
 // conflict describes the first pair whose texts are certainly commands: both are assignments such as
 // "x=2", and one of the rows has an annotation among its entries. Other texts may be mere notes, as in "1
-// (committed)". If a pair meets only one of the two conditions, doubts describes it instead.
-func CompareCommands(rows []Row) (conflict string, doubts []string) {
+// (committed)". If a pair meets only one of the two conditions, remarks describes it instead. Either kind
+// of pair is also a doubt.
+func CompareCommands(rows []Row) (conflict string, remarks []string, doubts []Doubt) {
 	const rule = "A leader creates at most one entry for each index in its term (Log Matching, §5.3)."
 	for k, b := range rows {
 		for _, a := range rows[:k] {
@@ -73,13 +74,16 @@ func CompareCommands(rows []Row) (conflict string, doubts []string) {
 					i+1, a.Log[i], a.ID, a.command(i), b.ID, b.command(i))
 				assignments := assignment.MatchString(first) && assignment.MatchString(second)
 				if inline && assignments {
-					return difference + " " + rule, nil
+					advice := "these logs are impossible. " + difference + " " + rule
+					return difference + " " + rule, nil, []Doubt{{Line: b.Line, Advice: advice, Affects: Electable | EntryFate}}
 				}
 				if doubts == nil && (inline || assignments) {
-					doubts = []string{difference + " If these are commands, Raft cannot produce the logs. " + rule}
+					remarks = []string{difference + " If these are commands, Raft cannot produce the logs. " + rule}
+					advice := "its brackets could hold conflicting commands. " + difference + " Write commands like `1(x=1) 1(y=2)`, and move remarks behind a #"
+					doubts = []Doubt{{Line: b.Line, Advice: advice, Affects: AllQuestions}}
 				}
 			}
 		}
 	}
-	return "", doubts
+	return "", remarks, doubts
 }

@@ -11,7 +11,8 @@ import (
 // firstRowRules decide whether a first row whose numbers count up is a heading or a log. The numbers can't settle that,
 // because 1 2 3 is also a valid sequence of terms. The first rule that applies wins, and the default is guessedLog.
 //
-// A guess always comes with a warning, because no word list can cover every label.
+// A guess always comes with a warning, because no word list can cover every label. If it rests only on the table's
+// shape, it is also a [Doubt].
 var firstRowRules = []struct {
 	applies func(head *row, rest []row) bool
 	reading reading
@@ -83,6 +84,22 @@ func (f *firstRow) warning(logs []row) string {
 		return subject + " a server's log. If it is a heading, write the whole logs, from index 1."
 	}
 	return subject + " a server's log. If it is a heading, label it `index:`."
+}
+
+// hasTellingLabel reports whether the row itself supports the reading, as "Slot" does for a heading, and "New leader" or
+// "lab1" above "lab2" for a log. "Host" and "Alice" could be either.
+func (f *firstRow) hasTellingLabel(next *row) bool {
+	head := &f.row
+	if f.isHeading {
+		namesColumn := head.kind != lettered && (namesColumns(head.name) || startsWithNounAndOne(head))
+		return namesColumn || hasIndexLikeLabel(head, nil) || head.aboveTableRule
+	}
+
+	stem := func(r *row) string { return beforeAny(r.name, digits+" -_.") }
+	isLikeNext := stem(head) != head.name && stem(head) == stem(next)
+	isLetter := head.kind == lettered && !namesColumns(head.name)
+	hasOneCell := len(head.words()) == 1 // "1", or "123" for three entries
+	return isLikeNext || isLetter || hasOneCell || head.hasAbbreviatedRole() || anyInList(tokens(head.name), roleNouns)
 }
 
 // indexes returns the row's numbers, assuming that it's a heading.

@@ -24,9 +24,10 @@ import (
 //	Which server can be elected?   surrounding
 type layout struct {
 	logs        []row
-	heading     *row   // the row with the indexes, or nil
-	warning     string // the warning for an ambiguous first row, or ""
-	surrounding []row  // the lines above the table, then those below it in reverse order
+	heading     *row    // the row with the indexes, or nil
+	warning     string  // the warning for an ambiguous first row, or ""
+	doubts      []Doubt // about the first row
+	surrounding []row   // the lines above the table, then those below it in reverse order
 }
 
 // findLayout classifies the rows. It fails if the table doesn't seem to have one row of terms per server.
@@ -40,6 +41,11 @@ func findLayout(rows []row) (layout, error) {
 		l.logs = table[1:]
 	}
 	l.warning = first.warning(l.logs)
+	isPlainPair := len(table) == 2 && table[0].kind == unlabelled // one log under a heading would be no cluster
+	if first.isGuess && !first.hasTellingLabel(&table[1]) && !isPlainPair {
+		l.doubts = []Doubt{first.row.doubt(AllQuestions,
+			"this could be a heading or a server's log: write a heading like `index: 1 2 3`, and label each server like `S1: 1 2 3`")}
+	}
 
 	if first.isHeading {
 		return l, cmp.Or(first.checkFirstIndex(), checkUnlabelled(l.heading, l.logs), checkHeading(l.heading, &l.logs[0]))

@@ -101,10 +101,14 @@ func isEmpty(line string) bool {
 //
 // This applies only to unlabelled rows, where a spreadsheet has no other way to show an empty log and dropping it could
 // change the majority. Empty rows above or below the logs may come from a careless selection, and blank lines from
-// double spacing, so neither counts.
-func placeEmptyRows(rows, empty []row) (all []row, remarks []string) {
+// double spacing, so neither counts. Both are doubts, unless the whole table is double-spaced.
+func placeEmptyRows(rows, empty []row) (all []row, remarks []string, doubts []Doubt) {
 	if len(rows) < 2 || rows[0].kind != unlabelled {
-		return rows, nil
+		return rows, nil, nil
+	}
+	isDoubleSpaced := true
+	for i, r := range rows[1:] {
+		isDoubleSpaced = isDoubleSpaced && r.line == rows[i].line+2
 	}
 	first, last := rows[0], rows[len(rows)-1]
 	isSheet := slices.ContainsFunc(rows, func(r row) bool { return strings.ContainsAny(r.raw, csvDelimiters) })
@@ -119,6 +123,9 @@ func placeEmptyRows(rows, empty []row) (all []row, remarks []string) {
 			rows = slices.Insert(rows, at, row{line: e.line})
 		case hasCells || between:
 			gaps = append(gaps, e.line)
+			if hasCells || !isDoubleSpaced {
+				doubts = append(doubts, e.doubt(AllQuestions, "this could be a server with an empty log: write `-` for such a log, or delete the line"))
+			}
 		}
 	}
 	if servers != nil {
@@ -127,7 +134,7 @@ func placeEmptyRows(rows, empty []row) (all []row, remarks []string) {
 	if gaps != nil {
 		remarks = append(remarks, fmt.Sprintf("Line %d is empty, so it doesn't count as a server. Write `-` for an empty log.", gaps[0]))
 	}
-	return rows, remarks
+	return rows, remarks, doubts
 }
 
 // isTableRule reports whether a line is a horizontal rule. A row of dashes can also be an empty log, so short dashes

@@ -151,6 +151,11 @@ func (r *row) hasAbbreviatedRole() bool {
 	return shortRole.MatchString(r.name) && !hasLetter(r.cells) && (r.delimited || r.cells != "")
 }
 
+// isOldLeader reports whether a row is like "S3 (stale leader, term 2): 1".
+func (r *row) isOldLeader() bool {
+	return r.hasTerm && !r.leader && slices.Contains(tokens(r.trimmed), "leader")
+}
+
 // suggestsServer reports whether the label seems to name one server, as "s1", "old leader" and "host b" do.
 // An arbitrary name such as "alice" could be anything.
 func (r *row) suggestsServer() bool {

@@ -36,11 +36,14 @@ func isCertainLog(r row) bool {
 // Row is the result of [Line].
 type Row struct {
 	ID           raft.ID
+	Line         int // left to the caller, like the lines of Doubts
 	Log          []raft.Term
 	Term         raft.Term // the current term, if HasTerm is set
 	HasTerm      bool
 	Leader, Down bool // according to the label
+	OldLeader    bool // see [LogSet]
 	Remarks      []string
+	Doubts       []Doubt
 
 	annotations []annotation
 }
@@ -74,6 +77,7 @@ func Line(line string) (Row, error) {
 	}
 	return Row{
 		ID: raft.ID(r.number), Log: log, Term: r.term, HasTerm: r.hasTerm, Leader: r.leader, Down: r.down,
-		Remarks: ignoredTextWarnings(nil, []row{r}), annotations: r.annotations,
+		OldLeader: r.isOldLeader(), Remarks: ignoredTextWarnings(nil, []row{r}), Doubts: remarkDoubts(&r, len(log)),
+		annotations: r.annotations,
 	}, err
 }

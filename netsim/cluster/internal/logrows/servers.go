@@ -2,7 +2,6 @@ package logrows
 
 import (
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -138,19 +137,21 @@ func isNonServerLabel(label string) bool {
 
 var numberRange = regexp.MustCompile(`\d ?-`)
 
-// doubtfulRowWarnings warns about rows that were read as servers but may be notes, such as "Timeout: 5" or "Leader: 2".
-// It skips notedLine, which already has a warning.
-func doubtfulRowWarnings(rows []row, notedLine int) (remarks []string) {
+// quantityWords label a value, even in a table whose servers have arbitrary names.
+const quantityWords = "round rounds epoch view timeout time heartbeat phase version seed size count total"
+
+// doubtfulRows returns the rows that were read as servers but may be notes, such as "Timeout: 5" or "Leader: 2".
+func doubtfulRows(rows []row) (doubtful []row) {
 	hasNumberedRow := slices.ContainsFunc(rows, func(r row) bool { return r.kind == numbered })
 	for _, r := range rows {
 		mayBeValue := hasNumberedRow && r.kind != numbered && len(r.words()) == 1
 		isOddName := r.kind == freeform && !r.suggestsServer() && !allOfKind(rows, freeform)
-		isMisfit := r.kind == freeform && isNonServerLabel(r.name)
-		if (mayBeValue || isOddName || isMisfit) && len(rows) > 1 && r.line != notedLine {
-			remarks = append(remarks, fmt.Sprintf("Line %d is read as a server's log. If it is a comment, begin it with #.", r.line))
+		isMisfit := r.kind == freeform && (isNonServerLabel(r.name) || anyInList(tokens(r.name), quantityWords))
+		if (mayBeValue || isOddName || isMisfit) && len(rows) > 1 {
+			doubtful = append(doubtful, r)
 		}
 	}
-	return remarks
+	return doubtful
 }
 
 var errOneServer = errors.New("each server needs its own row, like `S4: 1 1` and `S5: 1 1`")

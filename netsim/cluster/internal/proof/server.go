@@ -14,6 +14,8 @@ type Server struct {
 	Up            bool
 	ConfigOnApply bool // its node declares raft.ConfigOnApply
 	Status        *raft.Status
+	// LabelledLeader makes the server count as the leader of its term, whatever its role.
+	LabelledLeader bool
 
 	Snapshot *raft.Snapshot // the snapshot on disk, or nil
 	Stored   raft.Index     // the last index on its disk
@@ -27,7 +29,7 @@ type Disk interface {
 	Entry(raft.Index) *raft.Entry
 }
 
-func (s *Server) leading() bool { return s.Up && s.Status.Role == raft.Leader }
+func (s *Server) leading() bool { return s.Up && (s.Status.Role == raft.Leader || s.LabelledLeader) }
 
 func (s *Server) leadsOrCampaigns() bool {
 	campaigns := s.Up && s.Status.Role == raft.Candidate
