@@ -49,6 +49,22 @@ type excerpt struct {
 	text string
 }
 
+// Generated reports whether h is a practice question, whose times mean nothing to its reader.
+func (h *History) Generated() bool { return h.generated }
+
+// InitialValues describes the keys at the start, as in "x starts empty and y starts as 0".
+func (h *History) InitialValues() string {
+	var parts []string
+	for _, key := range h.Keys {
+		value := "empty"
+		if s := h.initial[key]; s != (state{}) {
+			value = "as " + s.text(h.versioned(key))
+		}
+		parts = append(parts, valueName(key)+" starts "+value)
+	}
+	return joinWords(parts, "and", len(parts))
+}
+
 // versioned reports whether an operation on the key states a version.
 func (h *History) versioned(key string) bool {
 	for i := range h.Ops {
