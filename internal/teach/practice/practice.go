@@ -56,14 +56,6 @@ func New(code cluster.Code, number uint64) (*Question, error) {
 	return nil, fmt.Errorf("question %d: no run of this Raft produced suitable logs", number)
 }
 
-// Length returns the length of the longest log.
-func (q *Question) Length() (n int) {
-	for _, log := range q.Logs {
-		n = max(n, len(log))
-	}
-	return n
-}
-
 // generator fills in a question from a history. It has a method for each kind of question, which reports whether the
 // logs were suitable.
 type generator struct {

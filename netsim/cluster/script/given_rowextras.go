@@ -13,6 +13,7 @@ import (
 
 // rowExtras holds the information in rows like "S1 (leader): 1 2" that a [Given] can't represent.
 type rowExtras struct {
+	rows       []logrows.Row
 	hole       string    // describes the first hole in a log, if any
 	conflict   string    // describes conflicting commands in one entry, if any
 	leaders    []raft.ID // servers labelled as leader
@@ -35,12 +36,14 @@ func readRowExtras(source Source, g Given) rowExtras {
 		remarks = append(remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
 	}
 	remarks = append(remarks, leaderRemarks(g, p.Leaders)...)
-	return rowExtras{conflict: p.Conflict, leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down, remarks: remarks, doubts: p.Doubts}
+	return rowExtras{
+		rows: p.Rows, conflict: p.Conflict, leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down,
+		remarks: remarks, doubts: p.Doubts,
+	}
 }
 
 // headerRowExtras collects the extras from the rows above a scenario's first step.
 func headerRowExtras(source Source, g Given) (extras rowExtras) {
-	var rows []logrows.Row
 	for n, line := range source.numberedLines {
 		if strings.HasPrefix(line, "at ") {
 			break
@@ -68,10 +71,10 @@ func headerRowExtras(source Source, g Given) (extras rowExtras) {
 			extras.down = append(extras.down, row.ID)
 		}
 		extras.remarks = append(extras.remarks, row.Remarks...)
-		rows = append(rows, row)
+		extras.rows = append(extras.rows, row)
 	}
 
-	conflict, remarks, doubts := logrows.CompareCommands(rows)
+	conflict, remarks, doubts := logrows.CompareCommands(extras.rows)
 	extras.doubts = append(extras.doubts, doubts...)
 	extras.conflict = conflict
 	extras.remarks = append(extras.remarks, slices.Concat(remarks, downRemarks(extras.down), leaderRemarks(g, extras.leaders))...)

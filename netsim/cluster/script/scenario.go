@@ -114,6 +114,15 @@ func (s *Scenario) Premises() Premises {
 	return newPremises(s.Source, g, n, extras)
 }
 
+// Figure returns a row for each server, to print the initial logs in an exam. It returns an *[Error] if the scenario
+// says more than these rows and Given.Committed can show.
+func (s *Scenario) Figure() ([]FigureRow, error) {
+	if !s.Config.Given.fits(s.Config.Servers) {
+		return nil, s.Check(nil)
+	}
+	return newFigure(s)
+}
+
 // Warnings describes likely mistakes that [Scenario.Check] accepts: initial logs that Raft can't produce or that the
 // run won't use exactly as written, and task lines that override earlier ones.
 func (s *Scenario) Warnings() []string {

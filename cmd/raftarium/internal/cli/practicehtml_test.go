@@ -17,12 +17,13 @@ func TestEveryPracticePageNamesItsSheetAndOnlyTheKeyDrawsAnswers(t *testing.T) {
 		_, err := fmt.Fprintf(w, "<svg>solved: %t</svg>", d.History.Order != nil || d.History.Proof != nil)
 		return "", err
 	}
-	var sheet practiceSheet
+	first := practiceSheet{number: 1}
 	for number := range uint64(6) {
-		sheet.histories = append(sheet.histories, history.Generate(number))
+		first.questions = append(first.questions, historyQuestion(history.Generate(number)))
 	}
+	second := practiceSheet{number: 2, questions: first.questions}
 
-	document, err := practiceHTML(t.Context(), p, []practiceSheet{sheet, sheet})
+	document, err := practiceHTML(t.Context(), p, []practiceSheet{first, second})
 	if err != nil {
 		t.Fatalf("printing two sheets: %v", err)
 	}

@@ -42,6 +42,14 @@ func (r *Row) command(i int) string {
 	return ""
 }
 
+// Assignment returns the command of the entry Log[i] if it is like "x=2", or "". Any other text may be a mere note.
+func (r *Row) Assignment(i int) string {
+	if command := normalizeCommand(r.command(i)); assignment.MatchString(command) {
+		return command
+	}
+	return ""
+}
+
 func hasInline(annotations []annotation) bool {
 	return slices.ContainsFunc(annotations, func(a annotation) bool { return a.inline })
 }

@@ -172,6 +172,18 @@ func proseDoubts(r *row, rows []row) (doubts []Doubt) {
 	return doubts
 }
 
+// Claims reports whether prose says that entries are committed, and whether it names the present leader.
+func Claims(text string) (commit, leader bool) {
+	for _, words := range assertions(text) {
+		_, mentionsCommit := claimedCommit(words)
+		commit = commit || (mentionsCommit && anyInList(words, linkVerbs))
+		leader = leader || namesLeader.MatchString(strings.Join(words, " "))
+	}
+	return commit, leader
+}
+
+var namesLeader = regexp.MustCompile(`\b(leads|is (now |still )?` + theLeader + `)\b`)
+
 // mentionedRows returns the rows that a clause names, by number or by label. The article "a" names a row only before a
 // verb.
 func mentionedRows(words []string, rows []row) (mentioned []row) {

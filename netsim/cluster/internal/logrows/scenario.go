@@ -36,7 +36,8 @@ func isCertainLog(r row) bool {
 // Row is the result of [Line].
 type Row struct {
 	ID           raft.ID
-	Line         int // left to the caller, like the lines of Doubts
+	Line         int    // left to the caller, like the lines of Doubts
+	Name         string // the label as typed, or ""
 	Log          []raft.Term
 	Term         raft.Term // the current term, if HasTerm is set
 	HasTerm      bool
@@ -76,7 +77,7 @@ func Line(line string) (Row, error) {
 		log, err = parseTerms(words)
 	}
 	return Row{
-		ID: raft.ID(r.number), Log: log, Term: r.term, HasTerm: r.hasTerm, Leader: r.leader, Down: r.down,
+		ID: raft.ID(r.number), Name: r.displayName(), Log: log, Term: r.term, HasTerm: r.hasTerm, Leader: r.leader, Down: r.down,
 		OldLeader: r.isOldLeader(), Remarks: ignoredTextWarnings(nil, []row{r}), Doubts: remarkDoubts(&r, len(log)),
 		annotations: r.annotations,
 	}, err
