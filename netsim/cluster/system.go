@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"slices"
+
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
@@ -135,8 +137,8 @@ func (sys *system) durableLog(s *server) proof.Log { return sys.currentLog(&serv
 // the start of the run, a proof must allow for its leading.
 func (sys *system) examCluster() *proof.Cluster {
 	c := sys.proofCluster()
-	for _, id := range sys.Premises.Leaders {
-		c.Servers[id-1].LabelledLeader = c.Now == 0
+	for i := range c.Servers {
+		c.Servers[i].LabelledLeader = c.Now == 0 && slices.Contains(sys.Premises.Leaders, c.Servers[i].ID)
 	}
 	return c
 }
