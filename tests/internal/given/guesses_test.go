@@ -60,6 +60,7 @@ func TestAGuessThatCouldChangeAnAnswerIsRefusedWithItsLine(t *testing.T) {
 		{plainRows + "Entry 3 is committed, but entry 4 is not.", "pes", "4: found"},
 		{plainRows + "All entries are committed.", "pes", "4: found"},
 		{plainRows + "S1 has just crashed.", "es", "`S1 (crashed): 1 1 2`"},
+		{plainRows + "S1 has crashed and will not return.", "es", "4: found"},
 		{plainRows + "The leader has just crashed.", "es", "`S1 (crashed): 1 1 2`"},
 		{"Ann: 1 1 2\nBob: 1 1\nCy: 1\nBob is down for good.", "es", "4: found"},
 		{"S1 (just crashed): 1 1 2\nS2: 1 1\nS3: 1", "es", "1: found"},
@@ -105,7 +106,8 @@ func TestTitlesQuestionsAndHarmlessFactsAreNoReasonToRefuse(t *testing.T) {
 		"Server logs after the crash", "Is entry 3 committed?", "If S1 crashes, can S2 be elected?", "Mark the entries that are committed.",
 		"Explain why S3 can't be the leader.", "Entry 3 is not committed.", "Entry 2 is committed.", "Servers may have crashed.",
 		"An entry is committed once a majority stores it.", "S1 has an entry of term 2.", "S2 crashed and restarted.",
-		"Each number is the term of an entry.", "Good luck with the exam!",
+		"Each number is the term of an entry.", "Good luck with the exam!", "Exercise 4: Committed entries (5 points)",
+		"List the committed entries of S1.",
 	} {
 		texts = append(texts, prose+"\n"+plainRows, plainRows+prose)
 	}

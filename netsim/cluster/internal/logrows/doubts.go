@@ -58,7 +58,7 @@ const (
 	crashWords   = downWords + " crashes fails died killed"
 	restartWords = "restarted restarts rebooted recovered"
 	// taskWords make a sentence a question or an instruction.
-	taskWords = "which whether what why how explain justify determine decide mark circle identify prove argue discuss"
+	taskWords = "which whether what why how explain justify determine decide mark circle identify prove argue discuss list describe"
 	// hedgeWords make a clause deny a fact, or state a mere possibility or rule.
 	hedgeWords = "no not none nothing never isn aren hasn may might can cannot could if once wants tries"
 	linkVerbs  = "is are was were has have been"
@@ -67,8 +67,8 @@ const (
 var (
 	sentences = regexp.MustCompile(`[^.?!]+[.?!]?`)
 	clauseEnd = regexp.MustCompile(`[,;]| but `)
-	// numbering matches the start of "Question 3: ..." and "2) ...".
-	numbering = regexp.MustCompile(`^\s*((` + strings.ReplaceAll(titleWords, " ", "|") + `) ?\d+|\(?\d+\))`)
+	// numbering matches the numbers in "Question 3: ...", "2) ..." and "... (5 points)".
+	numbering = regexp.MustCompile(`^\s*((` + strings.ReplaceAll(titleWords, " ", "|") + `) ?\d+|\(?\d+\))|\d+ (points?|marks?)`)
 )
 
 // assertions returns the words of each clause in text that asserts something. It leaves out questions, instructions and
@@ -80,16 +80,28 @@ func assertions(text string) (clauses [][]string) {
 		}
 		restarts := anyInList(tokens(sentence), restartWords)
 		for _, clause := range clauseEnd.Split(numbering.ReplaceAllString(sentence, ""), -1) {
-			words := tokens(clause)
-			if anyInList(words, taskWords) {
+			if anyInList(tokens(clause), taskWords) {
 				break
 			}
-			if !anyInList(words, hedgeWords) {
+			for _, words := range unhedgedParts(clause) {
 				clauses = append(clauses, slices.DeleteFunc(words, func(w string) bool { return restarts && inList(w, crashWords) }))
 			}
 		}
 	}
 	return clauses
+}
+
+// unhedgedParts returns a clause's words, or only the first half of "S1 has crashed and will not return".
+func unhedgedParts(clause string) (parts [][]string) {
+	if words := tokens(clause); !anyInList(words, hedgeWords) {
+		return [][]string{words}
+	}
+	for part := range strings.SplitSeq(clause, " and ") {
+		if words := tokens(part); !anyInList(words, hedgeWords) {
+			parts = append(parts, words)
+		}
+	}
+	return parts
 }
 
 // claimedCommit reports whether a clause mentions commitment, and returns its number, or 0 unless it has exactly one
