@@ -18,6 +18,7 @@ var designs = []string{
 	"sends one entry at a time",
 	"begins with its first entry",
 	"sends while it writes",
+	"asks while it writes",
 	"collects its replies",
 	"acknowledges its commit index first",
 	"acknowledges all that it knows to match",

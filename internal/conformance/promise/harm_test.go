@@ -34,6 +34,8 @@ var flaws = []struct {
 	{followsCommits, Logs, "commits its whole log, sends one entry at a time, begins with its first entry", divergence, scripted(oldTail)},
 	{commitsWithMajority, Logs, "counts old acknowledgements", divergence, scripted(lateMessages)},
 	{savesVotes, Disks, "saves no vote", twoLeaders, randomRun(97)},
+	{leadsWhenSaved, Disks, "counts its unsaved vote, asks while it writes", twoLeaders, scripted(crashedCandidate)},
+	{claimsSavedLog, Disks, "claims unsaved entries, asks while it writes", divergence, scripted(lateVotes)},
 	{savesEntries, Disks, "acknowledges while it writes", divergence, randomRun(1759)},
 	{labelsSnapshots, Snapshots, "gives a snapshot its present term", divergence, randomRun(1498)},
 	{keepsState, Snapshots, "installs older snapshots", rollback, randomRun(7262)},
@@ -95,6 +97,28 @@ func oldTail(c *testCluster) {
 	c.elect(3, 4, 5)
 	c.write(3, 4, 5)
 	c.replicate(3, 2)
+}
+
+// crashedCandidate lets S2 collect two votes and crash before it has saved its own. It then votes for S5.
+func crashedCandidate(c *testCluster) {
+	c.step(2, &raft.TimerFired{Key: raft.TimerElection})
+	c.flow(enoughMessages, 2, func(p packet) bool { return p.isWithin([]raft.ID{2, 3, 4}) })
+	c.restart(2)
+	c.step(5, &raft.TimerFired{Key: raft.TimerElection})
+	c.flow(enoughMessages, raft.None, func(p packet) bool { return p.isWithin([]raft.ID{1, 2, 5}) })
+}
+
+// lateVotes lets S4 earn votes with a committed entry that it then loses in a crash. The votes arrive when it runs for
+// the same term again.
+func lateVotes(c *testCluster) {
+	c.propose(1)
+	c.flow(enoughMessages, 4, func(p packet) bool { return p.To != 5 })
+	c.step(4, &raft.TimerFired{Key: raft.TimerElection})
+	c.flow(enoughMessages, 4, func(p packet) bool { return p.from == 4 })
+	c.restart(4)
+	c.step(4, &raft.TimerFired{Key: raft.TimerElection})
+	c.repeat(2, 2, 3, 4)
+	c.write(4, 2, 3, 5)
 }
 
 var levelNames = [...]string{Elections: "Elections", Logs: "Logs", Disks: "Disks", Snapshots: "Snapshots"}

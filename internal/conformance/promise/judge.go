@@ -19,6 +19,9 @@ type checker struct {
 	term, promisedTerm raft.Term
 	lastVote           raft.HardState
 	newestLeader       raft.Term // highest term in which S1 has led or heard from the leader
+	// unsavedCandidacy is the term in which S1 has asked for votes while saving its own, or 0. That vote binds S1 only
+	// once the write completes.
+	unsavedCandidacy raft.Term
 
 	// kept holds the entries that S1 has acknowledged or applied and that the newest leader also has. Other servers may
 	// rely on these. S1 is free to drop any other entry, or to ignore it when voting.
@@ -56,6 +59,7 @@ func (c *checker) record(term raft.Term) *termRecord {
 func (c *checker) noteStart() {
 	c.term = c.promisedTerm
 	c.applied = 0
+	c.unsavedCandidacy = 0
 }
 
 // noteRequest must be called before S1 receives r.
@@ -149,11 +153,28 @@ func (c *checker) checkStep(st *raft.Status, snapshotIndex raft.Index, entries [
 	return cmp.Or(c.trackOwnLog(st), c.checkLog(c.memory, "in memory"))
 }
 
+// checkLeadership checks that S1 has won term.
 func (c *checker) checkLeadership(term raft.Term) *breach {
-	if votes := c.countVotes(term); votes < majority {
+	switch votes := c.countVotes(term); {
+	case votes < majority:
 		return leadsWithMajority.broken(fmt.Sprintf("a server that isn't the leader of term %d (it had only %d of %d votes)", term, votes, clusterSize), "a leader")
+	case votes == majority: // it needs its own vote
+		return c.checkTermIsSaved(term)
 	}
 	return nil
+}
+
+// checkTermIsSaved checks that S1, which acts as the leader of term, can't run for that term again after a crash.
+func (c *checker) checkTermIsSaved(term raft.Term) *breach {
+	if !c.isUnsaved(term) {
+		return nil
+	}
+	return leadsWhenSaved.broken(fmt.Sprintf("a candidate that waits until its own vote in term %d is on disk", term), "a leader")
+}
+
+// isUnsaved reports whether a crash would take S1 back to before term.
+func (c *checker) isUnsaved(term raft.Term) bool {
+	return c.history.level >= Disks && c.diskState.Term < term
 }
 
 // trackOwnLog adds S1's log to the history if S1 has won its term.
@@ -225,7 +246,14 @@ func (c *checker) checkDisk(disk storage) *breach {
 	c.diskState = disk.state
 	c.disk = c.toLog(c.disk, disk.snapshotIndex(), disk.entries)
 	c.countCopies(c.newestLeader)
-	return cmp.Or(c.checkLog(c.disk, "on disk"), c.checkSavedVote())
+	if b := c.checkLog(c.disk, "on disk"); b != nil {
+		return b
+	}
+	if term := c.unsavedCandidacy; term != 0 && !c.isUnsaved(term) {
+		c.unsavedCandidacy = 0
+		return c.checkBallot(self, term)
+	}
+	return c.checkSavedVote()
 }
 
 func (c *checker) checkSavedVote() *breach {
@@ -253,31 +281,43 @@ func (c *checker) isKnownLeader(id raft.ID, term raft.Term) bool {
 func (c *checker) checkSend(send raft.Send) *breach {
 	switch m := send.Msg.(type) {
 	case *raft.RequestVote:
-		return cmp.Or(c.checkClaim(m), c.checkBallot(self, m.Term))
+		return cmp.Or(c.checkClaim(m), c.checkCandidacy(m))
 	case *raft.RequestVoteReply:
 		if m.Granted {
 			return c.checkVote(send.To, m.Term)
 		}
 	case *raft.AppendEntries:
-		return cmp.Or(c.checkLeadership(m.Term), c.checkEntries(m))
+		return cmp.Or(c.checkLeadership(m.Term), c.checkTermIsSaved(m.Term), c.checkEntries(m))
 	case *raft.AppendEntriesReply:
 		if m.Success && c.history.level >= Logs {
 			return c.checkAcknowledgement(send.To, m)
 		}
 	case *raft.InstallSnapshot:
-		return cmp.Or(c.checkLeadership(m.Term), c.checkSnapshot(m.LastIndex, m.LastTerm))
+		return cmp.Or(c.checkLeadership(m.Term), c.checkTermIsSaved(m.Term), c.checkSnapshot(m.LastIndex, m.LastTerm))
 	}
 	return nil
 }
 
 func (c *checker) checkClaim(m *raft.RequestVote) *breach {
-	isOwnEnd := m.LastIndex == c.memory.last() && m.LastTerm == c.memory.lastTerm()
-	if c.history.level == Elections || isOwnEnd || c.memory.isAhead(m.LastIndex, m.LastTerm) {
+	if c.history.level == Elections || !c.memory.isBehind(m.LastIndex, m.LastTerm) {
 		return nil
 	}
 	return claimsOwnLog.broken(
 		fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", c.memory.last(), c.memory.lastTerm()),
 		fmt.Sprintf("LastIndex %d and LastTerm %d", m.LastIndex, m.LastTerm))
+}
+
+// checkCandidacy checks S1's vote for itself. S1 may ask for votes while it's saving that vote, but only with a log
+// that a crash would leave it.
+func (c *checker) checkCandidacy(m *raft.RequestVote) *breach {
+	if !c.isUnsaved(m.Term) {
+		return c.checkBallot(self, m.Term)
+	}
+	c.unsavedCandidacy = m.Term
+	if c.disk.isBehind(m.LastIndex, m.LastTerm) {
+		return claimsSavedLog.broken(fmt.Sprintf("a RequestVote that waits until index %d is on disk", m.LastIndex), "a RequestVote that was sent earlier")
+	}
+	return nil
 }
 
 func (c *checker) checkVote(candidate raft.ID, term raft.Term) *breach {

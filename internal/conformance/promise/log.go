@@ -70,6 +70,14 @@ func (l log) isAhead(index raft.Index, term raft.Term) bool {
 	return l.last() > index
 }
 
+// isBehind reports whether the log is less up to date than one that ends with the given entry.
+func (l log) isBehind(index raft.Index, term raft.Term) bool {
+	if l.lastTerm() != term {
+		return l.lastTerm() < term
+	}
+	return l.last() < index
+}
+
 func (l log) isAheadOf(other log) bool { return l.isAhead(other.last(), other.lastTerm()) }
 
 // entriesAfter returns the entries after index as newly allocated no-ops.

@@ -28,6 +28,7 @@ type node struct {
 
 	saves, durable raft.SaveSeq
 	savedState     raft.HardState
+	logSave        raft.SaveSeq // the last Save that changed the log
 	logChanged     bool
 	held           []raft.Send // replies that wait for replyTimer
 	out            *raft.Effects
@@ -91,6 +92,7 @@ func (n *node) Step(ev raft.Event, out *raft.Effects) {
 		n.deliver(ev.From, ev.Msg)
 	case *raft.Saved:
 		n.durable = ev.Seq
+		n.leadIfElected()
 	case *raft.Propose:
 		if n.role == raft.Leader {
 			n.appendOwn(ev.Proposals[0].Data)
@@ -131,13 +133,17 @@ func (n *node) save() {
 		}
 		n.out.Saves = append(n.out.Saves, save)
 		n.savedState = n.state
+		if n.logChanged {
+			n.logSave = n.saves
+		}
 		n.logChanged = false
 	}
 	for i := range n.out.Sends {
 		kind := n.out.Sends[i].Msg.Kind()
 		acknowledgesEarly := kind == raft.KindAppendEntriesReply && n.on("acknowledges while it writes")
 		sendsEarly := kind == raft.KindAppendEntries && n.on("sends while it writes")
-		if !acknowledgesEarly && !sendsEarly {
+		asksEarly := kind == raft.KindRequestVote && n.on("asks while it writes") && (n.durable >= n.logSave || n.on("claims unsaved entries"))
+		if !acknowledgesEarly && !sendsEarly && !asksEarly {
 			n.out.Sends[i].After = n.saves
 		}
 	}
@@ -238,7 +244,12 @@ func (n *node) countVote(from raft.ID, m *raft.RequestVoteReply) {
 		return
 	}
 	n.votes[from] = true
-	if len(n.votes) < raft.Quorum(len(n.servers)) {
+	n.leadIfElected()
+}
+
+func (n *node) leadIfElected() {
+	waitsForDisk := n.on("asks while it writes") && n.durable < n.saves && !n.on("counts its unsaved vote")
+	if n.role != raft.Candidate || len(n.votes) < raft.Quorum(len(n.servers)) || waitsForDisk {
 		return
 	}
 

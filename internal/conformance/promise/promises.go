@@ -1,5 +1,7 @@
 package promise
 
+import "slices"
+
 // promise is a rule that every safe design keeps.
 type promise struct {
 	mistake string // the report's opening clause
@@ -85,8 +87,18 @@ var (
 var (
 	savesVotes = &promise{
 		mistake:  "a server would forget its vote in a crash",
-		rule:     "The server could then vote again in this term. So a vote must be on disk before any other server hears of it, and must stay there until the term changes.",
+		rule:     "The server could then vote again in this term. So a vote must be on disk before the server grants it, and must stay there until the term changes.",
 		exercise: 3, step: 2,
+	}
+	leadsWhenSaved = &promise{
+		mistake:  "a server led before its own vote was on disk",
+		rule:     "After a crash, the server could vote for another candidate in this term, or lead it again with different entries. So either its RequestVote must wait for the disk, or it must not lead until Saved reports that its own vote is durable.",
+		exercise: 3, step: 2,
+	}
+	claimsSavedLog = &promise{
+		mistake:  "a candidate asked for votes with entries that a crash would lose",
+		rule:     "After a crash, the server could run for the same term without these entries, and win with the votes that they earned. So its RequestVote must wait for the disk.",
+		exercise: 3, step: 3,
 	}
 	savesEntries = &promise{
 		mistake:  "a follower acknowledged entries that a crash would lose",
@@ -147,5 +159,5 @@ func (p *promise) isAboutOldTerms() bool { return p == refusesOldCandidates || p
 
 // dependsOnDisk reports whether acting before a write has finished can break the promise.
 func (p *promise) dependsOnDisk() bool {
-	return p == savesVotes || p == savesEntries || p == commitsWithMajority
+	return slices.Contains([]*promise{savesVotes, leadsWhenSaved, claimsSavedLog, savesEntries, commitsWithMajority}, p)
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // Replies returns the table that makes a server run for election twice, and delivers the first term's replies at
-// various points in the second.
+// various points in the second. It also tries an election during which the server's disk stalls.
 func Replies(level Level) Table {
 	return Table{play: func(r *runner) { playReplies(r, level) }, scriptsPeers: true}
 }
@@ -17,6 +17,10 @@ func playReplies(r *runner, level Level) {
 	for _, o := range (origin{term: 1, end: base.last(), commit: base.last()}).withSnapshots(level) {
 		if o.snapshot == installed {
 			continue // to a leader, installed and compacted snapshots are equivalent
+		}
+		if level >= Disks {
+			r.try(func() bool { return electWithStalledDisk(t, o, o.end) })
+			r.try(func() bool { return electWithStalledDisk(t, o, o.end+1) })
 		}
 		for _, first := range firstTerms {
 			for _, end := range endings {
@@ -32,6 +36,22 @@ func playReplies(r *runner, level Level) {
 	if r.result.Gap == "" && r.result.Combinations == 0 {
 		r.result.Gap = "late replies, because the server never ran for election twice"
 	}
+}
+
+// electWithStalledDisk stalls S1's disk, extends its log up to index last, and grants it every vote that it asks for.
+func electWithStalledDisk(t *trial, o origin, last raft.Index) bool {
+	o.begin(t)
+	t.slowDisk = true
+	t.deliver(t.history.entries(o.term, o.end, last, o.commit))
+	t.describe("then a disk that completed no more writes")
+	if !t.campaign() {
+		return false
+	}
+	t.deliverReplies(t.collectVotes(voters...))
+	t.deliverReplies(t.collectVotes(rival))
+	t.fire(raft.TimerHeartbeat)
+	t.settle()
+	return true
 }
 
 // partner is the only follower that gets S1's entries in its first term.

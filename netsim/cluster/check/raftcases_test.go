@@ -80,6 +80,42 @@ var raftCases = []violationCase{
 		},
 	},
 	{
+		name: "a candidate that asked early votes for another server after a crash", want: []Property{ElectionSafety},
+		broken: func(p *play) {
+			seq := p.ask(2, raft.HardState{Term: 5, Vote: 2}, 0)
+			p.send(2, 3, &raft.RequestVote{Term: 5})
+			p.j.Saved(2, seq)
+			p.crash(2)
+			p.start(2)
+			p.vote(2, 3, 5)
+		},
+		legal: func(p *play) {
+			before := p.states[2]
+			p.ask(2, raft.HardState{Term: 5, Vote: 2}, 0)
+			p.send(2, 3, &raft.RequestVote{Term: 5})
+			p.crash(2)
+			p.states[2] = before
+			p.start(2)
+			p.vote(2, 3, 5)
+		},
+	},
+	{
+		name: "a candidate that asked early leads before its own vote is durable", want: []Property{AckDurable},
+		broken: func(p *play) {
+			p.ask(2, raft.HardState{Term: 5, Vote: 2}, 0)
+			p.send(2, 3, &raft.RequestVote{Term: 5})
+			p.vote(3, 2, 5)
+			p.send(2, 3, &raft.AppendEntries{Term: 5})
+		},
+		legal: func(p *play) {
+			seq := p.ask(2, raft.HardState{Term: 5, Vote: 2}, 0)
+			p.send(2, 3, &raft.RequestVote{Term: 5})
+			p.vote(3, 2, 5)
+			p.j.Saved(2, seq)
+			p.send(2, 3, &raft.AppendEntries{Term: 5})
+		},
+	},
+	{
 		name: "a leader rewrites its log", want: []Property{LeaderAppendOnly},
 		broken: func(p *play) {
 			p.propose(1, 1, raft.EntryCommand, []byte("a"))

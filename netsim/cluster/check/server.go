@@ -27,6 +27,7 @@ type server struct {
 
 	// Message history for the whole run.
 	votes       castVotes
+	askedInTerm raft.Term // highest term of a RequestVote
 	timeoutNows timeoutNows
 	sentUpTo    int // highest index sent in its latest term as leader
 }

@@ -48,25 +48,14 @@ func expectSaved(out *spy.Effects, want raft.HardState, m spy.Mismatch) {
 	spy.Fail(m)
 }
 
-// voteWaits checks that vote requests and granted votes wait for the disk.
+// voteWaits checks that a server's own vote and its granted votes wait for the disk.
 func voteWaits(r *lab.T) {
 	const rule = "The server can crash before a Save is durable. So a message must wait: set its After to the number of the latest Save, including any Save from the same call to Step."
+	expectNoEarlyWin(r, rule)
+
 	p := spy.Fresh(r.Code.Raft)
-
-	out := p.StepWithoutDisk(electionTimeout)
-	out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
-	if len(spy.Sent[*raft.RequestVote](out, 2)) > 0 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a candidate asked for votes before its own vote was durable",
-			Had:      "just started, as a follower in term 0",
-			Got:      "TimerFired for TimerElection",
-			Expected: "a RequestVote that waits for the Save",
-			Found:    "a RequestVote that is sent at once",
-			Rule:     rule,
-		})
-	}
-
-	out = p.StepWithoutDisk(&raft.Deliver{From: 2, Msg: &raft.RequestVote{Term: 2}})
+	p.StepWithoutDisk(electionTimeout)
+	out := p.StepWithoutDisk(&raft.Deliver{From: 2, Msg: &raft.RequestVote{Term: 2}})
 	out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
 	if out.Granted(2) {
 		spy.Fail(spy.Mismatch{

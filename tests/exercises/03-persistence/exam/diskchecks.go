@@ -46,6 +46,9 @@ func namesLastSave(r *lab.T) {
 			if reply, ok := s.Msg.(*raft.RequestVoteReply); ok && !reply.Granted {
 				continue // a refusal promises nothing
 			}
+			if s.Msg.Kind() == raft.KindRequestVote && s.After < last {
+				continue // voteWaits checks that asking early is safe
+			}
 			m.Compare(fmt.Sprintf("a message to S%d", s.To), spy.Is("After", s.After, last))
 		}
 	}

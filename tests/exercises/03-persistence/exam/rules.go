@@ -93,19 +93,59 @@ func waitsForTheDisk(r *lab.T) {
 		}
 	}
 
+	expectNoEarlyWin(r, rule)
+
 	p := spy.Fresh(r.Code.Raft)
-	out := p.StepWithoutDisk(&raft.TimerFired{Key: raft.TimerElection})
-	out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
-	if len(spy.Sent[*raft.RequestVote](out, 2)) > 0 {
+	p.SlowDisk = true
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1)})
+	p.Step(electionTimeout)
+	if slices.ContainsFunc(sentAlready[*raft.RequestVote](p), func(m *raft.RequestVote) bool { return m.LastIndex > 0 }) {
 		spy.Fail(spy.Mismatch{
-			Mistake:  "a candidate asked for votes before its own vote was durable",
+			Mistake:  "a candidate asked for votes with an entry that a crash would lose",
 			Had:      "an empty disk, which is so slow that no Save is durable yet",
-			Got:      "TimerFired for TimerElection",
+			Got:      "AppendEntries with one entry, and then TimerFired for TimerElection",
 			Expected: "a RequestVote that waits for the Save",
 			Found:    "a RequestVote that is sent at once",
 			Rule:     rule,
 		})
 	}
+}
+
+// expectNoEarlyWin checks a candidate that asks for votes while it's saving its own. That is safe if it doesn't count
+// its own vote yet, and sends nothing as the leader.
+func expectNoEarlyWin(r *lab.T, rule string) {
+	p := spy.Fresh(r.Code.Raft)
+	p.SlowDisk = true
+	p.Step(electionTimeout)
+	if len(sentAlready[*raft.RequestVote](p)) == 0 {
+		return
+	}
+
+	m := spy.Mismatch{
+		Mistake: "a candidate asked for votes before its own vote was durable, and then won too early",
+		Had:     "an empty disk, which is so slow that no Save is durable yet",
+		Got:     "TimerFired for TimerElection, and then a vote from S2",
+		Rule:    rule,
+	}
+	const expected = "a RequestVote that waits for the Save, or a candidate that waits for Saved"
+	vote := &raft.RequestVoteReply{Term: 1, Granted: true}
+	p.Deliver(2, vote)
+	m.Require(p.Status().Role != raft.Leader, expected, "a leader")
+
+	m.Got += " and one from S3"
+	p.Deliver(3, vote)
+	p.FireOtherTimers()
+	m.Require(len(sentAlready[*raft.AppendEntries](p)) == 0, expected, "an AppendEntries that is sent at once")
+}
+
+// sentAlready returns the messages to S2 that aren't waiting for the disk.
+func sentAlready[M raft.Message](p *spy.Probe) []M { return spy.Sent[M](released(p), 2) }
+
+// released returns all of a node's messages that aren't waiting for the disk.
+func released(p *spy.Probe) *spy.Effects {
+	out := new(spy.Effects)
+	out.Sends = slices.DeleteFunc(slices.Clone(p.Total().Sends), p.Waits)
+	return out
 }
 
 // savesVoteInSameTerm checks that a vote is saved even if the term is unchanged.

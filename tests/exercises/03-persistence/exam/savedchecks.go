@@ -54,28 +54,23 @@ func countsAllSaved(r *lab.T) {
 // back themselves instead of setting After.
 func sendsAllSaved(r *lab.T) {
 	const had = "just started, as a follower in term 0"
-	sent := func(p *spy.Probe) *spy.Effects {
-		out := new(spy.Effects)
-		out.Sends = slices.DeleteFunc(slices.Clone(p.Total().Sends), p.Waits)
-		return out
-	}
 
 	p := spy.Fresh(r.Code.Raft)
 	m := afterOneSaved(p, had, "TimerFired for TimerElection twice", electionTimeout, electionTimeout)
 	term := p.Status().Term
-	asks := slices.ContainsFunc(spy.Sent[*raft.RequestVote](sent(p), 2), func(m *raft.RequestVote) bool { return m.Term == term })
+	asks := slices.ContainsFunc(sentAlready[*raft.RequestVote](p), func(m *raft.RequestVote) bool { return m.Term == term })
 	m.Require(asks, fmt.Sprintf("a RequestVote with Term %d to S2", term), "no such request that is ready to be sent")
 
 	p = spy.Fresh(r.Code.Raft)
 	m = afterOneSaved(p, had, "TimerFired for TimerElection, and a RequestVote with Term 2", electionTimeout, spy.From(2, &raft.RequestVote{Term: 2}))
-	m.Require(sent(p).Granted(2), "a vote for S2", "no such reply that is ready to be sent")
+	m.Require(released(p).Granted(2), "a vote for S2", "no such reply that is ready to be sent")
 
 	p = spy.Fresh(r.Code.Raft)
 	first := &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}
 	second := &raft.AppendEntries{Term: 1, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1)[1:]}
 	m = afterOneSaved(p, had, "an AppendEntries with entry 1, and another with entry 2", spy.From(2, first), spy.From(2, second))
 	p.FireOtherTimers() // a follower may batch its replies
-	m.Require(sent(p).Acknowledged(2, 2), "a reply with Success and Index 2", "no such reply that is ready to be sent")
+	m.Require(released(p).Acknowledged(2, 2), "a reply with Success and Index 2", "no such reply that is ready to be sent")
 
 	p = spy.Fresh(r.Code.Raft)
 	p.Elect()
@@ -83,6 +78,6 @@ func sendsAllSaved(r *lab.T) {
 	m.Got += ". S2 acknowledged each request"
 	last := p.Status().Last()
 	isCommitted := func(*spy.Effects, raft.Index) bool { return p.Status().Commit == last }
-	p.Replicate(2, 0, sent(p), isCommitted)
+	p.Replicate(2, 0, released(p), isCommitted)
 	m.Compare("", spy.Is("st.Commit", p.Status().Commit, last))
 }
