@@ -19,6 +19,7 @@ var designs = []string{
 	"begins with its first entry",
 	"sends while it writes",
 	"asks while it writes",
+	"sends bare heartbeats",
 	"collects its replies",
 	"acknowledges its commit index first",
 	"acknowledges all that it knows to match",
@@ -57,9 +58,9 @@ func TestEachSafeDesignKeepsThePromises(t *testing.T) {
 func TestEachLevelReachesAllItsCombinations(t *testing.T) {
 	for level, want := range [...]struct{ requests, replies int }{
 		Elections: {1258, 58},
-		Logs:      {8366, 106},
-		Disks:     {11374, 202},
-		Snapshots: {14030, 266},
+		Logs:      {8119, 106},
+		Disks:     {11037, 202},
+		Snapshots: {13695, 266},
 	} {
 		t.Run(levelNames[level], func(t *testing.T) {
 			code := nodeWith("")

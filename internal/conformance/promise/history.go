@@ -68,8 +68,14 @@ func (h *history) visible(l log) log {
 func (h *history) plannedLog(term raft.Term) log { return h.visible(plannedTerms[term].log) }
 
 // entries returns a planned leader's AppendEntries for the index range (prev, end]. The indexes are clamped to its log.
+//
+// A heartbeat with PrevIndex 0 commits nothing. In some designs, such as etcd's, the leader limits such a heartbeat's
+// Commit to the entries that this follower has acknowledged, so the follower can trust it.
 func (h *history) entries(term raft.Term, prev, end, commit raft.Index) request {
 	whole := h.plannedLog(term)
+	if end == 0 {
+		commit = 0
+	}
 	return request{
 		kind: raft.KindAppendEntries, from: plannedTerms[term].leader, term: term,
 		log: whole.upTo(end), prev: min(prev, whole.last()), commit: min(commit, whole.last()),

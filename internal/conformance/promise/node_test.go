@@ -156,6 +156,7 @@ func (n *node) timerFired(key raft.TimerKey) {
 		n.held = nil
 	case key == raft.TimerHeartbeat && n.role == raft.Leader:
 		n.sendToAll()
+		n.sendBareHeartbeats()
 	case key == raft.TimerElection && n.role != raft.Leader && n.on("pre-vote"):
 		n.preVotes = map[raft.ID]bool{n.id: true}
 		for _, id := range n.others() {
@@ -284,6 +285,16 @@ func (n *node) sendToAll() {
 	}
 }
 
+// sendBareHeartbeats sends heartbeats with PrevIndex 0, whose Commit the receiver can trust.
+func (n *node) sendBareHeartbeats() {
+	if !n.on("sends bare heartbeats") {
+		return
+	}
+	for _, id := range n.others() {
+		n.send(id, &raft.AppendEntries{Term: n.state.Term, Commit: min(n.commit, n.match[id])})
+	}
+}
+
 func (n *node) sendTo(id raft.ID) {
 	prev := n.next[id] - 1
 	if s := n.snapshot; prev < s.Index {
@@ -377,7 +388,7 @@ func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries) *raft.AppendEn
 	n.store(m.Entries)
 	switch {
 	case isTrusted:
-	case n.on("commits its whole log"):
+	case n.on("commits its whole log"), end == 0 && n.on("sends bare heartbeats"):
 		n.commit = max(n.commit, min(m.Commit, n.last()))
 	default:
 		n.commit = max(n.commit, min(m.Commit, end))

@@ -57,6 +57,9 @@ func (c repairCase) entries(previous, end int) *raft.AppendEntries {
 	if previous > 0 {
 		request.PrevTerm = c.terms[previous-1]
 	}
+	if end == 0 {
+		request.Commit = 0 // as in etcd, a follower may trust the Commit of a heartbeat with PrevIndex 0
+	}
 	return request
 }
 
