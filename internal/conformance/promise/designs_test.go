@@ -20,6 +20,7 @@ var designs = []string{
 	"sends while it writes",
 	"asks while it writes",
 	"sends bare heartbeats",
+	"commits the previous term's entries",
 	"collects its replies",
 	"acknowledges its commit index first",
 	"acknowledges all that it knows to match",
@@ -51,6 +52,17 @@ func TestEachSafeDesignKeepsThePromises(t *testing.T) {
 	slow.Test(t, "plays all tables for each design")
 	for _, design := range designs {
 		t.Run(design, func(t *testing.T) { expectSafe(t, design) })
+	}
+}
+
+func TestOnlyThePreviousTermsEntriesMayBeCommittedByCounting(t *testing.T) {
+	const design = "sends one entry at a time, begins with its first entry, "
+	if got := check(nodeWith(design+"commits the previous term's entries"), Logs); got != nil {
+		t.Errorf("for a leader that commits the previous term's entries, the checks report %+v, want no broken promise", got)
+	}
+	got := check(nodeWith(design+"commits any term's entries"), Logs)
+	if got == nil || got.Mistake != commitsWithMajority.mistake {
+		t.Errorf("for a leader that commits any term's entries, the checks report %+v, want %q", got, commitsWithMajority.mistake)
 	}
 }
 

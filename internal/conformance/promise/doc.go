@@ -16,8 +16,7 @@
 //   - The [checker] never demands a response. A server may ignore a message, reply late, or acknowledge more than it
 //     was asked to. It fails only if it says something untrue or goes back on its word.
 //
-// The peers follow the messages' comments in package raft and the commit rule of Figure 2, so a safe design that departs
-// from either can fail.
+// The peers follow the messages' comments in package raft, so a design that gives a message another meaning can fail.
 //
 // A [Table] runs either up to its first failure, for grading, or to its end, to find the failure with the fewest events.
 //

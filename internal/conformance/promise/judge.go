@@ -95,7 +95,8 @@ func (c *checker) noteReply(from raft.ID, reply raft.Message) {
 	}
 }
 
-// countCopies records how far S1 may commit if it leads term.
+// countCopies records how far S1 may commit if it leads term. An entry from the term just before is as safe as one of
+// its own, because Figure 8 needs the leader of a term in between.
 func (c *checker) countCopies(term raft.Term) {
 	t := c.history.forTerm(term)
 	if t.leader != self {
@@ -104,7 +105,7 @@ func (c *checker) countCopies(term raft.Term) {
 	copies := c.record(term).copies
 	copies[self] = c.stored().commonPrefix(t.log).last()
 	slices.Sort(copies[:])
-	if index := copies[len(copies)-majority]; t.log.termAt(index) == term {
+	if index := copies[len(copies)-majority]; index > 0 && t.log.termAt(index)+1 >= term {
 		c.history.commit(term, index)
 	}
 }

@@ -340,7 +340,9 @@ func (n *node) countCopies() {
 		copies = append(copies, n.match[id])
 	}
 	slices.Sort(copies)
-	if index := copies[len(copies)-raft.Quorum(len(copies))]; n.termAt(index) == n.state.Term {
+	index := copies[len(copies)-raft.Quorum(len(copies))]
+	age := n.state.Term - n.termAt(index)
+	if age == 0 || (age == 1 && n.on("commits the previous term's entries")) || n.on("commits any term's entries") {
 		n.commit = max(n.commit, index)
 	}
 }

@@ -79,7 +79,7 @@ func (t *olderTermTest) endTerm() {
 }
 
 // newLeaderHasCommitted reports whether a leader in a later term has committed its whole log. It fails the test if that
-// leader advances its commit index to an entry from an earlier term.
+// leader advances its commit index to an entry that [MayBeOverwritten].
 func (t *olderTermTest) newLeaderHasCommitted() bool {
 	for _, id := range t.Others() {
 		if state := &t.Server(id).Raft; state.Role != raft.Leader {
@@ -94,10 +94,14 @@ func (t *olderTermTest) newLeaderHasCommitted() bool {
 		return false
 	}
 
-	if entry := state.Entry(state.Commit); entry != nil && entry.Term < state.Term {
+	if entry := state.Entry(state.Commit); entry != nil && MayBeOverwritten(entry, state.Term) {
 		t.AtEntry(leader, entry.Index).Fatalf("%v, the leader of term %d, raised its commit index to %d, but that entry is from term %d. "+
 			"A leader may count copies only for entries from its own term; earlier entries are committed along with them (§5.4.2)",
 			leader, state.Term, entry.Index, entry.Term)
 	}
 	return state.Commit == state.Last()
 }
+
+// MayBeOverwritten reports whether a later leader could replace e although the leader of term has stored it on a
+// majority (§5.4.2, Figure 8). That takes the leader of a term in between, so the previous term's entries are safe.
+func MayBeOverwritten(e *raft.Entry, term raft.Term) bool { return e.Term+1 < term }

@@ -103,7 +103,7 @@ func oldEntries(r *lab.T) {
 	partner, third := r.Others(old)[0], r.Others(old)[1]
 	r.Tap.Node = func(id raft.ID, _ raft.Event, _ *raft.Effects) error {
 		st := r.Tap.Status(id)
-		if e := st.Entry(st.Commit); st.Role == raft.Leader && st.Commit > commit && e != nil && e.Term < st.Term {
+		if e := st.Entry(st.Commit); st.Role == raft.Leader && st.Commit > commit && e != nil && lab.MayBeOverwritten(e, st.Term) {
 			err := fmt.Errorf("%v, the leader of term %d, raised its commit index to %d, but that entry is from term %d. A leader may count copies only for entries from its own term; earlier entries are committed along with them (§5.4.2)", id, st.Term, e.Index, e.Term)
 			return lab.AtEntry(id, e.Index, err)
 		}
