@@ -21,6 +21,7 @@ var designs = []string{
 	"asks while it writes",
 	"sends bare heartbeats",
 	"commits the previous term's entries",
+	"erases its vote, refuses everybody after a leader or a restart",
 	"collects its replies",
 	"acknowledges its commit index first",
 	"acknowledges all that it knows to match",
@@ -63,6 +64,16 @@ func TestOnlyThePreviousTermsEntriesMayBeCommittedByCounting(t *testing.T) {
 	got := check(nodeWith(design+"commits any term's entries"), Logs)
 	if got == nil || got.Mistake != commitsWithMajority.mistake {
 		t.Errorf("for a leader that commits any term's entries, the checks report %+v, want %q", got, commitsWithMajority.mistake)
+	}
+}
+
+func TestAnErasedVoteIsJudgedByAskingAgainAfterACrash(t *testing.T) {
+	if got := check(nodeWith("erases its vote, refuses everybody after a leader or a restart"), Disks); got != nil {
+		t.Errorf("for a server that refuses everybody afterwards, the checks report %+v, want no broken promise", got)
+	}
+	got := check(nodeWith("erases its vote, ignores candidates while it has a leader"), Disks)
+	if got == nil || got.Mistake != savesVotes.mistake {
+		t.Errorf("for a server that refuses everybody only until it crashes, the checks report %+v, want %q", got, savesVotes.mistake)
 	}
 }
 

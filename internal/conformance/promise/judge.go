@@ -12,7 +12,10 @@ import (
 // whether a claim is true, not how S1 arrived at it. The check methods return nil if no promise is broken.
 type checker struct {
 	history *history
-	terms   [maxTerm + 1]termRecord
+	// grantsAfterCrash reports whether a server that restarts from disk grants the vote that r asks for.
+	grantsAfterCrash func(disk storage, r request) bool
+
+	terms [maxTerm + 1]termRecord
 
 	// term is the highest term that S1 has shown since it started. It's never below promisedTerm, the highest term in
 	// which S1 has voted or acknowledged an uncommitted entry.
@@ -29,8 +32,8 @@ type checker struct {
 	applied raft.Index
 
 	memory, disk log
-	diskState    raft.HardState
-	digits       []byte // scratch buffer for building logs
+	storage      storage // the whole disk
+	digits       []byte  // scratch buffer for building logs
 }
 
 // termRecord tracks what S1 has received and sent in one term. A request is timely if it arrived before S1 moved to a
@@ -175,7 +178,7 @@ func (c *checker) checkTermIsSaved(term raft.Term) *breach {
 
 // isUnsaved reports whether a crash would take S1 back to before term.
 func (c *checker) isUnsaved(term raft.Term) bool {
-	return c.history.level >= Disks && c.diskState.Term < term
+	return c.history.level >= Disks && c.storage.state.Term < term
 }
 
 // trackOwnLog adds S1's log to the history if S1 has won its term.
@@ -244,7 +247,7 @@ func (c *checker) checkDisk(disk storage) *breach {
 			return b
 		}
 	}
-	c.diskState = disk.state
+	c.storage = disk
 	c.disk = c.toLog(c.disk, disk.snapshotIndex(), disk.entries)
 	c.countCopies(c.newestLeader)
 	if b := c.checkLog(c.disk, "on disk"); b != nil {
@@ -259,7 +262,7 @@ func (c *checker) checkDisk(disk storage) *breach {
 
 func (c *checker) checkSavedVote() *breach {
 	vote := c.lastVote
-	disk := c.diskState
+	disk := c.storage.state
 	isSafe := disk == vote || disk.Term > vote.Term || vote.Vote == raft.None
 	// Some designs record the leader as their vote, which also shuts out other candidates.
 	namesLeader := disk.Term == vote.Term && c.isKnownLeader(disk.Vote, disk.Term)
@@ -269,9 +272,23 @@ func (c *checker) checkSavedVote() *breach {
 	if disk.Term == vote.Term && disk.Vote != raft.None {
 		return secondVote(vote.Vote, disk.Vote, vote.Term)
 	}
+	if disk.Term == vote.Term && !c.wouldVoteAgain() {
+		return nil
+	}
 	return savesVotes.broken(
 		fmt.Sprintf("a disk with its vote for S%d in term %d", vote.Vote, vote.Term),
 		fmt.Sprintf("Term %d and Vote %d", disk.Term, disk.Vote))
+}
+
+// wouldVoteAgain reports whether a crash would let a second candidate get S1's last vote. A server may erase its vote
+// from the disk if it then refuses every candidate in that term.
+func (c *checker) wouldVoteAgain() bool {
+	term := c.lastVote.Term
+	candidate := rival
+	if c.lastVote.Vote == rival {
+		candidate = voters[0]
+	}
+	return c.grantsAfterCrash(c.storage, voteRequest(candidate, term, c.disk.before(term)))
 }
 
 func (c *checker) isKnownLeader(id raft.ID, term raft.Term) bool {
@@ -384,7 +401,7 @@ func (c *checker) checkAcknowledgement(to raft.ID, m *raft.AppendEntriesReply) *
 
 	// Once the disk has a later term, a later leader may have replaced the entries.
 	entries := t.log.upTo(m.Index)
-	isDurable := c.disk.hasPrefix(entries) || c.diskState.Term > m.Term
+	isDurable := c.disk.hasPrefix(entries) || c.storage.state.Term > m.Term
 	if c.history.level >= Disks && !isDurable {
 		return savesEntries.broken(fmt.Sprintf("a reply that waits until index %d is on disk", m.Index), "a reply that was sent earlier")
 	}

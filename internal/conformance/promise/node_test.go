@@ -16,6 +16,7 @@ type node struct {
 
 	state    raft.HardState
 	role     raft.Role
+	closed   raft.Term // it refuses all candidates in this term
 	leader   raft.ID
 	votes    map[raft.ID]bool
 	preVotes map[raft.ID]bool
@@ -113,11 +114,18 @@ func (n *node) start(ev *raft.Start) {
 	n.servers = ev.Servers
 	n.state = ev.State
 	n.savedState = ev.State
+	n.closeTerm()
 	n.entries = slices.Clip(ev.Log)
 	if ev.Snapshot != nil {
 		n.adopt(*ev.Snapshot)
 	}
 	n.out.SetTimer(raft.TimerElection, 1, 2)
+}
+
+func (n *node) closeTerm() {
+	if n.on("refuses everybody after a leader or a restart") {
+		n.closed = n.state.Term
+	}
 }
 
 func (n *node) save() {
@@ -231,7 +239,7 @@ func (n *node) requestVote(from raft.ID, m *raft.RequestVote) {
 		n.send(from, &raft.RequestVoteReply{Term: n.state.Term, Granted: isUpToDate && n.on("grants old requests")})
 		return
 	}
-	isFree := n.state.Vote == raft.None || n.on("votes again")
+	isFree := (n.state.Vote == raft.None && n.closed != n.state.Term) || n.on("votes again")
 	granted := n.state.Vote == from || (isFree && (isUpToDate || n.on("votes for any log")))
 	if granted {
 		n.state.Vote = from
@@ -367,6 +375,10 @@ func (n *node) follow(leader raft.ID) {
 	if n.on("records the leader as its vote") {
 		n.state.Vote = leader
 	}
+	if n.on("erases its vote") {
+		n.state.Vote = raft.None
+	}
+	n.closeTerm()
 }
 
 func (n *node) appendEntries(from raft.ID, m *raft.AppendEntries) *raft.AppendEntriesReply {

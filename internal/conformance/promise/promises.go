@@ -87,7 +87,7 @@ var (
 var (
 	savesVotes = &promise{
 		mistake:  "a server would forget its vote in a crash",
-		rule:     "The server could then vote again in this term. So a vote must be on disk before the server grants it, and must stay there until the term changes.",
+		rule:     "The server could then vote again in this term. So a vote must be on disk before the server grants it, and the server must refuse all other candidates in that term, even after a restart.",
 		exercise: 3, step: 2,
 	}
 	leadsWhenSaved = &promise{

@@ -13,6 +13,7 @@ import (
 // broken promise.
 type trial struct {
 	level   Level
+	spare   spare
 	attempt *attempt
 	server  server
 	history history
@@ -34,13 +35,16 @@ type trial struct {
 }
 
 func newTrial(r *runner, level Level) *trial {
-	return &trial{level: level, attempt: &r.attempt, server: server{attempt: &r.attempt, id: self, initialVoters: allServers()}}
+	return &trial{
+		level: level, spare: spare{runner: runner{code: r.code, hooks: r.hooks}}, attempt: &r.attempt,
+		server: server{attempt: &r.attempt, id: self, initialVoters: allServers()},
+	}
 }
 
 // begin starts the next combination, with a new server and an empty disk.
 func (t *trial) begin() {
 	t.history = history{level: t.level}
-	t.checker = checker{history: &t.history}
+	t.checker = checker{history: &t.history, grantsAfterCrash: t.spare.grants}
 	t.peers = [clusterSize + 1]peer{}
 	t.inFlight = t.inFlight[:0]
 	t.setup = t.setup[:0]

@@ -325,6 +325,21 @@ var raftCases = []violationCase{
 		},
 	},
 	{
+		name: "a vote that is erased before its reply leaves", want: []Property{ElectionSafety},
+		broken: func(p *play) {
+			p.ask(2, raft.HardState{Term: 2, Vote: 3}, 0)
+			p.save(2, raft.HardState{Term: 2}, 0)
+			p.send(2, 3, &raft.RequestVoteReply{Term: 2, Granted: true})
+			p.vote(2, 1, 2)
+		},
+		legal: func(p *play) {
+			p.ask(2, raft.HardState{Term: 2, Vote: 3}, 0)
+			p.save(2, raft.HardState{Term: 2}, 0)
+			p.send(2, 3, &raft.RequestVoteReply{Term: 2, Granted: true})
+			p.send(2, 1, &raft.RequestVoteReply{Term: 2})
+		},
+	},
+	{
 		name: "a vote that differs from the saved one", want: []Property{AckDurable},
 		broken: func(p *play) {
 			p.save(3, raft.HardState{Term: 5}, 0)

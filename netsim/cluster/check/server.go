@@ -40,6 +40,8 @@ type volatileState struct {
 
 	lastSeq raft.SaveSeq // the last Save that it requested
 	pending saveQueue    // Saves that aren't durable yet
+	// replacedVote is the last vote that a Save has erased or replaced on disk within the same term.
+	replacedVote raft.HardState
 
 	leaderEvidence
 	candidacies  candidacies

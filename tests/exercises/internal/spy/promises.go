@@ -158,13 +158,24 @@ func ExpectOneVote(code raft.Implementation, taught Lesson, events ...raft.Event
 			p.react(ev)
 			m.Got = describe.Event(ev)
 			if taught >= Saving {
-				disk := p.Disk().State
+				disk := p.Disk()
+				isSafe := disk.State.Term == 2 && (disk.State.Vote != raft.None || !grantsAfterRestart(code, disk, request))
 				m.Mistake = "a server would forget its vote in a crash"
-				m.Require(disk.Term == 2 && disk.Vote != raft.None, "a disk with its vote in term 2", fmt.Sprintf("Term %d and Vote %d", disk.Term, disk.Vote))
+				m.Require(isSafe, "a disk with its vote in term 2", fmt.Sprintf("Term %d and Vote %d", disk.State.Term, disk.State.Vote))
 			}
 			m.Mistake = "a server voted twice in one term"
 			m.Got += ", and then a RequestVote with Term 2 from S3"
 			m.Require(!p.Deliver(3, request).Granted(3), "no vote for S3", "a granted vote")
 		}
 	}
+}
+
+// grantsAfterRestart reports whether a server that restarts from disk votes for S3. A server may erase its vote if it
+// then refuses every candidate in that term.
+func grantsAfterRestart(code raft.Implementation, disk raft.Start, request *raft.RequestVote) bool {
+	p := Started(code, disk)
+	p.Deliver(3, request)
+	p.FireOtherTimers() // a follower may ignore candidates right after starting
+	p.Deliver(3, request)
+	return p.Total().Granted(3)
 }
