@@ -22,6 +22,7 @@ var designs = []string{
 	"sends bare heartbeats",
 	"commits the previous term's entries",
 	"erases its vote, refuses everybody after a leader or a restart",
+	"checksums its snapshots",
 	"collects its replies",
 	"acknowledges its commit index first",
 	"acknowledges all that it knows to match",
@@ -74,6 +75,20 @@ func TestAnErasedVoteIsJudgedByAskingAgainAfterACrash(t *testing.T) {
 	got := check(nodeWith("erases its vote, ignores candidates while it has a leader"), Disks)
 	if got == nil || got.Mistake != savesVotes.mistake {
 		t.Errorf("for a server that refuses everybody only until it crashes, the checks report %+v, want %q", got, savesVotes.mistake)
+	}
+}
+
+func TestAFollowerGetsTheSnapshotsThatItsOwnCodeSends(t *testing.T) {
+	for switches, want := range map[string]string{
+		"checksums its snapshots":                           "",
+		"checksums its snapshots, installs older snapshots": keepsState.mistake,
+		"expects a checksum":                                "a server panicked",
+	} {
+		got := ""
+		if f := check(nodeWith(switches), Snapshots); f != nil {
+			got = f.Mistake
+		}
+		expect.Equal(t, "the mistake of a node that "+switches, got, want)
 	}
 }
 

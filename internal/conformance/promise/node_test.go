@@ -1,6 +1,8 @@
 package promise
 
 import (
+	"encoding/binary"
+	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -306,6 +308,9 @@ func (n *node) sendBareHeartbeats() {
 func (n *node) sendTo(id raft.ID) {
 	prev := n.next[id] - 1
 	if s := n.snapshot; prev < s.Index {
+		if n.on("checksums its snapshots") {
+			s.Data = binary.BigEndian.AppendUint32(slices.Clip(s.Data), crc32.ChecksumIEEE(s.Data))
+		}
 		n.send(id, &raft.InstallSnapshot{Term: n.state.Term, LastIndex: s.Index, LastTerm: s.Term, Size: uint64(len(s.Data)), Data: s.Data})
 		return
 	}
@@ -461,10 +466,21 @@ func (n *node) installSnapshot(from raft.ID, m *raft.InstallSnapshot) *raft.Appe
 		} else {
 			n.entries = nil
 		}
-		n.adopt(raft.Snapshot{Index: m.LastIndex, Term: m.LastTerm, Data: m.Data})
+		n.adopt(raft.Snapshot{Index: m.LastIndex, Term: m.LastTerm, Data: n.stateIn(m)})
 		n.logChanged = true
 	}
 	return n.acknowledge(m.LastIndex)
+}
+
+func (n *node) stateIn(m *raft.InstallSnapshot) []byte {
+	if !n.on("checksums its snapshots") && !n.on("expects a checksum") {
+		return m.Data
+	}
+	state, sum := m.Data[:len(m.Data)-4], m.Data[len(m.Data)-4:]
+	if crc32.ChecksumIEEE(state) != binary.BigEndian.Uint32(sum) {
+		panic("wrong checksum")
+	}
+	return state
 }
 
 func (n *node) adopt(s raft.Snapshot) {

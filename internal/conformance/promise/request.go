@@ -22,8 +22,8 @@ func proposal(handle raft.Handle) *raft.Propose {
 	return &raft.Propose{Proposals: []raft.Proposal{{Handle: handle, Data: []byte("command")}}}
 }
 
-// event builds a fresh message on each call, because the server may retain it.
-func (r request) event() *raft.Deliver {
+// event builds a fresh message on each call, because the server may retain it. data is an InstallSnapshot's Data.
+func (r request) event(data []byte) *raft.Deliver {
 	ev := &raft.Deliver{From: r.from}
 	switch r.kind {
 	case raft.KindRequestVote:
@@ -33,10 +33,9 @@ func (r request) event() *raft.Deliver {
 			Term: r.term, PrevIndex: r.prev, PrevTerm: r.log.termAt(r.prev), Entries: r.log.entriesAfter(r.prev), Commit: r.commit,
 		}
 	default:
-		state := r.log.state()
 		ev.Msg = &raft.InstallSnapshot{
 			Term: r.term, LastIndex: r.log.last(), LastTerm: r.log.lastTerm(),
-			Config: raft.Config{Voters: allServers()}, Size: uint64(len(state)), Data: state,
+			Config: raft.Config{Voters: allServers()}, Size: uint64(len(data)), Data: data,
 		}
 	}
 	return ev

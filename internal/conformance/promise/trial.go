@@ -36,7 +36,7 @@ type trial struct {
 
 func newTrial(r *runner, level Level) *trial {
 	return &trial{
-		level: level, spare: spare{runner: runner{code: r.code, hooks: r.hooks}}, attempt: &r.attempt,
+		level: level, spare: spare{runner: runner{code: r.code, hooks: r.hooks}, snapshots: map[log][]byte{}}, attempt: &r.attempt,
 		server: server{attempt: &r.attempt, id: self, initialVoters: allServers()},
 	}
 }
@@ -148,12 +148,19 @@ func (t *trial) settle() {
 }
 
 // deliver gives r to S1 if the history allows it, and reports whether it does.
-func (t *trial) deliver(r request) bool { return t.deliverEvent(r, r.event()) }
+func (t *trial) deliver(r request) bool { return t.deliverEvent(r, t.event(r)) }
 
 // deliverSubject is like deliver, but marks r as the event to name in a report.
 func (t *trial) deliverSubject(r request) bool {
-	t.subject = r.event()
+	t.subject = t.event(r)
 	return t.deliverEvent(r, t.subject)
+}
+
+func (t *trial) event(r request) *raft.Deliver {
+	if r.kind == raft.KindInstallSnapshot {
+		return r.event(t.spare.snapshotData(r.log))
+	}
+	return r.event(nil)
 }
 
 func (t *trial) deliverEvent(r request, ev raft.Event) bool {
