@@ -58,6 +58,9 @@ func isValidTimeout(r netsim.Range) bool { return r.Min >= 0 && r.Max >= r.Min &
 
 // setTimer sets or cancels a timer. If t is invalid, it stops the server and returns false.
 func (w *World) setTimer(s *server, t *raft.Timer) bool {
+	if t.Key == raft.TimerElection {
+		w.progress.noteElectionTimer(&w.system, s, t)
+	}
 	if t.Cancel {
 		w.sim.CancelTimer(s.node, int(t.Key))
 		return true

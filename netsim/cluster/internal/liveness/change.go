@@ -29,8 +29,8 @@ type lastChange struct {
 	environment environment // in effect since the change
 	at          netsim.Time
 	settledAt   netsim.Time // never before at
-	// staleHeartbeatsUntil is when heartbeats from before the change can no longer suppress an election, or 0.
-	staleHeartbeatsUntil netsim.Time
+	// electionsDelayedUntil is when old heartbeats and long election timers can no longer delay an election, or 0.
+	electionsDelayedUntil netsim.Time
 }
 
 // record notes that the cluster has just changed, and that its environment is now env.
@@ -44,5 +44,5 @@ func (c *lastChange) record(o *observation, env environment) {
 	c.environment = env
 	c.at = o.now
 	c.settledAt = max(c.settledAt, o.now.Add(oldDelay))
-	c.staleHeartbeatsUntil = o.lastStaleHeartbeat()
+	c.electionsDelayedUntil = max(o.lastStaleHeartbeat(), o.longTimeoutsEnd())
 }

@@ -50,6 +50,9 @@ type Cluster struct {
 	Leader     raft.ID
 	LeaderTerm raft.Term
 	Clients    []Client
+	// LongTimeouts, indexed by ID-1, holds the length of each running election timer that exceeds the configured
+	// timeouts, and 0 otherwise. A candidate may double its timeout after each failed election, for example.
+	LongTimeouts [raft.MaxServers]time.Duration
 
 	// ResistsDisruption means that pre-vote, leader stickiness and check-quorum are on, so that a server outside the
 	// majority cannot block it (dissertation 4.2.3, 6.2 and 9.6). Figure 2's basic algorithm has none of them.

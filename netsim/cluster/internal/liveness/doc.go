@@ -42,7 +42,7 @@
 //
 // # Allowances for slow code
 //
-// The Judge gives extra time to code that is correct but slow, such as a client that backs off before retrying.
+// The Judge gives extra time to code that is correct but slow, such as a client or a candidate that backs off.
 // tests/internal/liveness/allowances_test.go lists every allowance, with correct code that needs it and broken code
 // that must still get the verdict No. A new allowance needs both.
 package liveness

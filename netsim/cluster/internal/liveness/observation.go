@@ -293,6 +293,21 @@ func (o *observation) lastStaleHeartbeat() netsim.Time {
 	return last
 }
 
+// longTimeoutsEnd returns when an elector that backs off has had enough attempts at an election, or 0 if none does. It
+// may be the only one that can win, and needs three: the first can reveal that its term is out of date, and the second
+// can end in a split vote.
+func (o *observation) longTimeoutsEnd() netsim.Time {
+	const attempts = 3
+	var longest time.Duration
+	for id := range o.electors.all() {
+		longest = max(longest, o.LongTimeouts[id-1])
+	}
+	if longest == 0 {
+		return 0
+	}
+	return o.now.Add(attempts * o.election.onSlowestClock(longest))
+}
+
 // isFromLeader reports whether a message comes from a leader of the given term or a later one.
 func isFromLeader(payload any, term raft.Term) bool {
 	switch m := payload.(type) {

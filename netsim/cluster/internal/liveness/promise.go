@@ -72,7 +72,7 @@ func (in *promiseInputs) promiseWithElections(o *observation, c linkedClient) pr
 	case in.obstacle != "":
 		p.obstacle = in.obstacle
 	case o.isReliable():
-		p.from = max(p.from, in.change.staleHeartbeatsUntil)
+		p.from = max(p.from, in.change.electionsDelayedUntil)
 		p.bound, p.steadyBound = o.clientBounds(o.latencyBetween(c.Node, in.possibleLeaders))
 	}
 	return p

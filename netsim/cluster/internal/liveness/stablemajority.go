@@ -26,7 +26,7 @@ type stableMajority struct {
 }
 
 // update tracks the isolated majority. fault is the worst fault since the last call. An old leader's delayed heartbeats
-// can suppress elections until staleHeartbeatsUntil, which may be 0. For example:
+// and long election timers can delay elections until electionsDelayedUntil, which may be 0. For example:
 //
 //	                                           mustElect  mustElectFrom  unchangedSince
 //	at 1s  a majority forms                    true       1s             1s
@@ -36,7 +36,7 @@ type stableMajority struct {
 //	at 6s  a fault, stale heartbeats until 7s  false      -              7s
 //	at 8s  the links are fast again            true       8s             8s
 //	at 9s  no fault, but a slow voter joins    false      -              9s
-func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUntil netsim.Time) {
+func (m *stableMajority) update(o *observation, fault Fault, electionsDelayedUntil netsim.Time) {
 	if o.isolatedMajority.isEmpty() || !o.isReliable() {
 		*m = stableMajority{}
 		return
@@ -53,12 +53,12 @@ func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUnti
 		m.unchangedSince = max(m.unchangedSince, o.now)
 	case canElect || !m.exists:
 		// A new bound or a new majority begins (1s, 3s, 8s).
-		m.mustElectFrom = max(o.now, staleHeartbeatsUntil)
+		m.mustElectFrom = max(o.now, electionsDelayedUntil)
 		m.unchangedSince = max(m.unchangedSince, m.mustElectFrom)
 	default:
 		// The timing rules out an election (5s, 6s). A fault doesn't restart the clock, because the cluster would stall
 		// anyway.
-		m.unchangedSince = max(m.unchangedSince, staleHeartbeatsUntil)
+		m.unchangedSince = max(m.unchangedSince, electionsDelayedUntil)
 	}
 
 	m.exists = true
