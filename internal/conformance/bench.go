@@ -8,6 +8,7 @@ import (
 	"raftarium/internal/conformance/promise"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
 
@@ -78,8 +79,8 @@ func (b *bench) note(format string, args ...any) {
 	b.lines = append(b.lines, promise.Line{Numbered: true, Text: fmt.Sprintf(format, args...)})
 }
 
-func (b *bench) fail(summary, expected, found string) {
-	panic(ended{mistake{summary: summary, situation: b.lines, expected: expected, found: found, why: b.rule}.result()})
+func (b *bench) fail(broken check.Property, summary, expected, found string) {
+	panic(ended{mistake{summary: summary, situation: b.lines, expected: expected, found: found, why: b.rule, property: broken}.result()})
 }
 
 // Interludes
@@ -124,7 +125,7 @@ func (b *bench) startServer() {
 
 func (b *bench) restore(snapshot raft.Compact) {
 	if out := b.stepServer(&kv.Restored{Index: snapshot.Index, State: snapshot.State}); out.Refused != "" {
-		b.fail("a server refused its own snapshot", "that the server accepts the snapshot", "Refused "+strconv.Quote(out.Refused))
+		b.fail(check.Progress, "a server refused its own snapshot", "that the server accepts the snapshot", "Refused "+strconv.Quote(out.Refused))
 	}
 	b.applyAfter(snapshot.Index)
 }
@@ -197,10 +198,10 @@ func (b *bench) perform(op kv.Op, wrongValue string) {
 	case len(out.Done) == 0 && b.isFirst:
 		panic(ended{notChecked("the client got no result for %s from a single server whose proposals all commit at once", describeOp(op))})
 	case len(out.Done) == 0:
-		b.fail("an operation never got a result", "a reply with the status OK, and a result in out.Done", "no result, even after retries")
+		b.fail(check.Progress, "an operation never got a result", "a reply with the status OK, and a result in out.Done", "no result, even after retries")
 	case op.Kind == kv.Get && string(out.Done[0].Value) != want:
 		expected, found := contrast(want, string(out.Done[0].Value))
-		b.fail("a client changed the value in a reply", "a result with the value "+expected, found)
+		b.fail(check.Linearizability, "a client changed the value in a reply", "a result with the value "+expected, found)
 	}
 }
 
@@ -209,7 +210,7 @@ func (b *bench) exchange(op kv.Op, wrongValue string) {
 	request := b.clientOut.Sends[len(b.clientOut.Sends)-1].Req
 	b.clientOut.Sends = nil
 	if sent := request.Op; sent.Kind == op.Kind && sent != op {
-		b.fail("a client changed the operation in its request", "a request with "+describeOp(op), describeOp(sent))
+		b.fail(check.Linearizability, "a client changed the operation in its request", "a request with "+describeOp(op), describeOp(sent))
 	}
 
 	b.serve(request)
@@ -217,7 +218,7 @@ func (b *bench) exchange(op kv.Op, wrongValue string) {
 		isRead := request.Op.Kind == kv.Get && reply.Status == kv.OK && reply.Seq == request.Seq
 		if want := b.values[op.Key]; isRead && string(reply.Value) != want {
 			expected, found := contrast(want, string(reply.Value))
-			b.fail(wrongValue, "a reply with the value "+expected, found)
+			b.fail(check.Linearizability, wrongValue, "a reply with the value "+expected, found)
 		}
 		b.stepClient(&kv.ClientDeliver{From: 1, Reply: &reply})
 	}

@@ -79,5 +79,9 @@ func brokenPromise(f *promise.Failure) Result {
 	if f.Panicked {
 		return panicked(f.Found, f.Situation)
 	}
-	return mistake{summary: f.Mistake, situation: f.Situation, expected: f.Expected, found: f.Found, why: f.Rule + " " + f.Note}.result()
+	m := mistake{summary: f.Mistake, situation: f.Situation, expected: f.Expected, found: f.Found, why: f.Rule + " " + f.Note}
+	if f.StaleRead {
+		m.property = check.Linearizability
+	}
+	return m.result()
 }

@@ -12,6 +12,8 @@ type Failure struct {
 	// Mistake is a clause without a period, such as "a server voted twice in one term".
 	Mistake  string
 	Panicked bool
+	// StaleRead marks a mistake that breaks linearizability, but leaves the logs intact.
+	StaleRead bool
 	// Had is a phrase that summarizes the server's past, and may be "". Got is a phrase for the last event.
 	Had, Got string
 	// Situation lists the same events in full. Only [Table.Simplest] sets it.

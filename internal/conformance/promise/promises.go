@@ -152,7 +152,10 @@ func (p *promise) broken(expected, found string) *breach { return &breach{p, exp
 // failure returns the breach as a Failure, still without its situation.
 func (b *breach) failure() *Failure {
 	p := b.promise
-	return &Failure{Mistake: p.mistake, Expected: b.expected, Found: b.found, Rule: p.rule, Exercise: p.exercise, Step: p.step}
+	return &Failure{
+		Mistake: p.mistake, StaleRead: p == readsOnNewEvidence || p == readsWithVoters,
+		Expected: b.expected, Found: b.found, Rule: p.rule, Exercise: p.exercise, Step: p.step,
+	}
 }
 
 func (p *promise) isAboutOldTerms() bool { return p == refusesOldCandidates || p == refusesOldLeaders }

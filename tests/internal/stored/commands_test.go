@@ -156,7 +156,7 @@ func TestCommandsReportWhatSamplesHold(t *testing.T) {
 		{"hunt --merge @hunts/short-run.jsonl", 4, fields{"failure.short": "true", "short_runs": "12"}},
 		{"hunt --merge @hunts/leaderless.jsonl", 5, fields{"leaderless": "2"}},
 		{"hunt --merge @hunts/unjudged-2.jsonl @hunts/unjudged-1.jsonl", 0, fields{"unjudged.runs": "1", "unjudged.seed": "9"}},
-		{"hunt --merge @hunts/warnings-1.jsonl @hunts/warnings-2.jsonl", 0, fields{
+		{"hunt --merge @hunts/warnings-1.jsonl @hunts/warnings-2.jsonl", 3, fields{
 			"old_term_commits.seed": "2",
 			"tests.1.name":          "TestRequests",
 		}},

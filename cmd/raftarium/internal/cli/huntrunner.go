@@ -224,7 +224,7 @@ func (hr *huntRunner) record(r *hunt.Trial) error {
 	return nil
 }
 
-// recordOldTermCommit counts a seed with an old-term commit. It warns of the first at once, because the hunt may take
+// recordOldTermCommit counts a seed with an old-term commit. It prints the first at once, because the hunt may take
 // much longer to find the damage.
 func (hr *huntRunner) recordOldTermCommit(r *hunt.Trial) {
 	found := oldTermSeedOf(r, hr.command)

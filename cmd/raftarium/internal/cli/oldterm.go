@@ -10,7 +10,7 @@ import (
 	"raftarium/netsim/cluster/hunt"
 )
 
-// This file holds the warning about a leader that commits an earlier term's entry by counting replicas.
+// This file describes a leader that commits an earlier term's entry by counting replicas.
 
 // oldTermAdvice follows the description of such a commit.
 const oldTermAdvice = failure.OldTermRule + " A later leader can still overwrite such an entry, but few runs show that."
@@ -92,13 +92,13 @@ func (w *oldTermSeeds) plus(other *oldTermSeeds) *oldTermSeeds {
 	return &sum
 }
 
-// format returns the warning's lines, or "" if w is nil.
+// format returns the report's lines, or "" if w is nil.
 func (w *oldTermSeeds) format(style failure.Style) string {
 	if w == nil {
 		return ""
 	}
 	var b strings.Builder
-	b.WriteString(style.Paragraph("warning: ", fmt.Sprintf("in seed %d, %s", w.Seed, w.Text)))
+	b.WriteString(style.Paragraph("failed: ", fmt.Sprintf("in seed %d, %s (TestOldTermCommits)", w.Seed, w.Text)))
 	b.WriteString(style.Paragraph("  ", oldTermAdvice))
 	b.WriteString("  run it again: " + w.Replay + "\n")
 	return b.String()

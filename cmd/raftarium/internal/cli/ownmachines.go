@@ -10,10 +10,10 @@ import (
 	"raftarium/raft"
 )
 
-// A program that replaces some of raftarium's machines gets extra warnings about them. An exercise's program doesn't,
+// A program that replaces some of raftarium's machines also runs conformance tests on them. An exercise's program doesn't,
 // because its own tests name each mistake at the step that teaches the rule.
 
-// ownMachines returns the machines that get those warnings.
+// ownMachines returns the machines that get those tests.
 func ownMachines(code cluster.Code) conformance.Machines {
 	if code.Exercise || code.Playback != nil {
 		return conformance.Machines{}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"path/filepath"
@@ -8,6 +9,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 
 	"raftarium/internal/conformance"
 	"raftarium/internal/teach/rulelesson"
@@ -127,7 +129,7 @@ func TestRunOfAnOwnRaftNamesTheCommitOfFigure8(t *testing.T) {
 	}
 }
 
-func TestHuntWarnsOfFigure8WithoutFailing(t *testing.T) {
+func TestHuntFailsAtTheCommitOfFigure8(t *testing.T) {
 	code := raftWithout("current-term-commit")
 	args := []string{"hunt", "--from", "2", "--seeds", "1"}
 
@@ -136,10 +138,67 @@ func TestHuntWarnsOfFigure8WithoutFailing(t *testing.T) {
 	merged := invoke(t, shard.stdout, "hunt", "--merge", "-")
 
 	for _, r := range []invocation{direct, merged} {
-		r.wantStatus(StatusOK)
-		r.wantInStdout("warning: in seed 2, S", "by counting replicas", "run it again: raftarium hunt --from 2 --seeds 1", "1 warning")
+		r.wantStatus(StatusUnsafe)
+		r.wantInStdout("failed: in seed 2, S", "by counting replicas", "run it again: raftarium hunt --from 2 --seeds 1", "1 conformance test failed")
 	}
-	invoke(t, "", append(args, "--without", "current-term-commit")...).wantNotInStdout("warning")
+	invoke(t, "", append(args, "--without", "current-term-commit")...).wantStatus(StatusOK)
+}
+
+// editedClient is our client with a hook after each step.
+type editedClient struct {
+	kv.Client
+	after func(*kv.ClientEffects)
+}
+
+func (c editedClient) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
+	c.Client.Step(ev, out)
+	c.after(out)
+}
+
+func (c editedClient) Clone() kv.Client { return editedClient{c.Client.Clone(), c.after} }
+
+// No seed has binary values or seven servers, so only a conformance test can find these mistakes.
+func TestHuntFailsWithTheStatusOfAFailedTest(t *testing.T) {
+	liftConformanceLimit(t)
+	withClient := func(after func(*kv.ClientEffects)) cluster.Code {
+		code := builtin.Code()
+		ours := code.Client.New
+		code.Client.New = func() kv.Client { return editedClient{ours(), after} }
+		return code
+	}
+	for want, code := range map[int]cluster.Code{
+		StatusUnsafe: hookedRaft(func(ev raft.Event) {
+			if start, ok := ev.(*raft.Start); ok && len(start.Servers) == 7 {
+				start.State.Vote = raft.None
+			}
+		}),
+		StatusNotLinear: withClient(func(out *kv.ClientEffects) {
+			for i := range out.Done {
+				out.Done[i].Value = bytes.ToValidUTF8(out.Done[i].Value, nil)
+			}
+		}),
+		StatusNoProgress: withClient(func(out *kv.ClientEffects) {
+			out.Done = slices.DeleteFunc(out.Done, func(r kv.Result) bool { return !utf8.Valid(r.Value) })
+		}),
+	} {
+		code.Lacks = costlyFeatures
+		args := []string{"hunt", "--for", "4s", "--seeds", "2"}
+		direct := invokeCode(t, code, "", args...)
+		var shards string
+		for _, part := range []string{"1/2", "2/2"} {
+			shard := invokeCode(t, code, "", append(args, "--shard", part, "--json")...)
+			shard.wantStatus(want)
+			expect.Equal(t, "the status in a shard's JSON", lastSummary(shard).Status, want)
+			shards += shard.stdout
+		}
+
+		for _, r := range []invocation{direct, invoke(t, shards, "hunt", "--merge", "-")} {
+			r.wantStatus(want)
+			r.wantInStdout("failed: ", "1 conformance test failed")
+			r.wantNotInStdout("none failed")
+		}
+		expect.Equal(t, "the status in a merge's JSON", lastSummary(invoke(t, shards, "hunt", "--merge", "-", "--json")).Status, want)
+	}
 }
 
 func TestMergeKeepsTheLowestSeedWithAnOldTermCommit(t *testing.T) {
@@ -161,22 +220,23 @@ func TestHuntRunsTheConformanceTestsFirst(t *testing.T) {
 
 	direct := hunt(code, "--seeds", "2")
 	direct.wantStatus(StatusUnsafe)
-	direct.wantInStdout("(TestRequests)\n", "expected:", "violation of", "a warning at the start of this output")
-	if !strings.HasPrefix(direct.stdout, "warning: ") {
-		t.Errorf("the output doesn't begin with the warning\n%v", direct)
+	direct.wantInStdout("(TestRequests)\n", "expected:", "violation of", "a failed test at the start of this output")
+	if !strings.HasPrefix(direct.stdout, "failed: ") {
+		t.Errorf("the output doesn't begin with the failed test\n%v", direct)
 	}
 
 	shards := hunt(code, "--seeds", "2", "--shard", "1/2", "--json").stdout + hunt(code, "--seeds", "2", "--shard", "2/2", "--json").stdout
 	merged := invoke(t, shards, "hunt", "--merge", "-")
-	expect.Equal(t, "the warnings after a merge", strings.Count(merged.stdout, "(TestRequests)\n"), 1)
-	tests := lastSummary(invoke(t, shards, "hunt", "--merge", "-", "--json")).Tests
-	expect.Equal(t, "the failed tests in a merge's JSON", countFailedTests(tests), 1)
+	expect.Equal(t, "the reports after a merge", strings.Count(merged.stdout, "(TestRequests)\n"), 1)
+	sum := lastSummary(invoke(t, shards, "hunt", "--merge", "-", "--json"))
+	tests := sum.Tests
+	expect.Len(t, "the failed tests in a merge's JSON", sum.testFailures(), 1)
 	if slices.ContainsFunc(tests, func(r testResult) bool { return r.Name == "TestBinaryValues" }) {
 		t.Errorf("got the tests %+v, want none of our own service", tests)
 	}
 
-	hunt(code, "--seeds", "1").wantNotInStdout("warning")
-	hunt(asExercise(code), "--seeds", "2").wantNotInStdout("warning")
+	hunt(code, "--seeds", "1").wantNotInStdout("failed: ")
+	hunt(asExercise(code), "--seeds", "2").wantNotInStdout("failed: ")
 	expect.Len(t, "the tests of our own machines", lastSummary(hunt(builtin.Code(), "--seeds", "2", "--json")).Tests, 0)
 }
 
@@ -193,7 +253,7 @@ func TestAPanicInAConformanceTestDoesNotFailTheHunt(t *testing.T) {
 
 	r.wantStatus(StatusOK)
 	r.wantInStdout("not checked: TestRequests", "too many servers")
-	r.wantNotInStdout("warning:")
+	r.wantNotInStdout("failed: ")
 }
 
 func TestMergeKeepsATestsMostTellingOutcome(t *testing.T) {
