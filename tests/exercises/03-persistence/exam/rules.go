@@ -34,7 +34,8 @@ func ownCopy(r *lab.T) {
 	countsOnlyDurable(r)
 }
 
-// commitsAlone checks that a single server commits entries once they are durable, and recovers them.
+// commitsAlone checks that a single server commits entries once they are durable, and recovers them. It also runs
+// leadsWhenDurable.
 func commitsAlone(r *lab.T) {
 	counting := r.Rule("A single server is a majority by itself and never gets a reply. So it must count its own copy of an entry when Saved reports that it is durable, and not before")
 	counting.Appends(waitLimit, 0, 2)
@@ -48,6 +49,7 @@ func commitsAlone(r *lab.T) {
 	r.Wait(lab.Millis(10))
 	r.Do("put c2 y b")
 	r.Rule("Saved reports only that the saves up to its Seq are durable. So a leader must not yet count its own copy of an entry in a later save").Answered(waitLimit)
+	leadsWhenDurable(r)
 }
 
 // restoresVote checks that a restarted server honours its saved vote.
