@@ -10,7 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-const anyTextRule = "A key or a value can be any valid UTF-8 text, of any length, and a snapshot must keep it exactly. So an encoding must escape its separators and its own escape character, as encoding/json does, or store the length of each text."
+const anyTextRule = "A key or a value can be any valid UTF-8 text, of any length, and a snapshot must keep it exactly. So an encoding must escape its separators and its own escape character, as encoding/json does, or store the length of each text. It must not reserve any key."
 
 // ExpectAnyText checks that keys, values and saved results survive a snapshot, whatever text they hold.
 func ExpectAnyText(r *lab.T) {
@@ -35,12 +35,14 @@ func ExpectAnyText(r *lab.T) {
 func awkwardTexts() []string {
 	texts := []string{
 		"a=b", "a b", "-", "0", "a,b", "a\nb", "a\r\nb", `say "a"`, `a\nb`, `\u0041`, "%20%s", "&amp;", `{"a":1}`, "1:a", "007", "null",
+		"", "session:1", "client:1", "seq:1", "sessions", // the session table must not share the keys' namespace
 		"é日本😀", "\u00a0a\u2028", "\ufeffa\ufffd",
 	}
 	for c := range rune(utf8.RuneSelf) {
 		texts = append(texts, string([]rune{c, 'a', c, c, 'b', c}))
 	}
-	return append(texts, strings.Repeat("a", 300), strings.Repeat("a", 70_000)) // too long for a length of 1 or 2 bytes
+	// These are too long for a length of 1 or 2 bytes, and for a scanner's usual buffers.
+	return append(texts, strings.Repeat("a", 300), strings.Repeat("a", 70_000), strings.Repeat("a", 1<<20+1))
 }
 
 // expectText restarts a server from a snapshot that has text as a value, as a key and as the result of a Get. It returns
