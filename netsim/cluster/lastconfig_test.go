@@ -68,10 +68,10 @@ func TestServerMustUseTheLastConfigurationInItsLog(t *testing.T) {
 		{name: "may wait without adopt-at-once", wrong: waitsForCommit, change: func(_ *cluster.Code, cfg *script.Config) {
 			cfg.Without = []string{"adopt-at-once"}
 		}},
-		{name: "an exercise may wait", wrong: waitsForCommit, change: func(code *cluster.Code, _ *script.Config) {
+		{name: "an exercise must not wait", wrong: waitsForCommit, want: late, change: func(code *cluster.Code, _ *script.Config) {
 			code.Judged = check.Properties()
 		}},
-		{name: "may wait with a seeded bug", wrong: waitsForCommit, change: func(code *cluster.Code, cfg *script.Config) {
+		{name: "must not wait with a seeded bug", wrong: waitsForCommit, want: late, change: func(code *cluster.Code, cfg *script.Config) {
 			code.Bugs = []cluster.Bug{{Name: "seeded", Rule: "batching"}}
 			cfg.Bug = "seeded"
 		}},

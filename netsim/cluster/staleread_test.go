@@ -63,12 +63,3 @@ func TestAReadThatMissesALostWriteAfterBurstsIsProved(t *testing.T) {
 		expect.Equal(t, fmt.Sprintf("linearizable after %d bursts", bursts), s.Final().Linearizable, check.No)
 	}
 }
-
-func TestPlainSearchReachesTheCheckers(t *testing.T) {
-	code := ours()
-	code.PlainSearch = true
-	s := openIdle(t, code, staleReadAfterBursts("without reads-through-log", 3, "append c2 x z"))
-	for !s.AdvanceTo(ms(7100)) {
-	}
-	expect.Equal(t, "linearizable after three bursts and a stale read", s.Judge().Quick().Linearizable, check.Unknown)
-}

@@ -18,7 +18,6 @@ type keySearch struct {
 	key     *keyState
 	ops     []*historyOp // in return order; see byKey
 	clients *clients
-	plain   bool              // see Config.PlainSearch
 	pacer   *searchwork.Pacer // may be nil
 
 	suspects suspects // set when decide returns Illegal
@@ -53,7 +52,7 @@ func newSearchBudget(steps int) *searchBudget {
 // key.
 func (s *keySearch) decide(accepted bool, budget *searchBudget) porcupine.CheckResult {
 	s.suspects = anyReturn
-	if !accepted && !s.plain {
+	if !accepted {
 		answer, found := searchOrders(s.key, s.ops, &budget.ordering, s.pacer)
 		isWholeHistory := s.key.cutoff == noCutoff
 		switch {
@@ -88,10 +87,8 @@ func (s *keySearch) violation() Violation {
 func (s *keySearch) refutesUpTo(n int) bool {
 	ops := historyUpTo(s.ops, n)
 	budget := newSearchBudget(maxSteps(s.ops))
-	if !s.plain {
-		if answer, _ := searchOrders(s.key, ops, &budget.ordering, s.pacer); answer != Unknown {
-			return answer == No
-		}
+	if answer, _ := searchOrders(s.key, ops, &budget.ordering, s.pacer); answer != Unknown {
+		return answer == No
 	}
 	result, _ := linearize(ops, budget.porcupine, s.pacer)
 	return result == porcupine.Illegal

@@ -3,6 +3,7 @@ package check
 import (
 	"fmt"
 	"math/rand/v2"
+	"sort"
 	"strings"
 	"testing"
 
@@ -117,11 +118,12 @@ func TestOrderSearchAgreesWithPorcupine(t *testing.T) {
 			continue
 		}
 
-		plain := *search
-		plain.plain = true
 		search.decide(false, newSearchBudget(finalSteps))
-		plain.decide(false, newSearchBudget(finalSteps))
-		if got, want := search.violation(), plain.violation(); got != want {
+		first := sort.Search(len(search.ops), func(i int) bool {
+			result, _ := linearize(historyUpTo(search.ops, i+1), finalSteps, nil)
+			return result == porcupine.Illegal
+		})
+		if got, want := search.violation(), describeWrongResult(search.key, search.ops, search.ops[first]); got != want {
 			t.Fatalf("seed %d: got the violation %q, want Porcupine's %q", seed, got.Text, want.Text)
 		}
 	}
@@ -220,16 +222,6 @@ func TestALegalReadOfAnOldValueAfterBurstsIsAccepted(t *testing.T) {
 
 	expect.Equal(t, "the witness rejects the key", p.j.service.model.keys[0].rejected, true)
 	expect.Equal(t, "Final().Linearizable", p.j.Final().Linearizable, Yes)
-}
-
-func TestPlainSearchStaysUnknownAfterBursts(t *testing.T) {
-	p := led()
-	p.j.service.plainSearch = true
-	value := fireBursts(p, 3, 5)
-	write(p, app("x", "z"))
-	p.invoke(2, get("x"))
-	p.result(2, value)
-	expect.Equal(t, "Quick().Linearizable", p.j.Quick().Linearizable, Unknown)
 }
 
 func TestATruncatedHistoryCanBeRefutedButNotAccepted(t *testing.T) {

@@ -64,7 +64,6 @@ func TestTruncatingALegalHistoryNeverRefutesIt(t *testing.T) {
 func TestASearchThatGivesUpDoesNotBlameAResult(t *testing.T) {
 	j := tooManyOrders().j
 	search := j.service.newSearch(0, firstKeyOps(j))
-	search.plain = true // gives up sooner
 	expect.Equal(t, "the history is refuted", search.refutesUpTo(len(search.ops)), false)
 }
 

@@ -47,12 +47,9 @@ func (w *wrongResults) search(f *findings, key int, search *keySearch, copied in
 func (w *wrongResults) decide(f *findings, key int, search *keySearch, copied int) (decided bool) {
 	budget := newSearchBudget(earlySearchSteps)
 	result := search.decide(false, budget)
-	switch {
-	case result == porcupine.Illegal:
+	if result == porcupine.Illegal {
 		f.addWrongResult(search.violation(), key)
-	case search.plain: // a graded test fails on whatever a search proves, so more searches could lower grades
-		w.fruitlessCost += maxSearchCost
-	default:
+	} else {
 		stepsLeft := budget.porcupine + budget.ordering/orderingStepsPerStep
 		w.fruitlessCost += min(maxSearchCost-stepsLeft+copied, maxSearchCost)
 	}

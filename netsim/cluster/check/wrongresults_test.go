@@ -35,7 +35,6 @@ func TestAWrongResultInALongHistoryLeavesTheVerdictUndecided(t *testing.T) {
 
 func TestAWrongResultStillCountsOnceTheHistoryIsTooLongToSearch(t *testing.T) {
 	p := staleAfter(1)
-	p.j.service.plainSearch = true // the default search would refute the history's beginning again
 	for range maxKeyOperations {
 		p.do(1, 1, put("x", "a"), "")
 	}
@@ -70,16 +69,6 @@ func TestTheBudgetAllowsAFixedNumberOfExpensiveSearches(t *testing.T) {
 			p.invoke(4, get(fmt.Sprint("k", i%100)))
 			p.result(4, "")
 		}
-		staleAfterLegalReads(p, reads)
-		expect.Len(t, fmt.Sprintf("wrong results after %d legal reads", reads), p.j.WrongResults(), want)
-	}
-}
-
-// A graded test fails on whatever a search proves, so more searches could lower grades.
-func TestThePlainSearchRunsOnlyAFixedNumberOfTimes(t *testing.T) {
-	for reads, want := range map[int]int{maxEarlySearches - 1: 1, maxEarlySearches: 0} {
-		p := led()
-		p.j.service.plainSearch = true
 		staleAfterLegalReads(p, reads)
 		expect.Len(t, fmt.Sprintf("wrong results after %d legal reads", reads), p.j.WrongResults(), want)
 	}

@@ -219,7 +219,6 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 		return fmt.Errorf("exercise %d has no test %q", e.Number, o.Test)
 	}
 	code = e.Taught(code)
-	code.PlainSearch = true // as in newRun
 
 	session := func() *cluster.Session { return nil } // a function, because a test may replace its session
 	if o.Marks != nil {

@@ -39,11 +39,6 @@ func newRun(e *Exercise, t *Test, code cluster.Code, seed uint64) (*Run, error) 
 	if t.Config != nil {
 		t.Config(&cfg)
 	}
-	// An explicit list disables the cluster's final configuration check, which must not cost points.
-	if code.Judged == nil {
-		code.Judged = check.Properties()
-	}
-	code.PlainSearch = true // a test fails on whatever the search proves, so a stronger search would lower grades
 	r := &Run{Code: code, exercise: e}
 	if t.Ledger {
 		r.Tap.Server = r.ledger.record

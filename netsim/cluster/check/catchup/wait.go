@@ -9,7 +9,7 @@ type Wait struct {
 	Goal raft.Index
 	// Graded selects the exercises' more lenient rule. Their tests also wait for individual followers, and give up
 	// after a minute regardless. A LowerRefusal or Chunk always counts, as does any increase in the acknowledged or
-	// applied index from below the goal. Nothing else counts, and that must not change, because grades depend on it.
+	// applied index from below the goal. Nothing else counts.
 	Graded bool
 }
 

@@ -201,8 +201,9 @@ func TestOldMajorityCommitsAChange(t *testing.T) {
 		t.Errorf("with ConfigOnApply declared: got the violations %v, want none", got)
 	}
 	code.Raft.New = func() raft.Machine { return struct{ raft.Machine }{new(node)} } // hides ConfigOnApply
-	code.Judged = check.Properties()                                                 // leaves out the check of the last configuration
-	if got := finding(t, code, "old-majority"); expect.Len(t, "violations with ConfigOnApply hidden", got, 1) {
+	isAboutLastConfig := func(v check.Violation) bool { return v.Property == check.Contract }
+	got := slices.DeleteFunc(finding(t, code, "old-majority"), isAboutLastConfig)
+	if expect.Len(t, "violations with ConfigOnApply hidden", got, 1) {
 		expect.Contains(t, "the violation with ConfigOnApply hidden", got[0].Text, "durable on 2 of 4 servers")
 	}
 }
