@@ -38,7 +38,8 @@ func testBinaryValues(s *subject) Result {
 	for i := range everyByte {
 		everyByte[i] = byte(i)
 	}
-	return testTexts(s, oddText{"\xff", binaryRule}, oddText{"b\xc3", binaryRule}, oddText{string(everyByte), binaryRule})
+	// The ordinary text comes first, because a service that can't finish the first case is only "not checked".
+	return testTexts(s, oddText{"b", ordinaryRule}, oddText{"\xff", binaryRule}, oddText{"b\xc3", binaryRule}, oddText{string(everyByte), binaryRule})
 }
 
 // writesOf returns short series of writes with text. The test then reads the first write's key.
