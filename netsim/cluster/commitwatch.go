@@ -14,7 +14,7 @@ import (
 
 // OldTermCommit is a step in which a leader committed an entry from an earlier term because a majority stored it. A
 // later leader can still overwrite such an entry (§5.4.2, Figure 8). That takes a rare sequence of faults, so the step
-// isn't a violation, and a run with it usually passes. See [Code.WatchCommits].
+// isn't a violation, and most runs with it show no damage. See [Code.WatchCommits].
 type OldTermCommit struct {
 	check.Moment
 	Leader    raft.ID

@@ -90,6 +90,9 @@ func newReport(played *playedRun, v check.Verdict, o runOptions) *report {
 		program: o.program, replay: o.replay, explained: o.explain, checked: v, oldTermCommits: s.OldTermCommits(),
 	}
 	details.verdictStatus, _ = worstUnexpected(&v, s.Expectations())
+	if len(details.oldTermCommits) > 0 && len(v.Violations) == 0 { // unsafe, although this run shows no damage
+		details.verdictStatus = StatusUnsafe
+	}
 	ended := st.Puts + st.Appends + st.Gets + st.CompareAndSwaps + st.Expired
 	if ended > 0 || len(s.Outstanding(nil)) > 0 { // without operations, nothing can be blocked
 		details.blocker = s.Obstacle()

@@ -106,7 +106,7 @@ func TestRunOfAnOwnRaftNamesTheCommitOfFigure8(t *testing.T) {
 	own := raftWithout("")
 
 	r := invokeCode(t, own, scenario, "run", "-")
-	r.wantInStdout("\n  warning       at ", "\nlikely cause at ", "Figure 8")
+	r.wantInStdout("\n  UNSAFE COMMIT at ", "\nlikely cause at ", "Figure 8")
 
 	decode := func(code cluster.Code) (rep report) {
 		r := invokeCode(t, code, scenario, "run", "-", "--json")
@@ -124,9 +124,26 @@ func TestRunOfAnOwnRaftNamesTheCommitOfFigure8(t *testing.T) {
 	for name, code := range map[string]cluster.Code{"our Raft": builtin.Code(), "an exercise": asExercise(own)} {
 		plain := invokeCode(t, code, scenario, "run", "-")
 		plain.wantStatus(r.status)
-		plain.wantNotInStdout("warning", "likely cause")
+		plain.wantNotInStdout("UNSAFE COMMIT", "likely cause")
 		expect.Equal(t, "the digest of "+name, decode(code).Digest, watched.Digest)
 	}
+}
+
+func TestRunOfAnOwnRaftFailsAtTheCommitOfFigure8WithoutDamage(t *testing.T) {
+	useTemporaryFolder(t)
+	scenario, _ := rulelesson.For("current-term-commit")
+	own := raftWithout("")
+	var whole report
+	if err := json.Unmarshal([]byte(invokeCode(t, own, scenario, "run", "-", "--json").stdout), &whole); err != nil {
+		t.Fatalf("decoding the report: %v", err)
+	}
+	justAfter := fmt.Sprintf("%.3fs", whole.OldTermCommits.First.Seconds+0.002)
+
+	r := invokeCode(t, own, scenario, "run", "-", "--for", justAfter)
+
+	r.wantStatus(StatusUnsafe)
+	r.wantInStdout("UNSAFE COMMIT at ")
+	r.wantNotInStdout("violation of")
 }
 
 func TestHuntFailsAtTheCommitOfFigure8(t *testing.T) {
