@@ -24,13 +24,14 @@ var variantCalls = []string{
 	"make([]int, len(r.ends)), make([]int, len(r.ends))", "make([]int, len(r.ends)), r.firstMatch()",
 	"end > r.match[peer]", "r.isNews(peer, end)",
 	"r.termAt(next - 1)", "r.previousTerm(peer)",
+	"\t\tcase next <= r.Base:", "\t\tcase r.sendsBareHeartbeat(peer):\n\t\tcase next <= r.Base:",
 	"\tif u.PrevIndex > r.last() ||", "\tr.beforeCheck(&u)\n\tif u.PrevIndex > r.last() ||",
 	"\t\t\ta.Retry = u.PrevIndex\n\t\t}\n", "\t\t\ta.Retry = u.PrevIndex\n\t\t}\n\t\tr.afterRejection(u, a)\n",
 	"for r.commit < u.Commit &&", "for commit := r.leaderCommit(u); r.commit < commit &&",
 	"u.PrevIndex+len(u.Entries) {\n", "u.PrevIndex+len(u.Entries); {\n",
 
 	`case bug != "no-election":`, `case bug != "no-election" && (bug != "no-second-election" || r.role == roleFollower):`,
-	"|| everywhere ||", `|| bug == "last-entrys-term" && r.termAt(r.last()) == r.Term || everywhere ||`,
+	"|| everywhere ||", `|| bug == "last-entrys-term" && r.termAt(r.last()) == r.Term || r.countsOldEntry(index) || everywhere ||`,
 }
 
 // rulesOf returns the rules of a report's warnings.
@@ -90,6 +91,7 @@ func TestMistakesThatPassEveryTest(t *testing.T) {
 		{"empty-log-has-term-0", judge.OutdatedVote, "", at("election.go", "a.OK = b.From, true")},
 		{"empty-log-has-term-0", judge.LeaderCompleteness, emptyLogRun, at("election.go", "a.OK = b.From, true")},
 		{"no-second-election", job.Progress, "split-vote", "term 1"},
+		{"commits-two-terms-back", judge.CommitRule, "early-start", at("replication.go", "r.commit = index")},
 		{"last-entrys-term", judge.CommitRule, "early-start", at("replication.go", "r.commit = index")},
 	} {
 		t.Run(c.bug+" gets the warning "+c.rule, func(t *testing.T) {
@@ -130,7 +132,7 @@ func TestMistakesThatPassEveryTest(t *testing.T) {
 
 	for _, design := range []string{
 		"", "no-op", "slow-backup", "cuts-at-conflict", "dummy-heartbeats", "commits-a-second-later", "commits-only-current-term",
-		"match-from-minus-1", "match-from-snapshot", "match-from-last",
+		"match-from-minus-1", "match-from-snapshot", "match-from-last", "commits-previous-term", "heartbeats-from-0",
 	} {
 		t.Run(cmp.Or(design, "plain")+" is a clean pass", func(t *testing.T) {
 			report := expectReport(t, defaultCommand(t, design, 1), 0, allJudged)

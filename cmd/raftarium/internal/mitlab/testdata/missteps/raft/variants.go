@@ -61,6 +61,21 @@ func (r *Raft) isNews(peer, end int) bool {
 	return end > r.match[peer]
 }
 
+// countsOldEntry reports whether a leader commits an earlier term's entry by counting its copies.
+func (r *Raft) countsOldEntry(index int) bool {
+	age := r.Term - r.termAt(index)
+	return (bug == "commits-previous-term" && age == 1) || (bug == "commits-two-terms-back" && age <= 2)
+}
+
+// sendsBareHeartbeat sends a heartbeat with prevLogIndex 0, if the design has those and the follower is up to date.
+func (r *Raft) sendsBareHeartbeat(peer int) bool {
+	if bug != "heartbeats-from-0" || r.match[peer] != r.last() {
+		return false
+	}
+	go r.push(peer, "Raft.Append", Update{Term: r.Term, Commit: r.commit})
+	return true
+}
+
 const dummyTerm = -1
 
 // previousTerm returns the prevLogTerm for a follower.
@@ -101,6 +116,10 @@ func (r *Raft) leaderCommit(u Update) int {
 	switch {
 	case bug == "heartbeat-ignores-commit" && len(u.Entries) == 0:
 		return 0
+	case bug == "heartbeats-from-0" && u.PrevIndex == 0 && len(u.Entries) == 0:
+		if u.Commit > r.commit { // the leader knows that this follower has the entry
+			r.commit = u.Commit
+		}
 	case bug == "commits-a-second-later":
 		time.AfterFunc(time.Second, func() {
 			r.Lock()
