@@ -209,3 +209,22 @@ func TestTheFolderSelectsTheLayers(t *testing.T) {
 		expect.Contains(t, fmt.Sprintf("lab %q: output", c.args), out, c.want...)
 	}
 }
+
+// editService replaces texts in the server of a lab that edited has made.
+func editService(t *testing.T, dir string, pairs ...string) {
+	text := string(must(os.ReadFile(filepath.Join(dir, "kvraft", "server.go"))))
+	for pair := range slices.Chunk(pairs, 2) {
+		expect.Contains(t, "the small service", text, pair[0])
+	}
+	writeFiles(t, dir, "kvraft/server.go", strings.NewReplacer(pairs...).Replace(text))
+}
+
+func TestMakeMayHaveAVariadicParameter(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	dir := edited(t, "out chan ApplyMsg) *Raft {", "out chan ApplyMsg, gid ...int) *Raft { if len(gid) > 0 && gid[1] != 7 { panic(gid) };")
+	editService(t, dir, "disk, applied)", "disk, applied, 0, 7)")
+	r := variant(t, dir, "kvraft", "election", "basic")
+	r.setTarget(r.findTarget())
+
+	expectReport(t, r, 0, "no violation found", judge.Linearizability)
+}

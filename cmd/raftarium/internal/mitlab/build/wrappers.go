@@ -45,7 +45,7 @@ func (r functionHooks) addAll() {
 // callsMake reports whether d contains a call like raft.Make(peers, me, persister, applyCh).
 func callsMake(d *ast.FuncDecl) bool {
 	for n := range ast.Preorder(d.Body) {
-		if c, ok := n.(*ast.CallExpr); ok && len(c.Args) == 4 && strings.HasSuffix(types.ExprString(c.Fun), ".Make") {
+		if c, ok := n.(*ast.CallExpr); ok && len(c.Args) >= 4 && strings.HasSuffix(types.ExprString(c.Fun), ".Make") {
 			return true
 		}
 	}
