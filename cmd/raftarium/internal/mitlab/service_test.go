@@ -228,3 +228,55 @@ func TestMakeMayHaveAVariadicParameter(t *testing.T) {
 
 	expectReport(t, r, 0, "no violation found", judge.Linearizability)
 }
+
+// ownSnapshotSource sends snapshots with CommandValid set, in the way that STYLE selects.
+const ownSnapshotSource = `package raft
+
+import "os"
+
+type Image struct{ Data []byte }
+
+func wrap(index int, data []byte) ApplyMsg {
+	m := ApplyMsg{CommandValid: true, CommandIndex: index}
+	switch os.Getenv("STYLE") {
+	case "flag":
+		m.IsImage, m.Command = true, data
+	case "struct":
+		m.Command = Image{data}
+	case "field":
+		m.Command, m.Snapshot = "install", data
+	}
+	return m
+}
+
+func (m ApplyMsg) Data() []byte {
+	switch command := m.Command.(type) {
+	case []byte:
+		return command
+	case Image:
+		return command.Data
+	}
+	return m.Snapshot
+}
+`
+
+// The subtests share one build.
+func TestASnapshotMayBeSentAsACommand(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	dir := edited(t, "CommandValid, SnapshotValid ", "CommandValid, IsImage ",
+		"ApplyMsg{SnapshotValid: true, SnapshotIndex: r.Base, SnapshotTerm: r.Log[0].Term, Snapshot: r.image}", "wrap(r.Base, r.image)")
+	writeFiles(t, dir, "raft/image.go", ownSnapshotSource)
+	editService(t, dir, "m.SnapshotValid", "m.Data() != nil", "m.SnapshotIndex, m.Snapshot", "m.CommandIndex, m.Data()")
+	r := variant(t, dir, "kvraft", restoreTest)
+	r.setTarget(r.findTarget())
+
+	for _, style := range []string{"flag", "struct", "field"} {
+		t.Run(style, func(t *testing.T) {
+			t.Setenv("STYLE", style)
+			expectReport(t, r, 0, judge.StateMachineSafety)
+
+			t.Setenv("BUG", "unsaved-sessions")
+			requireFailure(t, r, judge.ExactlyOnce)
+		})
+	}
+}

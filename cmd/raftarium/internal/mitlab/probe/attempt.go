@@ -96,6 +96,11 @@ func (op *operation) waitingAttempt() *attempt {
 // Propose is the hook before the Raft's Start. The returned callback takes Start's results, and records a leader's new
 // entry with the attempt that it belongs to.
 func Propose(raft, command any) func(index, term int, isLeader bool) {
+	text := commandText(reflect.ValueOf(command))
+	mu.Lock()
+	defer mu.Unlock()
+	startedCommands[text] = true // now, because the entry can be applied before Start returns
+
 	return func(index, term int, isLeader bool) {
 		found, _ := servers.byRaft.Load(raft)
 		leader, _ := found.(*incarnation)

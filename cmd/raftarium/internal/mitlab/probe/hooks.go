@@ -80,9 +80,10 @@ func withdrawOffer(ch, value reflect.Value) {
 	if inc == nil || ch.UnsafePointer() != inc.applyCh || isCourseRaftTest {
 		return
 	}
-	if m := readApply(value); m.isCommand || m.isSnapshot {
-		mu.Lock()
-		defer mu.Unlock()
+	m := readApply(value)
+	mu.Lock()
+	defer mu.Unlock()
+	if m.isSnapshot || (m.isCommand && !m.isOwnSnapshot()) {
 		text := job.UnsentRemark + inc.applySites.take(m).String()
 		inc.recordOnApplyCh(tape.Event{Kind: tape.Remark, N: m.index, Text: text}, site{})
 	}

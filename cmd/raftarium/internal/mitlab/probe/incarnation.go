@@ -200,6 +200,9 @@ func (inc *incarnation) noteIfBlocked() {
 func (inc *incarnation) noteApplySend(m applyMsg, at site) {
 	mu.Lock()
 	defer mu.Unlock()
+	if m.isOwnSnapshot() {
+		return
+	}
 	inc.recordSenders(m)
 	inc.noteReplacedSubmissions(m)
 
