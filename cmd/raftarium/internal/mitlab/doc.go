@@ -10,8 +10,8 @@
 //	judge   checks a tape
 //
 // Start reading at [Run]. A search uses a runner to execute each test with each seed, and gets an outcome per run. An
-// examiner reduces and replays a failed run, and turns it into a [Failure] in the [Report]. After a pass, a few extra
-// runs (extraruns.go) reach situations that the graded tests miss, and their findings become warnings.
+// examiner reduces and replays a failed run, and turns it into a [Failure] in the [Report]. Some tests are followed by
+// extra runs (extraruns.go), which count as part of them.
 //
 // "Our tests" are lists of steps defined here. "Course tests" are the Go tests that come with the labs, and the
 // "tester" is their framework. A "clerk" is the labs' key-value client, and the "single server" is their key-value

@@ -68,12 +68,11 @@ func TestWaysToCollectVotes(t *testing.T) {
 	writeFiles(t, dir, "raft/canvass.go", canvassSource)
 	l := stageLab{dir: dir, runner: variant(t, dir, "raft")}
 
-	t.Run("waiting for all replies gets a minor warning", func(t *testing.T) {
+	t.Run("waiting for all replies gets a warning", func(t *testing.T) {
 		report := expectReport(t, l.with(t, "waits-for-all", "election"), 0,
 			"no violation found", "Does it wait for the other replies?", "gets no reply before it times out: "+l.at(t, "canvass.go", "Raft.Vote"))
 
 		expect.DeepEqual(t, "the warnings", rulesOf(report), []string{judge.UnusedMajority})
-		expect.Len(t, "serious warnings", report.seriousWarnings(), 0)
 	})
 
 	t.Run("serial requests are the cause of split votes", func(t *testing.T) {

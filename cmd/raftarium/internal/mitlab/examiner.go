@@ -13,7 +13,7 @@ import (
 // replays is how many times a failed run is repeated to see whether it fails reliably.
 const replays = 3
 
-// examiner turns a failed run into a Failure, which involves extra runs and writing files.
+// examiner turns a failed run into a Failure, which involves further runs and writing files.
 type examiner struct {
 	runner   *runner
 	commands commandPrinter
@@ -87,7 +87,7 @@ func (e examiner) describe(ctx context.Context, o *outcome) (f *Failure, err err
 	return f, err
 }
 
-// newFailure fills in the parts of a Failure that need no extra runs or files.
+// newFailure fills in the parts of a Failure that need no further runs or files.
 func (e examiner) newFailure(o *outcome) *Failure {
 	f := &Failure{
 		Test: o.test, Seed: o.config.Seed, At: o.Failure.At,
@@ -112,6 +112,7 @@ func (e examiner) newFailure(o *outcome) *Failure {
 	// Students may share the report, so scrub it. scrubber.finding says where an account name can remain.
 	clean := e.folder.scrubber
 	f.Finding = *clean.finding(shown.Format())
+	f.Text += explainExtraRun(o.test)
 	f.facts = leadingFacts(&shown, clean)
 	f.outdatedStates = clean.finding(&tape.Finding{Lines: job.Texts(o.Failure.OutdatedStates)}).Lines
 	return f

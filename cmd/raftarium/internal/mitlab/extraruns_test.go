@@ -5,23 +5,22 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/testutil/expect"
-	"raftarium/internal/testutil/slow"
 )
 
 func TestALateRequestExposesADuplicateTableThatKnowsOnlyTheLastOperation(t *testing.T) {
 	r := smallService(t, "kvraft", "equal-only", 1)
-	r.Extra = true
+	r.Tests = []string{"retry"}
 
-	report := expectReport(t, r, 0, "this isn't a clean pass")
+	o := requireFailure(t, r, judge.ExactlyOnce)
 
-	w := requireSeriousWarning(t, report, judge.ExactlyOnce)
-	expect.Contains(t, "the warning", w.Text, `returned "[1][2][3][2]", not "[1][2][3]"`)
-	expect.Contains(t, "the warning", w.Text, `". C1 had already moved on`, "Every earlier sequence number is a duplicate too")
-	expect.Contains(t, "the evidence", strings.Join(w.Lines, "\n"), `C1's Append("k", "[3]") returns`)
-	expectReplayFails(t, r, w, lateRequestRun)
+	f := o.Failure.Finding.Format()
+	expect.Equal(t, "the failed run", o.test, "late-request")
+	expect.Contains(t, "the finding", f.Text, `returned "[1][2][3][2]", not "[1][2][3]"`)
+	expect.Contains(t, "the finding", f.Text, `". C1 had already moved on`, "Every earlier sequence number is a duplicate too")
+	expect.Contains(t, "the evidence", strings.Join(f.Lines, "\n"), `C1's Append("k", "[3]") returns`)
+	expectPlayback(t, r, o)
 }
 
 func TestARetryOfTheLatestOperationGetsNoAdviceAboutEarlierNumbers(t *testing.T) {
@@ -41,7 +40,7 @@ func TestCorrectServicesIgnoreALateRequest(t *testing.T) {
 	} {
 		t.Run(c.pkg+" "+c.variant, func(t *testing.T) {
 			r := smallService(t, c.pkg, c.variant, DefaultSeeds)
-			r.Tests = []string{lateRequestRun}
+			r.Tests = []string{"late-request"}
 
 			expect.Len(t, "warnings", requirePass(t, r).Warnings, 0)
 		})
@@ -51,7 +50,7 @@ func TestCorrectServicesIgnoreALateRequest(t *testing.T) {
 func TestExtraRunsWorkWithAnySeedAndClusterSize(t *testing.T) {
 	for _, servers := range []int{3, 4, 7} {
 		t.Run(fmt.Sprint(servers, " servers"), func(t *testing.T) {
-			r := small(t, "", 5, NamesOf(raftExtras())...)
+			r := small(t, "", 5, NamesOf(extrasAfter(Names()...))...)
 			r.Config.Servers = servers
 
 			expect.Len(t, "warnings", requirePass(t, r).Warnings, 0)
@@ -59,49 +58,16 @@ func TestExtraRunsWorkWithAnySeedAndClusterSize(t *testing.T) {
 	}
 }
 
-func TestWhateverStopsAnExtraRunIsOnlyAWarning(t *testing.T) {
-	for bug, rule := range map[string]string{"panic": job.Panic, "deadlock": job.Deadlock, "exit": job.Exit} {
-		t.Run(bug, func(t *testing.T) {
-			s := newSearch(small(t, bug, 1, Names()...))
+func TestEachExtraRunFollowsOneGradedTest(t *testing.T) {
+	graded := append(Names(), NamesOf(ServiceSuite())...)
 
-			if err := s.runExtras(t.Context()); err != nil {
-				t.Fatalf("the extra runs end with the error %v, want none", err)
-			}
-
-			expect.Equal(t, "the exit status", s.report.Status, 0)
-			expect.Contains(t, "the replay command", requireSeriousWarning(t, s.report, rule).Replay, "--test early-start")
-		})
-	}
+	expect.Len(t, "graded tests", graded, 16)
+	expect.Len(t, "extra runs after them", extrasAfter(graded...), len(extraRuns()))
 }
 
-func TestAnExtraRunThatHitsALimitIsNotJudged(t *testing.T) {
-	r := small(t, "memory", 1, Names()...)
-	r.Jobs = 1
-	r.Memory = minMemory
-	s := newSearch(r)
+func TestExtraRunsFollowTheirTestWithoutCountingAsRuns(t *testing.T) {
+	report := requirePass(t, small(t, "", 2, "agreement", snapshotTest))
 
-	if err := s.runExtras(t.Context()); err != nil {
-		t.Fatalf("the extra runs end with the error %v, want none", err)
-	}
-
-	expect.Len(t, "warnings", s.report.Warnings, 0)
-	expect.Contains(t, "the reasons for skipped checks", strings.Join(s.report.Reasons, "\n"), "the extra run early-start", "--test early-start")
-}
-
-func TestOnlyTheDefaultCommandHasExtraRuns(t *testing.T) {
-	slow.Test(t, "builds a lab")
-	for _, c := range []struct {
-		args []string
-		want bool
-	}{
-		{nil, true},
-		{[]string{"--test", strings.Join(Names(), ",")}, false},
-		{[]string{"--test", "election", "--steps", "1-2"}, false},
-		{[]string{"--for", "1s"}, false},
-		{[]string{"--run", "TestCount4A"}, false},
-	} {
-		status, out := command(t, append(c.args, smallLab, "--seed", "1")...)
-		expect.Equal(t, fmt.Sprintf("lab %q: exit status", c.args), namedStatus(status), 0)
-		expect.Equal(t, fmt.Sprintf("lab %q: the report lists extra runs", c.args), strings.Contains(out, "extra runs"), c.want)
-	}
+	expect.DeepEqual(t, "the extra runs", report.ExtraRuns, []string{emptyLogRun, snapshotTermRun})
+	expect.Equal(t, "the runs of snapshots with two seeds", report.Tests[1].Runs, 2)
 }

@@ -42,27 +42,17 @@ func rulesOf(r *Report) (rules []string) {
 	return rules
 }
 
-// requireSeriousWarning returns the warning with the given rule.
-func requireSeriousWarning(t *testing.T, r *Report, rule string) Warning {
+// expectWarning checks that a report has only the warning with the given rule, and that its lines contain evidence.
+func expectWarning(t *testing.T, r *Report, rule, evidence string) {
 	t.Helper()
-	i := slices.IndexFunc(r.Warnings, func(w Warning) bool { return w.Rule == rule && w.Serious })
-	if i < 0 {
-		t.Fatalf("want the serious warning %q in the report:\n%s", rule, plainText(t, r))
+	if !slices.Equal(rulesOf(r), []string{rule}) {
+		t.Fatalf("want only the warning %q in the report:\n%s", rule, plainText(t, r))
 	}
-	return r.Warnings[i]
-}
-
-// expectReplayFails checks that an extra run's replay command selects a test that breaks the warning's rule.
-func expectReplayFails(t *testing.T, r *runner, w Warning, extra string) {
-	t.Helper()
-	expect.Equal(t, "the replay command", w.Replay, "raftarium lab --test "+extra+" --servers 5 --seed 1 --seeds 20")
-	r.Tests = []string{extra}
-	r.Seeds = []uint64{1}
-	expectPlayback(t, r, requireFailure(t, r, w.Rule))
+	expect.Contains(t, "the warning's evidence", strings.Join(r.Warnings[0].Lines, "\n"), evidence)
 }
 
 // The subtests share one build.
-func TestMistakesThatPassEveryTest(t *testing.T) {
+func TestMistakesThatRarelyDoHarm(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	dir := edited(t, variantCalls...)
 	if err := os.CopyFS(dir, os.DirFS(smallLab+"/../missteps")); err != nil {
@@ -74,39 +64,50 @@ func TestMistakesThatPassEveryTest(t *testing.T) {
 		r := small(t, bug, seeds, Names()...)
 		r.Tree = built.Tree
 		r.program = built.program
-		r.Extra = true
 		return r
 	}
 
 	for _, c := range []struct {
-		bug, rule string
-		extra     string // the extra run that must find it, or ""
-		evidence  string
+		bug, test, run, rule, evidence string
 	}{
-		{"cuts-whole-term", judge.RemovedCommit, "", at("variants.go", "blame: cuts-whole-term")},
-		{"heartbeat-ignores-commit", judge.IgnoredCommit, "", at("replication.go", "a.OK = true")},
-		{"old-match", judge.HighMatch, "", at("replication.go", "r.match[peer], r.next[peer] =")},
-		{"unsaved-snapshot-term", judge.SnapshotTerm, "", "restarts from its Persister"},
-		{"current-snapshot-term", judge.SnapshotTerm, "", at("variants.go", "blame: current-snapshot-term")},
-		{"empty-log-has-term-0", judge.OutdatedVote, "", at("election.go", "a.OK = b.From, true")},
-		{"empty-log-has-term-0", judge.LeaderCompleteness, emptyLogRun, at("election.go", "a.OK = b.From, true")},
-		{"no-second-election", job.Progress, "split-vote", "term 1"},
-		{"commits-two-terms-back", judge.CommitRule, "early-start", at("replication.go", "r.commit = index")},
-		{"last-entrys-term", judge.CommitRule, "early-start", at("replication.go", "r.commit = index")},
+		{"cuts-whole-term", "", "", judge.RemovedCommit, at("variants.go", "blame: cuts-whole-term")},
+		{"empty-log-has-term-0", snapshotTest, "", judge.OutdatedVote, at("election.go", "a.OK = b.From, true")},
+		{"claims-current-term", "partitions", "partitions", judge.OutdatedVote, at("election.go", `Call("Raft.Vote"`)},
+		{"no-second-election", "election", "split-vote", job.Progress, "term 1"},
+		{"commits-two-terms-back", "early-start", "early-start", judge.CommitRule, at("replication.go", "r.commit = index")},
+		{"last-entrys-term", "figure8", "early-start", judge.CommitRule, at("replication.go", "r.commit = index")},
+	} {
+		t.Run(c.bug+" fails with "+c.rule, func(t *testing.T) {
+			r := defaultCommand(t, c.bug, DefaultSeeds)
+			if c.test != "" {
+				r.Tests = []string{c.test}
+			}
+
+			o := requireFailure(t, r, c.rule)
+
+			t.Logf("%s, seed %d", o.test, o.config.Seed)
+			expect.Equal(t, "the failed run", o.test, cmp.Or(c.run, o.test))
+			expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), c.evidence)
+			expectPlayback(t, r, o)
+			expectOnlyAWarning(t, r, o)
+		})
+	}
+
+	t.Run("an extra run fails its test", func(t *testing.T) {
+		report := expectReport(t, defaultCommand(t, "no-second-election", 1), cli.StatusNoProgress,
+			"election  FAILED  in run 1, in its extra run split-vote", "in which all connected servers become candidates at once", "lab --test split-vote")
+
+		expect.Equal(t, "the result of election", report.Tests[0].Result, Failed)
+	})
+
+	for _, c := range []struct{ bug, rule, evidence string }{
+		{"heartbeat-ignores-commit", judge.IgnoredCommit, at("replication.go", "a.OK = true")},
+		{"old-match", judge.HighMatch, at("replication.go", "r.match[peer], r.next[peer] =")},
+		{"unsaved-snapshot-term", judge.SnapshotTerm, "restarts from its Persister"},
+		{"current-snapshot-term", judge.SnapshotTerm, at("variants.go", "blame: current-snapshot-term")},
 	} {
 		t.Run(c.bug+" gets the warning "+c.rule, func(t *testing.T) {
-			r := defaultCommand(t, c.bug, 1)
-
-			report := expectReport(t, r, 0, "this isn't a clean pass")
-
-			w := requireSeriousWarning(t, report, c.rule)
-			expect.Contains(t, "the warning's evidence", strings.Join(w.Lines, "\n"), c.evidence)
-			if text := plainText(t, report); strings.Contains(text, "no violation found") {
-				t.Errorf("want no \"no violation found\" in the report:\n%s", text)
-			}
-			if c.extra != "" {
-				expectReplayFails(t, r, w, c.extra)
-			}
+			expectWarning(t, requirePass(t, defaultCommand(t, c.bug, 1)), c.rule, c.evidence)
 		})
 	}
 
@@ -116,7 +117,6 @@ func TestMistakesThatPassEveryTest(t *testing.T) {
 	}{
 		{"negative-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: negative-snapshot-term"), cli.StatusNoProgress},
 		{"current-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: current-snapshot-term"), cli.StatusUnsafe},
-		{"claims-current-term", "partitions", judge.OutdatedVote, at("election.go", `Call("Raft.Vote"`), cli.StatusUnsafe},
 	} {
 		t.Run(c.bug+" explains a later failure", func(t *testing.T) {
 			r := defaultCommand(t, c.bug, replaySeeds)
@@ -124,9 +124,7 @@ func TestMistakesThatPassEveryTest(t *testing.T) {
 
 			report := expectReport(t, r, c.status, fmt.Sprintf("the warning %q above could explain this failure", c.rule))
 
-			w := requireSeriousWarning(t, report, c.rule)
-			expect.Contains(t, "the warning's evidence", strings.Join(w.Lines, "\n"), c.evidence)
-			expect.DeepEqual(t, "the warnings, which must not accuse the servers that were misled", rulesOf(report), []string{c.rule})
+			expectWarning(t, report, c.rule, c.evidence)
 		})
 	}
 
@@ -134,11 +132,11 @@ func TestMistakesThatPassEveryTest(t *testing.T) {
 		"", "no-op", "slow-backup", "cuts-at-conflict", "dummy-heartbeats", "commits-a-second-later", "commits-only-current-term",
 		"match-from-minus-1", "match-from-snapshot", "match-from-last", "commits-previous-term", "heartbeats-from-0",
 	} {
-		t.Run(cmp.Or(design, "plain")+" is a clean pass", func(t *testing.T) {
+		t.Run(cmp.Or(design, "plain")+" passes without a warning", func(t *testing.T) {
 			report := expectReport(t, defaultCommand(t, design, 1), 0, allJudged)
 
 			expect.Len(t, "warnings", report.Warnings, 0)
-			expect.DeepEqual(t, "the extra runs", report.ExtraRuns, NamesOf(raftExtras()))
+			expect.DeepEqual(t, "the extra runs", report.ExtraRuns, NamesOf(extrasAfter(Names()...)))
 		})
 	}
 }

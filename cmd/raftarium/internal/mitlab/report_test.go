@@ -1,35 +1,14 @@
 package mitlab
 
 import (
-	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
-	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/testutil/expect"
-	"raftarium/netsim/cluster/recording/tape"
 )
-
-func TestSeriousWarningsEndAPassingReport(t *testing.T) {
-	for serious := range 4 {
-		r := &Report{Layers: []string{judge.RaftLayer}, Tests: []TestReport{{Name: "election", Result: Passed}}, MoreSeeds: "lab --seeds 20"}
-		for i := range 4 {
-			finding := tape.Finding{Rule: fmt.Sprint("rule ", i), Text: "text"}
-			r.Warnings = append(r.Warnings, Warning{Finding: finding, Serious: i == serious})
-		}
-
-		text := plainText(t, r)
-
-		want := fmt.Sprintf("lab --seeds 20\n\nwarning: rule %d\n  text\n\nthis isn't a clean pass: see the warning \"rule %[1]d\" above\n", serious)
-		if !strings.HasSuffix(text, want) {
-			t.Fatalf("want %q at the end of:\n%s", want, text)
-		}
-		expect.Equal(t, "the number of printed warnings", strings.Count(text, "\nwarning: "), 4)
-	}
-}
 
 func TestOnlyACourseTestThatFailsWithoutAFindingLeadsToOurTests(t *testing.T) {
 	for bug, status := range map[string]int{"": cli.StatusCourseTest, "minority": cli.StatusUnsafe} {

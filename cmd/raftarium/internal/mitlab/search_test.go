@@ -33,7 +33,7 @@ func TestALimitEndsOnlyItsTest(t *testing.T) {
 				if rule != "" {
 					o.Failure = &judge.Failure{Server: tape.None, Finding: &job.Finding{Rule: rule}}
 				}
-				s.add(i, o)
+				s.add(i, testRun{o})
 				if s.stopsAfter(o) {
 					break
 				}

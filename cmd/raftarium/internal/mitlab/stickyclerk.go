@@ -1,7 +1,7 @@
 package mitlab
 
-// The labs allow a clerk to wait at a partitioned leader, so none of our tests keeps a leader cut off for long. An
-// extra run does, in order to warn about a clerk that never tries another server. That run isn't a test: any failure in
+// The labs allow a clerk to wait at a partitioned leader, so none of our tests keeps a leader cut off for long. A
+// separate run does, in order to warn about a clerk that never tries another server. That run isn't a test: any failure in
 // it is ignored.
 
 import (
@@ -12,7 +12,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 )
 
-// stickyClerkRun takes the place of a test's name in the extra run.
+// stickyClerkRun takes the place of a test's name in that run.
 const stickyClerkRun = "sticky-clerk"
 
 // strandClerks has c1 write and c3 read at a leader that stays cut off. Both can reach the new leader, which serves c2.
@@ -29,7 +29,7 @@ func strandClerks(p *plan) {
 	}
 }
 
-// stickyClerkWarnings performs the extra run if the service has passed the test with a deposed leader.
+// stickyClerkWarnings performs that run if the service has passed the test with a deposed leader.
 func stickyClerkWarnings(ctx context.Context, s *search) ([]Warning, error) {
 	test := slices.IndexFunc(s.report.Tests, func(t TestReport) bool { return t.Name == deposedTest && t.Result == Passed })
 	if test < 0 || s.Total > 0 { // don't spend a submission's time budget on advice

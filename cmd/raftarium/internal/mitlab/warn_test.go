@@ -58,11 +58,11 @@ func TestThePrintedCommandsGoPastAFindingAndOnToMoreSeeds(t *testing.T) {
 		t.Fatalf("got the \"go past\" arguments %q, want %q in:\n%s", past, want, out)
 	}
 
-	status, out = command(t, append(past, "--warn", "Leader Completeness,state-machine-safety")...)
+	status, out = command(t, append(past, "--warn", "Leader Completeness,state-machine-safety,committed-entry-removed")...)
 	expect.Equal(t, "the status with --warn", namedStatus(status), 0)
 	expect.Contains(t, "the report with --warn", out, "warning: acknowledged entries", "only because of --warn")
-	const more = " --test agreement --servers 3 --seed 2 --seeds 20 --warn acknowledged-entries,leader-completeness,state-machine-safety\n"
-	expect.Contains(t, "the report, in which only the serious warning follows the command for more seeds", out, more+"\nwarning: "+judge.RemovedCommit)
+	const more = " --test agreement --servers 3 --seed 2 --seeds 20 --warn acknowledged-entries,leader-completeness,state-machine-safety,committed-entry-removed\n"
+	expect.Contains(t, "the report with --warn", out, more, "warning: "+judge.RemovedCommit)
 	if strings.Contains(out, "no violation found: ") {
 		t.Errorf("want no \"no violation found\" in a report that passes only because of --warn:\n%s", out)
 	}

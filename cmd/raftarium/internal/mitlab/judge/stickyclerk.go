@@ -47,7 +47,7 @@ func stickyClerkWarning(h *history, op *operation, served *tape.Event, retries [
 	e.add(last, last.Site, "%v still goes to %s", retries[len(retries)-1], nameOf(last))
 	return &tape.Finding{
 		Rule: "clerk keeps retrying one server",
-		Text: fmt.Sprintf("In an extra run, `lab` cut the leader %s off from the other servers. Your clerk kept retrying it, although it could reach the new leader. "+
+		Text: fmt.Sprintf("In a separate run, `lab` cut the leader %s off from the other servers. Your clerk kept retrying it, although it could reach the new leader. "+
 			"A leader that is cut off can't commit, and may never learn that it was replaced. After a timeout, try another server.", nameOf(last)),
 		Lines:   job.Texts(e.lines()),
 		Warning: true,
