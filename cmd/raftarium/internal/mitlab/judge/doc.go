@@ -10,8 +10,10 @@
 //
 //	elections         each term has one leader, elected by a majority
 //	votes             a server votes once per term
+//	outdatedVotes     a vote goes only to a log that is at least as up to date
 //	storedEntries     log matching; a leader only appends
 //	acknowledgements  a follower keeps the entries that it has acknowledged
+//	committedTerms    a server keeps its committed entries
 //	commits           a leader commits only safe entries, and a new leader has them all
 //	applies           all servers apply the same commands; in our tests, also in order
 //	restarts          a server's term and entries survive a crash
@@ -35,13 +37,11 @@
 //	progress         the first stage at which a cluster is stuck, and its last states
 //	reportedFailure  the evidence and position of a failure that the probe found
 //
-// Five more checks only warn. Each finds a misstep, a step that Raft forbids but that rarely does harm (missteps.go):
+// Three more checks only warn. Each finds a misstep, a step that Raft forbids but that can be harmless (missteps.go):
 //
-//	committedTerms  a server keeps its committed entries
-//	outdatedVotes   a vote goes only to a log that is at least as up to date
-//	snapshotTerms   a request has the right term for the snapshot's last entry
-//	matchIndexes    matchIndex covers only entries that the follower has received
-//	leaderCommits   a follower obeys leaderCommit
+//	snapshotTerms  a request has the right term for the snapshot's last entry
+//	matchIndexes   matchIndex covers only entries that the follower has received
+//	leaderCommits  a follower obeys leaderCommit
 //
 // majorities warns too, about a candidate that doesn't use its votes. That is no misstep, because it only costs time.
 //

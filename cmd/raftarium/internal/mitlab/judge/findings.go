@@ -93,7 +93,8 @@ func (f *findings) warn(warnings ...*tape.Finding) {
 // an unused majority if a course test has failed, because that test may have waited for the leader.
 func (f *findings) finalWarnings() []tape.Finding {
 	return filter(f.warnings, func(w tape.Finding) bool {
-		if f.failure == nil || w.Rule == FallingCommit || IsMisstep(w.Rule) {
+		_, isMisstep := consequences[w.Rule]
+		if f.failure == nil || w.Rule == FallingCommit || isMisstep {
 			return true
 		}
 		return w.Rule == UnusedMajority && f.failure.Rule == job.CourseTest

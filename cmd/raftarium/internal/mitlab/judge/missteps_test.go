@@ -104,11 +104,11 @@ func (r *playedRun) requestVote(from, to, term int) tape.Event {
 	return r.deliver(from, m)
 }
 
-// missteps returns the rules of the run's missteps. Other findings don't stop the checks.
+// missteps returns the run's missteps, and the two rules that the tests below cover too. No finding stops the checks.
 func (r *playedRun) missteps() string {
 	var rules []string
 	for _, w := range Check(r.events, true, nil, Tolerable()...).Warnings {
-		if IsMisstep(w.Rule) {
+		if consequences[w.Rule] != nil || w.Rule == RemovedCommit || w.Rule == OutdatedVote {
 			rules = append(rules, w.Rule)
 		}
 	}
@@ -135,7 +135,7 @@ func expectMissteps(t *testing.T, rule string, cases []misstepCase) {
 	}
 }
 
-func TestOnlyTheUnjustifiedRemovalOfACommittedEntryIsAMisstep(t *testing.T) {
+func TestOnlyTheUnjustifiedRemovalOfACommittedEntryIsAViolation(t *testing.T) {
 	// S1 leads again, after its entry 3 was replaced.
 	conflictAt3 := func(r *playedRun) {
 		r.follow(0, 2, 1, 1, 2)
@@ -167,7 +167,7 @@ func TestOnlyTheUnjustifiedRemovalOfACommittedEntryIsAMisstep(t *testing.T) {
 	})
 }
 
-func TestAVoteIsAMisstepIfAndOnlyIfTheCandidateIsBehind(t *testing.T) {
+func TestAVoteIsAViolationIfAndOnlyIfTheCandidateIsBehind(t *testing.T) {
 	for seed := range uint64(100) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		var logs [2][]int // the voter's and the candidate's
@@ -186,7 +186,7 @@ func TestAVoteIsAMisstepIfAndOnlyIfTheCandidateIsBehind(t *testing.T) {
 	}
 }
 
-func TestAVoteThatDecidesNothingIsNotAMisstep(t *testing.T) {
+func TestAVoteThatDecidesNothingIsNotAViolation(t *testing.T) {
 	expectMissteps(t, OutdatedVote, []misstepCase{
 		{"a pre-vote", false, func(r *playedRun) { r.accept(r.requestVote(2, 1, 2)) }},
 		{"a vote for the established leader", false, func(r *playedRun) {
@@ -203,6 +203,27 @@ func TestAVoteThatDecidesNothingIsNotAMisstep(t *testing.T) {
 			r.follow(1, 3, 1, 1, 1)
 			r.accept(request)
 		}},
+	})
+}
+
+func TestAVoterIsNotAccusedOverAnElementThatItMayHaveDropped(t *testing.T) {
+	// S2's slice ends with an entry of term 2. S3 leads term 3 with a shorter log, and then S1 campaigns with that log.
+	voteAfter := func(contact bool) func(*playedRun) {
+		return func(r *playedRun) {
+			r.follow(1, 2, 1, 1, 2, 2)
+			r.lead(2, 3, 1, 1, 1)
+			if contact {
+				r.deliver(2, r.appendEntries(2, 1, 3, 0))
+			}
+			r.become(0, tape.Candidate, 4, []int{1, 1, 1})
+			request := r.requestVote(0, 1, 4)
+			r.follow(1, 4, 1, 1, 2, 2)
+			r.accept(request)
+		}
+	}
+	expectMissteps(t, OutdatedVote, []misstepCase{
+		{"a later leader has contradicted the entry", false, voteAfter(true)},
+		{"no later leader has reached the voter", true, voteAfter(false)},
 	})
 }
 
