@@ -207,3 +207,19 @@ func TestLooseFilesInsideTheTeachersLabEarnNoPointsFromTheTeachersRaft(t *testin
 	expect.Equal(t, "points with only util.go handed in", all[0].Points, 0)
 	expect.Equal(t, "ungraded points with only util.go handed in", all[0].NotGraded, all[0].Of)
 }
+
+func TestAnExtraRunCostsThePointsOfItsTest(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	t.Setenv("BUG", "equal-only")
+	all, err := Run(t.Context(), Options{
+		Dirs: []string{"../mitlab/testdata/small"}, Exercises: []string{serviceExercise},
+		Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
+	})
+	if err != nil {
+		t.Fatalf("grading the small lab: %v", err)
+	}
+	retry := all[0].Tests[1]
+	expect.Equal(t, "the points", all[0].Points, 70)
+	expect.Equal(t, "the possible points", all[0].Of, 80)
+	expect.Contains(t, "why "+retry.Name+" failed", retry.Reason, "took effect twice", "extra run late-request")
+}

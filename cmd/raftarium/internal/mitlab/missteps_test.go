@@ -30,6 +30,9 @@ var variantCalls = []string{
 	"for r.commit < u.Commit &&", "for commit := r.leaderCommit(u); r.commit < commit &&",
 	"u.PrevIndex+len(u.Entries) {\n", "u.PrevIndex+len(u.Entries); {\n",
 
+	"\tr.save()\n\tfor peer :=", "\tr.saveCandidacy()\n\tfor peer :=",
+	"\t\tr.broadcast()\n\t}\n}\n\nfunc (r *Raft) Vote", "\t\tr.afterVictory()\n\t\tr.broadcast()\n\t}\n}\n\nfunc (r *Raft) Vote",
+
 	`case bug != "no-election":`, `case bug != "no-election" && (bug != "no-second-election" || r.role == roleFollower):`,
 	"|| everywhere ||", `|| bug == "last-entrys-term" && r.termAt(r.last()) == r.Term || r.countsOldEntry(index) || everywhere ||`,
 }
@@ -74,6 +77,7 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 		{"empty-log-has-term-0", snapshotTest, "", judge.OutdatedVote, at("election.go", "a.OK = b.From, true")},
 		{"claims-current-term", "partitions", "partitions", judge.OutdatedVote, at("election.go", `Call("Raft.Vote"`)},
 		{"no-second-election", "election", "split-vote", job.Progress, "term 1"},
+		{"candidate-never-saves", "persistence", "winner-restarts", judge.OneVote, "restarts"},
 		{"commits-two-terms-back", "early-start", "early-start", judge.CommitRule, at("replication.go", "r.commit = index")},
 		{"last-entrys-term", "figure8", "early-start", judge.CommitRule, at("replication.go", "r.commit = index")},
 	} {
@@ -130,7 +134,7 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 
 	for _, design := range []string{
 		"", "no-op", "slow-backup", "cuts-at-conflict", "dummy-heartbeats", "commits-a-second-later", "commits-only-current-term",
-		"match-from-minus-1", "match-from-snapshot", "match-from-last", "commits-previous-term", "heartbeats-from-0",
+		"match-from-minus-1", "match-from-snapshot", "match-from-last", "commits-previous-term", "heartbeats-from-0", "saves-on-winning",
 	} {
 		t.Run(cmp.Or(design, "plain")+" passes without a warning", func(t *testing.T) {
 			report := expectReport(t, defaultCommand(t, design, 1), 0, allJudged)

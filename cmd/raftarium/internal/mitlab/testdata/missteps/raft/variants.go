@@ -25,6 +25,20 @@ func (r *Raft) afterCompaction() {
 	r.save()
 }
 
+// saveCandidacy runs before a candidate asks for votes.
+func (r *Raft) saveCandidacy() {
+	if bug != "candidate-never-saves" && bug != "saves-on-winning" {
+		r.save()
+	}
+}
+
+// afterVictory runs before a new leader's first request.
+func (r *Raft) afterVictory() {
+	if bug == "saves-on-winning" {
+		r.save()
+	}
+}
+
 // claimedTerm returns a candidate's lastLogTerm.
 func (r *Raft) claimedTerm() int {
 	if bug == "claims-current-term" {
