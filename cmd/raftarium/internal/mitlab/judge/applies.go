@@ -13,9 +13,9 @@ import (
 // must also apply its entries in order, without gaps (§5.3). Both rules need only the applyCh messages, not the Raft's
 // fields. Pass each Apply to the checks before onApply.
 type applies struct {
-	cluster *cluster
-	acks    *acknowledgements
-	commits *commits
+	cluster   *cluster
+	acks      *acknowledgements
+	committed *committedTerms
 	// inOrder means that the tape lists the messages in the order the service received them. That holds only in our
 	// Raft-only tests, where the probe sees them arrive.
 	inOrder bool
@@ -27,8 +27,8 @@ type applies struct {
 	overtaken map[*tape.Event][]*tape.Event
 }
 
-func newApplies(c *cluster, acks *acknowledgements, commits *commits, events []tape.Event, inOrder bool) *applies {
-	a := &applies{cluster: c, acks: acks, commits: commits, inOrder: inOrder, first: map[int]*application{}, overtaken: map[*tape.Event][]*tape.Event{}}
+func newApplies(c *cluster, acks *acknowledgements, committed *committedTerms, events []tape.Event, inOrder bool) *applies {
+	a := &applies{cluster: c, acks: acks, committed: committed, inOrder: inOrder, first: map[int]*application{}, overtaken: map[*tape.Event][]*tape.Event{}}
 	var boots [tape.MaxServers]*tape.Event
 	for i := range events {
 		switch e := &events[i]; {
@@ -153,7 +153,7 @@ func (a *applies) checkCommand(e *tape.Event) *job.Finding {
 // server may apply an uncommitted entry long before a leader commits a different one. So the leaders' commits decide.
 func (a *applies) differentCommandsViolation(first, second *application) *job.Finding {
 	index := second.apply.N
-	committed, isCommitted := a.commits.committed[index]
+	committed, isCommitted := a.committed.at(index)
 	firstIsWrong := first.commitsAtRestart && !second.commitsAtRestart
 	if isCommitted {
 		firstIsWrong = committed.command == second.apply.Text && !first.mayBeLeadersCommit()

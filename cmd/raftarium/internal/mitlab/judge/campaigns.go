@@ -12,8 +12,8 @@ import (
 // campaigns records the elections that the servers of a majority start, for [stuckElection]. It must get only those
 // servers' events.
 type campaigns struct {
-	cluster *cluster
-	commits *commits
+	cluster   *cluster
+	committed *committedTerms
 
 	all       []*campaign // oldest first
 	byTerm    map[serverTerm]*campaign
@@ -80,8 +80,8 @@ func (l logTail) isBehind(other logTail) bool {
 	return l.known && other.known && behind
 }
 
-func newCampaigns(c *cluster, commits *commits) *campaigns {
-	return &campaigns{cluster: c, commits: commits, byTerm: map[serverTerm]*campaign{}, voted: map[serverTerm]int{}, hadLeader: map[int]bool{}}
+func newCampaigns(c *cluster, committed *committedTerms) *campaigns {
+	return &campaigns{cluster: c, committed: committed, byTerm: map[serverTerm]*campaign{}, voted: map[serverTerm]int{}, hadLeader: map[int]bool{}}
 }
 
 func (cs *campaigns) onEvent(e *tape.Event) {
@@ -169,16 +169,11 @@ func (cs *campaigns) onDeliver(e *tape.Event) {
 
 // tailOf returns the last entry of a server's log, which may be in its snapshot.
 func (cs *campaigns) tailOf(server int) logTail {
-	s := &cs.cluster.servers[server]
-	if !hasLog(s.upToDateState()) {
+	if !hasLog(cs.cluster.servers[server].upToDateState()) {
 		return logTail{}
 	}
-	last := s.log.Last()
-	entry, inLog := s.log.At(last)
-	if !inLog {
-		entry.Term = cs.commits.committed[last].term
-	}
-	return logTail{indexTerm{last, entry.Term}, last == 0 || isEntryTerm(entry.Term)}
+	last, known := cs.committed.lastEntry(server)
+	return logTail{last, known}
 }
 
 // voteOf returns the candidate that a server's messages show it to have voted for in a term, or tape.None.

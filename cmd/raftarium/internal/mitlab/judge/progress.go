@@ -38,11 +38,11 @@ type progress struct {
 const shortestWait = 8 * time.Second
 
 // newProgress takes the failure that the probe reported, which may be nil.
-func newProgress(c *cluster, commits *commits, a *applies, reported *job.Finding) *progress {
+func newProgress(c *cluster, committed *committedTerms, a *applies, reported *job.Finding) *progress {
 	p := &progress{cluster: c, applies: a}
 	if reported != nil && reported.Wait != nil {
 		p.wait = reported.Wait
-		p.campaigns = newCampaigns(c, commits)
+		p.campaigns = newCampaigns(c, committed)
 		p.leaderships = &leaderships{cluster: c}
 		p.started = slices.Clone(p.wait.Started)
 	}
