@@ -9,8 +9,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// campaigns records the elections that the servers of a majority start, for [stuckElection]. It must get only those
-// servers' events.
+// campaigns records the elections that the servers start, for [stuckElection] and [majorities].
 type campaigns struct {
 	cluster   *cluster
 	committed *committedTerms
@@ -29,9 +28,11 @@ type campaigns struct {
 type campaign struct {
 	round       []*tape.Event // its first RequestVote to each peer; never empty
 	lastRequest *tape.Event
-	lastEntry   logTail     // of the candidate's log at the start
-	voters      serverSet   // the candidate, and the servers whose votes arrived while it was still in the term
-	decisive    *tape.Event // the Deliver of the vote that completed a majority, or nil
+	lastEntry   logTail       // of the candidate's log at the start
+	asCandidate bool          // at the start, its state showed it as the term's candidate, which rules out a pre-vote
+	arrivals    []*tape.Event // the Deliver of each reply that arrived while the candidate was still in the term
+	voters      serverSet     // the candidate, and the servers whose votes arrived while it was still in the term
+	decisive    *tape.Event   // the Deliver of the vote that completed a majority, or nil
 	replied     serverSet
 	refusals    []*voteRefusal
 }
@@ -84,6 +85,7 @@ func newCampaigns(c *cluster, committed *committedTerms) *campaigns {
 	return &campaigns{cluster: c, committed: committed, byTerm: map[serverTerm]*campaign{}, voted: map[serverTerm]int{}, hadLeader: map[int]bool{}}
 }
 
+// onEvent handles any event, after cluster has seen it.
 func (cs *campaigns) onEvent(e *tape.Event) {
 	switch e.Kind {
 	case tape.Remark:
@@ -126,6 +128,8 @@ func (cs *campaigns) onRequest(e *tape.Event) {
 	c := cs.byTerm[key]
 	if c == nil {
 		c = &campaign{lastEntry: cs.tailOf(e.Server), voters: serverSet(0).with(e.Server)}
+		state := cs.states[e.Server]
+		c.asCandidate = inTerm(state, key.term) && state.Role == tape.Candidate
 		cs.byTerm[key] = c
 		cs.all = append(cs.all, c)
 	}
@@ -151,17 +155,22 @@ func (cs *campaigns) onReply(e *tape.Event) {
 }
 
 func (cs *campaigns) onDeliver(e *tape.Event) {
-	vote := cs.cluster.sent[e.N]
-	if vote.Message.RPC != tape.RequestVote || !vote.Message.OK {
+	reply := cs.cluster.sent[e.N]
+	request := cs.cluster.requestOf(reply)
+	if isRequest(reply.Message) || request.RPC != tape.RequestVote {
 		return
 	}
-	term := cs.cluster.requestOf(vote).Term
+	term := request.Term
 	c := cs.byTerm[serverTerm{e.Server, term}]
 	state := cs.states[e.Server]
 	if hasMovedOn := hasTerm(state) && state.Term != term; c == nil || hasMovedOn {
 		return
 	}
-	c.voters = c.voters.with(vote.Server)
+	c.arrivals = append(c.arrivals, e)
+	if !isVote(reply.Message) {
+		return
+	}
+	c.voters = c.voters.with(reply.Server)
 	if c.decisive == nil && cs.cluster.isMajority(c.voters) {
 		c.decisive = e
 	}

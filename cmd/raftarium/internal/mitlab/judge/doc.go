@@ -30,9 +30,10 @@
 // skips any check that needs an unreadable field. The student gets the benefit of the doubt.
 //
 // The probe detects other failures itself, such as deadlocks and a lack of progress. Check adopts these unless it finds
-// an earlier violation. Four types help explain a failure but never cause one:
+// an earlier violation. Five types help explain a failure but never cause one:
 //
 //	delays           a stall or late message that led to it
+//	campaigns        the elections that servers started, and their votes
 //	staleTerms       a handler that didn't adopt a newer term
 //	progress         the first stage at which a cluster is stuck, and its last states
 //	reportedFailure  the evidence and position of a failure that the probe found

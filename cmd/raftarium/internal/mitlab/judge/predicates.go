@@ -40,6 +40,9 @@ func commandsDiffer(a, b string) bool { return a != "" && b != "" && a != b }
 // isRequest reports whether m is a request rather than a reply.
 func isRequest(m *tape.Message) bool { return m.Request == tape.None }
 
+// isVote reports whether m is a reply that grants a vote.
+func isVote(m *tape.Message) bool { return m.RPC == tape.RequestVote && m.OK }
+
 // isDropped reports whether the network dropped m as it was sent.
 func isDropped(m *tape.Message) bool { return m.Latency <= 0 }
 

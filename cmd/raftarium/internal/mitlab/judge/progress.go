@@ -22,11 +22,11 @@ import (
 //
 // Only the second half of the wait is examined, because the first may still show the effects of earlier faults.
 type progress struct {
-	cluster *cluster
-	applies *applies
-	wait    *job.FailedWait // nil unless the run ends in a wait that can be examined
+	cluster   *cluster
+	applies   *applies
+	campaigns *campaigns
+	wait      *job.FailedWait // nil unless the run ends in a wait that can be examined
 
-	campaigns   *campaigns
 	leaderships *leaderships
 	started     []job.AcceptedCommand // the commands that Start accepted during the wait
 	// unknownMessage is the last Send within the majority that the probe couldn't interpret, or nil.
@@ -38,11 +38,10 @@ type progress struct {
 const shortestWait = 8 * time.Second
 
 // newProgress takes the failure that the probe reported, which may be nil.
-func newProgress(c *cluster, committed *committedTerms, a *applies, reported *job.Finding) *progress {
-	p := &progress{cluster: c, applies: a}
+func newProgress(c *cluster, cs *campaigns, a *applies, reported *job.Finding) *progress {
+	p := &progress{cluster: c, applies: a, campaigns: cs}
 	if reported != nil && reported.Wait != nil {
 		p.wait = reported.Wait
-		p.campaigns = newCampaigns(c, committed)
 		p.leaderships = &leaderships{cluster: c}
 		p.started = slices.Clone(p.wait.Started)
 	}
@@ -58,7 +57,6 @@ func (p *progress) onEvent(e *tape.Event) {
 	if !majority.has(e.Server) {
 		return
 	}
-	p.campaigns.onEvent(e)
 	p.leaderships.onEvent(e)
 
 	switch {
