@@ -108,12 +108,13 @@ func TestAnEarlyEndDescribesTheRunThatGotFurthest(t *testing.T) {
 	var end earlyEnd
 	for seed, begun := range []int{1, 2, 1} {
 		o := &outcome{reported: &job.Finding{Rule: job.Deadlock}, stepsBegun: begun}
+		o.test = "crashes"
 		o.config.Seed = uint64(seed)
 		end.add(o, planned)
 	}
 	const want = "not checked: the last 2 of the 4 steps in the test \"crashes\", which check log size\n  the run with seed 1 ended at "
 	expect.Equal(t, "runs that ended early", end.runs, 3)
-	if got := end.describe("crashes"); !strings.HasPrefix(got, want) {
+	if got := end.describe(); !strings.HasPrefix(got, want) {
 		t.Errorf("after seeds 0, 1 and 2 began 1, 2 and 1 steps: got the description %q, want the prefix %q", got, want)
 	}
 }
