@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
@@ -279,4 +280,27 @@ func TestASnapshotMayBeSentAsACommand(t *testing.T) {
 			requireFailure(t, r, judge.ExactlyOnce)
 		})
 	}
+}
+
+// The subtests share one build.
+func TestRestoreNeedsARealSnapshot(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	dir := edited(t)
+	editService(t, dir, "> limit {", `> limit*factor {`)
+	writeFiles(t, dir, "kvraft/factor.go", `package kvraft; import ("os"; "strconv"); var factor, _ = strconv.Atoi(os.Getenv("FACTOR"))`)
+	r := variant(t, dir, "kvraft", restoreTest)
+	r.setTarget(r.findTarget())
+
+	t.Run("a late snapshot is awaited", func(t *testing.T) {
+		t.Setenv("FACTOR", "7")
+		expect.Len(t, "warnings", requirePass(t, r).Warnings, 0)
+
+		t.Setenv("BUG", "unsaved-sessions")
+		requireFailure(t, r, judge.ExactlyOnce)
+	})
+
+	t.Run("a service that never takes one fails", func(t *testing.T) {
+		t.Setenv("FACTOR", "1000")
+		expectReport(t, r, cli.StatusUnsafe, job.LogSize, "no server had saved a snapshot")
+	})
 }

@@ -84,7 +84,7 @@ const (
 	Started     // waits until clerk N's request reaches Start on a leader
 	Reach       // connects clerk N to Servers only
 	Overtake    // if N is 1, handlers stall after Start until their entries are applied
-	Snapshotted // a server should have saved a snapshot
+	Snapshotted // grows the log until a server has saved a snapshot
 	Stale       // clerk N writes Key with the wrong version, if the service has versions
 	HoldRequest // clerk N's next Call to Servers fails, and its request stays in the network until Release
 

@@ -3,6 +3,7 @@ package probe
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
@@ -243,16 +244,51 @@ func (w *workload) enqueueRandomOperation() {
 	}
 }
 
-// expectSnapshot warns if no server has saved a snapshot, because the restart that follows then tests less than it
-// should.
+// maxWritesForSnapshot is how many more writes a service may need for its first snapshot. They fill at least twenty
+// times maxraftstate, whereas the course's tests allow eight times.
+const maxWritesForSnapshot = 200
+
+// expectSnapshot grows the log until a server has saved a snapshot, because the restart that follows is meant to test
+// one. It fails the run if the log just keeps growing.
 func (w *workload) expectSnapshot() {
-	for _, persister := range w.cluster.persisters {
-		disk, readable := persister.Interface().(snapshotReader)
-		if !readable || len(disk.ReadSnapshot()) > 0 {
+	for range maxWritesForSnapshot {
+		if w.mayHaveSnapshot() {
 			return
 		}
+		w.growLog()
+		if !w.clients[extraClient].awaitFewerThan(1, optionalWait) {
+			break
+		}
 	}
+	if w.mayHaveSnapshot() {
+		return
+	}
+
+	for id, n := range w.cluster.nodes {
+		disk, readable := w.cluster.persisters[id].Interface().(interface{ ReadRaftState() []byte })
+		if !readable || n == nil {
+			continue
+		}
+		if size := len(disk.ReadRaftState()); size > maxWritesForSnapshot*snapshotThreshold/10 {
+			n.fail(job.Finding{
+				Rule: job.LogSize,
+				Text: fmt.Sprintf("%s's saved state had %d bytes, but no server had saved a snapshot. The service must take one when that state approaches maxraftstate, which was %d (§7).",
+					job.Name(id), size, snapshotThreshold),
+				NamesServer: true,
+			})
+		}
+	}
+
+	// The saved state stays small, so it may contain the snapshot.
 	mu.Lock()
 	defer mu.Unlock()
-	warn("no snapshot", fmt.Sprintf("No server saved a snapshot, although maxraftstate was %d. So this test's restart didn't check snapshots.", snapshotThreshold))
+	warn("no snapshot", fmt.Sprintf("No server saved a snapshot, although maxraftstate was %d. So this test's restart may not have checked snapshots.", snapshotThreshold))
+}
+
+// mayHaveSnapshot reports whether any Persister holds a snapshot, or doesn't let the probe look.
+func (w *workload) mayHaveSnapshot() bool {
+	return slices.ContainsFunc(w.cluster.persisters, func(persister reflect.Value) bool {
+		disk, readable := persister.Interface().(snapshotReader)
+		return !readable || len(disk.ReadSnapshot()) > 0
+	})
 }
