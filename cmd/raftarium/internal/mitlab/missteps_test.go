@@ -89,7 +89,6 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 
 			o := requireFailure(t, r, c.rule)
 
-			t.Logf("%s, seed %d", o.test, o.config.Seed)
 			expect.Equal(t, "the failed run", o.test, cmp.Or(c.run, o.test))
 			expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), c.evidence)
 			expectPlayback(t, r, o)
@@ -107,7 +106,6 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 	for _, c := range []struct{ bug, rule, evidence string }{
 		{"heartbeat-ignores-commit", judge.IgnoredCommit, at("replication.go", "a.OK = true")},
 		{"old-match", judge.HighMatch, at("replication.go", "r.match[peer], r.next[peer] =")},
-		{"unsaved-snapshot-term", judge.SnapshotTerm, "restarts from its Persister"},
 		{"current-snapshot-term", judge.SnapshotTerm, at("variants.go", "blame: current-snapshot-term")},
 	} {
 		t.Run(c.bug+" gets the warning "+c.rule, func(t *testing.T) {
@@ -119,7 +117,8 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 		bug, test, rule, evidence string
 		status                    int
 	}{
-		{"negative-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: negative-snapshot-term"), cli.StatusNoProgress},
+		{"negative-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: negative-snapshot-term"), cli.StatusUnsafe},
+		{"unsaved-snapshot-term", snapshotTest, judge.SnapshotTerm, "restarts from its Persister", cli.StatusUnsafe},
 		{"current-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: current-snapshot-term"), cli.StatusUnsafe},
 	} {
 		t.Run(c.bug+" explains a later failure", func(t *testing.T) {

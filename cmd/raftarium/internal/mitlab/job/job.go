@@ -71,6 +71,7 @@ const (
 	Mark      // chooses one of Servers for Reelect
 	HoldAcks  // waits until a follower acknowledges entries, and holds back that leader's replies from then until Release
 	SplitVote // holds back the servers' requests until each running server has sent one
+	HoldVotes // likewise, but until Release
 	Compact   // submits commands until a connected majority has a snapshot of its whole log
 
 	// The following operations are only for service tests. In those tests, Load gives the clerks random operations, and

@@ -150,7 +150,10 @@ func (d *driver) perform(step job.Step) {
 	case job.HoldAcks:
 		d.cluster.holdAcknowledgements()
 	case job.SplitVote:
-		d.cluster.splitVote()
+		d.cluster.holdVotes()
+		d.cluster.releaseMessages()
+	case job.HoldVotes:
+		d.cluster.holdVotes()
 	case job.Compact:
 		d.expect.commitUntilSnapshot()
 	case job.AtVote:

@@ -370,9 +370,9 @@ func (tc *testCluster) holdAcknowledgements() {
 	}
 }
 
-// splitVote holds back the servers' requests until each running server has sent one, or reelectionTime passes. Without
-// a leader, each server has then voted for itself before it hears from another.
-func (tc *testCluster) splitVote() {
+// holdVotes starts to hold back the servers' requests, and waits until each running server has sent one, or
+// reelectionTime passes. Without a leader, each server has then voted for itself before it hears from another.
+func (tc *testCluster) holdVotes() {
 	hold := &tc.net.requestHold
 	isSilent := func(n *node) bool { return n.active() && !inSet(hold.senders(), n.id) }
 
@@ -385,7 +385,6 @@ func (tc *testCluster) splitVote() {
 		time.Sleep(10 * baseLatency) // short, so that the first candidate rarely times out again
 		mu.Lock()
 	}
-	hold.release()
 }
 
 // releaseMessages lets the held replies and requests arrive.
