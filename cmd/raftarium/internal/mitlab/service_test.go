@@ -131,6 +131,9 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 	} {
 		t.Run(c.bug, func(t *testing.T) {
 			r := smallService(t, c.pkg, c.bug, DefaultSeeds)
+			if c.bug == "gives-up" { // the extra run of retry finds it too, but with a request that does arrive
+				r.Tests = slices.DeleteFunc(r.Tests, func(name string) bool { return name == "retry" })
+			}
 			o := requireFailure(t, r, c.rule)
 			f := o.Failure.Finding
 			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
