@@ -71,7 +71,7 @@ func TestTheLoaderLinksToTheBookIfTheSiteHasIt(t *testing.T) {
 	if err != nil {
 		t.Fatalf("building testdata/page: %v", err)
 	}
-	withBook, err := plain.WithManual(map[string][]byte{"book.html": []byte("<!doctype html>")})
+	withBook, err := plain.WithManualOnDemand(manualWith("book.html", "<!doctype html>"))
 	if err != nil {
 		t.Fatalf("adding the book: %v", err)
 	}

@@ -15,6 +15,11 @@ import (
 	"raftarium/internal/testutil/expect"
 )
 
+// manualWith returns a manual of one file.
+func manualWith(name, text string) map[string]func() ([]byte, error) {
+	return map[string]func() ([]byte, error){name: func() ([]byte, error) { return []byte(text), nil }}
+}
+
 func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
 	site, err := assemble(parts{wasm: []byte("wasm"), exec: []byte("exec")}, Fastest.compress)
 	if err != nil {
@@ -22,7 +27,7 @@ func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
 	}
 	dir := t.TempDir()
 	for _, name := range []string{"old.html", "index.html"} {
-		if site, err = site.WithManual(map[string][]byte{name: []byte("text")}); err != nil {
+		if site, err = site.WithManualOnDemand(manualWith(name, "text")); err != nil {
 			t.Fatalf("adding a manual with %s: %v", name, err)
 		}
 		if err := site.Write(dir); err != nil {

@@ -40,7 +40,6 @@ func crowd(tb testing.TB) *shell.Shell {
 		}
 	}
 	s.Apply(shell.SetServers{N: 9})
-	s.Apply(shell.SetTour{})
 	do("with pre-vote leader-stickiness check-quorum") // so that the timeouts below elect nobody
 	for _, line := range []string{"clients 9", "load mixed 16", "latency 90ms..110ms", "duplicate 100%"} {
 		do(line)

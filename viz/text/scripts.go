@@ -65,7 +65,7 @@ func Paragraph(l *draw.List, r draw.Rect, s string, f draw.Font, size float32, c
 
 // fitForeign implements Fit for lines whose width isn't the sum of their letters' widths. Its cost depends on how much
 // fits, not on len(s).
-func fitForeign(t *face.Face, size float32, s string, width float32) (n int, used float32) {
+func fitForeign(t *face.Face, size float32, s string, width float32) (n int) {
 	tooWide := func(n int) bool { return t.Width(s[:clusterStart(s, n)])*size > width+epsilon }
 
 	// Double the prefix until it's too wide, then binary search for the limit.
@@ -76,7 +76,7 @@ func fitForeign(t *face.Face, size float32, s string, width float32) (n int, use
 	if tooWide(n) {
 		n = clusterStart(s, max(sort.Search(n, tooWide)-1, 0))
 	}
-	return n, t.Width(s[:n]) * size
+	return n
 }
 
 // zeroWidthJoiner is an invisible character that joins its neighbours.

@@ -90,13 +90,10 @@ type Tree struct {
 // Reset empties the tree but keeps its memory.
 func (t *Tree) Reset() { t.Nodes = t.Nodes[:0] }
 
-// Add appends n and returns a pointer to it, which is valid until the next call to Add.
+// Add appends n.
 //
 //go:noinline
-func (t *Tree) Add(n Node) *Node {
-	t.Nodes = append(t.Nodes, n)
-	return &t.Nodes[len(t.Nodes)-1]
-}
+func (t *Tree) Add(n Node) { t.Nodes = append(t.Nodes, n) }
 
 // At returns the topmost node at p that is a control, status, image, dialog or menu, or nil.
 func (t *Tree) At(p draw.Point) *Node {

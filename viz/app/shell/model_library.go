@@ -165,18 +165,6 @@ var searchForm = form{
 	},
 }
 
-// SetTour opens or closes the library, which points new users to the first lesson.
-type SetTour struct{ On bool }
-
-func (i SetTour) apply(m *model) {
-	switch {
-	case i.On && len(m.library.Lessons) > 0:
-		showDialog{onscreen.DialogLibrary}.apply(m)
-	case !i.On && m.screen.Dialog() == onscreen.DialogLibrary:
-		showDialog{onscreen.NoDialog}.apply(m)
-	}
-}
-
 // The course is the library's sequence of lessons. The functions below save the user's progress and navigate from one
 // lesson or puzzle to the next. Embeds don't offer that navigation.
 

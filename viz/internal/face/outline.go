@@ -19,7 +19,6 @@ type outlineFont struct {
 	font               *sfnt.Font
 	em                 fixed.Int26_6 // the size to request to get results in font units
 	unitsPerEm         int32
-	ascent, descent    int32 // both positive
 	capHeight, xHeight int32 // the heights of a capital letter and of the letter x
 }
 
@@ -35,7 +34,6 @@ func parse(file []byte) (*outlineFont, error) {
 	if err != nil {
 		return nil, fmt.Errorf("metrics: %w", err)
 	}
-	o.ascent, o.descent = int32(m.Ascent), int32(m.Descent)
 	o.capHeight, o.xHeight = int32(m.CapHeight), int32(m.XHeight)
 	return o, nil
 }

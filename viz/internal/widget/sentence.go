@@ -20,7 +20,7 @@ func DrawSentence(c *ui.Context, p draw.Point, s string, font draw.Font, size fl
 // LabelSentence is like DrawSentence, but also adds a node with the English text. width only limits a translation.
 func LabelSentence(c *ui.Context, p draw.Point, id, s string, size float32, align draw.Align, width float32, ink draw.Color) {
 	firstCmd := len(c.List.Cmds)
-	c.Label(p, id, s, draw.Sans, size, align, ink, false)
+	c.Label(p, id, s, draw.Sans, size, align, ink)
 	if c.Translations.Show(s) != s {
 		c.List.Cmds = c.List.Cmds[:firstCmd] // keep only the node
 		DrawSentence(c, p, s, draw.Sans, size, align, width, ink)

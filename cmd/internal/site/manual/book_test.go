@@ -40,7 +40,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 		figureText("Without it", "step=3&without=-a-rule", "3 ms | The harm |") +
 		figureText("Figure", "step=4", "1 ms | A still picture |") +
 		"## Try it\n\n[Finish](../scenarios/lesson-6.txt#step=5) it, and read [on](lesson-7.md#the-rule) or [back](#try-it).\n"
-	files, err := Build(withChapter(text), Options{Article: sampleArticle, URL: "https://example.org/raft/"})
+	files, err := produceAll(withChapter(text), Options{Article: sampleArticle, URL: "https://example.org/raft/"})
 	if err != nil {
 		t.Fatalf("building the manual with the sample chapter: %v", err)
 	}

@@ -24,9 +24,24 @@ const sourceAddress = "https://example.org/blob/main/"
 
 var reference = regexp.MustCompile(`<(\w+) [^>]*?(?:href|src|srcset)="([^"]*)"`)
 
+// produceAll returns the contents of every file of the manual.
+func produceAll(source fs.FS, o Options) (map[string][]byte, error) {
+	producers, err := Files(source, o)
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{}
+	for name, produce := range producers {
+		if files[name], err = produce(); err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
 func build(t *testing.T, o Options) map[string][]byte {
 	t.Helper()
-	files, err := Build(raftarium.Source, o)
+	files, err := produceAll(raftarium.Source, o)
 	if err != nil {
 		t.Fatalf("building the manual: %v", err)
 	}
@@ -34,7 +49,7 @@ func build(t *testing.T, o Options) map[string][]byte {
 }
 
 var sampleManual = sync.OnceValues(func() (map[string][]byte, error) {
-	return Build(raftarium.Source, Options{Article: sampleArticle})
+	return produceAll(raftarium.Source, Options{Article: sampleArticle})
 })
 
 // buildOnce returns the manual with sample figures. Tests share it, and must not change it.

@@ -98,7 +98,7 @@ func headingRow(c widget.Surface, width float32, id, heading, help string) widge
 	const gapBelow = 8
 	helpHeight := c.ParagraphHeight(width, help, draw.Sans, ui.SizeBody)
 	return widget.Row{Height: c.RowHeight() + helpHeight + gapBelow, Draw: func(r draw.Rect) {
-		c.Label(draw.Point{X: r.X, Y: r.Y + c.RowHeight()/2}, id+"/heading", heading, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Text, false)
+		c.Label(draw.Point{X: r.X, Y: r.Y + c.RowHeight()/2}, id+"/heading", heading, draw.SansBold, ui.SizeBody, draw.Left, c.Theme.Text)
 		text := draw.Rect{X: r.X, Y: r.Y + c.RowHeight(), W: width, H: helpHeight}
 		c.Paragraph(text, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 		c.Add(ui.Node{ID: id + "/help", Role: ui.RoleText, Label: help, Rect: text})
@@ -117,7 +117,7 @@ func drawBug(c widget.Surface, r draw.Rect, b *cluster.Bug, current bool) {
 	if current {
 		ink = c.Theme.Warning
 	}
-	c.Label(draw.Point{X: r.X, Y: r.Y + c.RowHeight()/2}, "name/"+b.Name, b.Name, draw.SansBold, ui.SizeBody, draw.Left, ink, false)
+	c.Label(draw.Point{X: r.X, Y: r.Y + c.RowHeight()/2}, "name/"+b.Name, b.Name, draw.SansBold, ui.SizeBody, draw.Left, ink)
 
 	y := r.Y + c.RowHeight()
 	text := unwrap(b.Noticed)

@@ -131,7 +131,7 @@ func (p *Panel) drawSlots(c widget.Surface, row draw.Rect, slots []slot, in *In)
 	for _, s := range slots {
 		r := widget.CutLeftWithGap(&row, s.width*stretch)
 		if s.ID == CounterID || s.ID == stepsLabelID {
-			c.Label(r.Center(), s.ID, s.Label, draw.Sans, ui.SizeBody, draw.Center, c.Theme.Dim, false)
+			c.Label(r.Center(), s.ID, s.Label, draw.Sans, ui.SizeBody, draw.Center, c.Theme.Dim)
 		} else {
 			p.drawButton(c, r, s.Button, in)
 		}

@@ -128,7 +128,7 @@ func (b *presentationBar) drawClock() {
 		}
 	}
 	r := widget.CutLeft(&b.rest, clockEms*b.fontSize)
-	c.Label(draw.Point{X: r.X, Y: r.Center().Y}, "clock", text, draw.Sans, b.fontSize, draw.Left, c.Theme.Dim, false)
+	c.Label(draw.Point{X: r.X, Y: r.Center().Y}, "clock", text, draw.Sans, b.fontSize, draw.Left, c.Theme.Dim)
 }
 
 // drawNote names the violated property, or else says how to work on a task.

@@ -105,5 +105,5 @@ func (in *In) drawClock(c widget.Surface, r *draw.Rect) {
 	box := widget.CutRight(r, width)
 	at := draw.Point{X: box.X + clockInset, Y: box.Center().Y}
 	now := words.Clock(in.Targets.View.Now.Duration())
-	c.Label(at, c.On("clock", widget.Command("time")), now, draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
+	c.Label(at, c.On("clock", widget.Command("time")), now, draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim)
 }

@@ -80,7 +80,7 @@ func (code Code) draw(c widget.Surface, r draw.Rect) float32 {
 
 	bothFit := x+nameWidth+nameGap+min(badgeWidth, minBadgeWidth) <= end
 	if bothFit || !code.IsCustom() {
-		c.Label(draw.Point{X: x, Y: middle}, "name", Program, draw.SansBold, ui.SizeTitle, draw.Left, c.Theme.Text, false)
+		c.Label(draw.Point{X: x, Y: middle}, "name", Program, draw.SansBold, ui.SizeTitle, draw.Left, c.Theme.Text)
 		x += nameWidth + nameGap
 	}
 	if code.IsCustom() {

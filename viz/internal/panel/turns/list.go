@@ -97,7 +97,7 @@ func (l *list) drawHeading(c *canvas, r draw.Rect) draw.Rect {
 		return r
 	}
 	y := widget.CutTop(&r, listHeadingHeight(c)).Center().Y
-	c.Label(draw.Point{X: r.X, Y: y}, "task/heading", l.title, draw.SansBold, listFontSize, draw.Left, c.Theme.Dim, false)
+	c.Label(draw.Point{X: r.X, Y: y}, "task/heading", l.title, draw.SansBold, listFontSize, draw.Left, c.Theme.Dim)
 	if l.showsSolutionLength {
 		fewest := fmt.Sprintf("It can be done in %d", l.solutionLength)
 		room := r.W - c.Width(draw.SansBold, listFontSize, l.title) - widget.Gap

@@ -200,10 +200,10 @@ func (cv *Canvas) DrawSentence(r draw.Rect, s string, font draw.Font, size float
 // other parts of a string. In all four, widths are in points and font sizes are unscaled.
 func (cv *Canvas) Fit(s string, font draw.Font, size, w float32) string {
 	size = cv.Pt(size)
-	if n, _ := text.Fit(font, size, s, w); n == len(s) {
+	if text.Fit(font, size, s, w) == len(s) {
 		return s
 	}
-	n, _ := text.Fit(font, size, s, w-text.Advance(font, size, '…'))
+	n := text.Fit(font, size, s, w-text.Advance(font, size, '…'))
 	if n == 0 {
 		return ""
 	}
@@ -227,7 +227,7 @@ func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
 	const keptBytes = 4
 	suffix := viewtext.LastBytes(s, keptBytes)
 	available := w - cv.Width(suffix, font, size) - text.Advance(font, cv.Pt(size), '…')
-	prefixLen, _ := text.Fit(font, cv.Pt(size), s, available)
+	prefixLen := text.Fit(font, cv.Pt(size), s, available)
 	// Give up if no prefix fits, or if the prefix and suffix meet and leave nothing to elide.
 	if prefixLen == 0 || prefixLen+len(suffix) >= len(s) {
 		return ""
