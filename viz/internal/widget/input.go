@@ -95,7 +95,7 @@ func ScrollByKey(panel any, n *ui.Node, k ui.Key) bool {
 // IsControl reports whether n is a control, meaning anything but an image or a status. n may be nil.
 func IsControl(n *ui.Node) bool { return n != nil && n.Role != ui.RoleImage && n.Role != ui.RoleStatus }
 
-// Distance returns the Manhattan distance between a and b. For Euclidean distance, use plane.Distance.
+// Distance returns the Manhattan distance between a and b. For Euclidean distance, use [draw.Distance].
 func Distance(a, b draw.Point) float32 {
 	dx, dy := a.X-b.X, a.Y-b.Y
 	return max(dx, -dx) + max(dy, -dy)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene/internal/canvas"
 
 	"raftarium/kv"
@@ -64,16 +65,11 @@ func findingOf(cv *canvas.Canvas, v *cluster.View, h *History) finding {
 		f.color = th.Warning
 	}
 	// A truncated history is missing its later operations, so it can't prove that no client was affected.
-	if slices.ContainsFunc(violations, isSafetyViolation) && !k.Truncated {
+	if slices.ContainsFunc(violations, rule.IsDamage) && !k.Truncated {
 		f.detail = f.title + ". " + f.detail
 		f.title = "No client has seen a wrong result for key " + key + " yet"
 	}
 	return f
-}
-
-// isSafetyViolation excludes the two liveness properties, which only say that something took too long.
-func isSafetyViolation(v check.Violation) bool {
-	return v.Property != check.Progress && v.Property != check.ChangeEnds
 }
 
 // itsOperations returns "its operation" or "its 5 operations", for a sentence about the key.

@@ -62,11 +62,6 @@ func configOf(v *cluster.View, s *cluster.ServerView) raft.Config {
 	return config
 }
 
-// isVoter reports whether id is among c's old or new voters.
-func isVoter(c *raft.Config, id raft.ID) bool {
-	return slices.Contains(c.Voters, id) || slices.Contains(c.Outgoing, id)
-}
-
 // writeVoterCount writes how many of c's voters pass a test: "2 of 5", or in joint consensus "old 1 of 3, new 3 of 5".
 func writeVoterCount(t *viewtext.Builder, c *raft.Config, passes func(raft.ID) bool) {
 	write := func(voters []raft.ID) {

@@ -142,7 +142,7 @@ func addQuorumRow(rows *table, v *cluster.View, s *cluster.ServerView) {
 	t := rows.texts.Begin()
 	reached := 0
 	for i := range v.Servers {
-		if id := v.Servers[i].ID; isVoter(&config, id) && reaches(id) {
+		if id := v.Servers[i].ID; config.IsVoter(id) && reaches(id) {
 			t.Server(id).Str(" ")
 			reached++
 		}

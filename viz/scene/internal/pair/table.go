@@ -3,6 +3,7 @@ package pair
 import (
 	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
@@ -119,7 +120,7 @@ func (d tablePlot) drawRemainingActions(r *draw.Rect, first int) {
 
 func (d tablePlot) drawAction(r *draw.Rect, i int) {
 	const maxLines = 4
-	line := capitalized(d.in.actions[i])
+	line := words.Capitalize(d.in.actions[i])
 	r.H = d.DrawSentence(*r, line, draw.Sans, canvas.Small, maxLines, d.Theme.Text) + 4
 	d.addText("pair/action/"+strconv.Itoa(i+1), line, *r)
 	r.Y += r.H
