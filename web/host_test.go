@@ -10,11 +10,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/webstart"
 	"raftarium/internal/testutil/expect"
 )
 
 func TestServeRejectsForeignHostHeaders(t *testing.T) {
-	ln, err := Listen(t.Context(), "localhost:0")
+	ln, err := webstart.Listen(t.Context(), "localhost:0")
 	if err != nil {
 		t.Fatalf("listening on localhost:0: %v", err)
 	}

@@ -8,11 +8,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/webstart"
 	"raftarium/internal/testutil/expect"
 )
 
 func TestListenOnABusyPortSuggestsAnother(t *testing.T) {
-	ln, err := Listen(t.Context(), "0")
+	ln, err := webstart.Listen(t.Context(), "0")
 	if err != nil {
 		t.Fatalf("listening on port 0: %v", err)
 	}
@@ -20,7 +21,7 @@ func TestListenOnABusyPortSuggestsAnother(t *testing.T) {
 	if !IsLoopback(ln) {
 		t.Errorf("a port alone listens on %v, want a loopback address", ln.Addr())
 	}
-	_, err = Listen(t.Context(), ln.Addr().String())
+	_, err = webstart.Listen(t.Context(), ln.Addr().String())
 	expect.Contains(t, "the error of the second Listen", fmt.Sprint(err), ln.Addr().String()+" is in use", "--addr 127.0.0.1:")
 }
 
@@ -33,8 +34,8 @@ func TestInvalidAddressesAreRefused(t *testing.T) {
 		"":                "host:port",
 		"99999":           "host:port",
 	} {
-		_, err := Listen(t.Context(), addr)
-		var bad *AddrError
+		_, err := webstart.Listen(t.Context(), addr)
+		var bad *webstart.AddrError
 		if !errors.As(err, &bad) {
 			t.Errorf("Listen(%q) returned %T (%v), want an *AddrError", addr, err, err)
 		}
@@ -54,7 +55,7 @@ func TestAListenerOnAllInterfacesHasAddressesToOpen(t *testing.T) {
 		expect.DeepEqual(t, at+": URLs for other machines", others, want)
 	}
 	for _, addr := range []string{"0.0.0.0:0", "[::]:0", "127.0.0.1:0", "localhost:0"} {
-		ln, err := Listen(t.Context(), addr)
+		ln, err := webstart.Listen(t.Context(), addr)
 		if err != nil {
 			t.Fatalf("listening on %s: %v", addr, err)
 		}

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"raftarium/internal/host/webstart"
 	"raftarium/internal/testutil/expect"
 )
 
@@ -92,7 +93,7 @@ func TestAnOnDemandManualKeepsNoPageInMemory(t *testing.T) {
 }
 
 func TestAManualIsServedBeforeItsPageIsBuilt(t *testing.T) {
-	ln, err := Listen(t.Context(), "127.0.0.1:0")
+	ln, err := webstart.Listen(t.Context(), "127.0.0.1:0")
 	if err != nil {
 		t.Fatalf("listening: %v", err)
 	}

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"net/http"
 	"testing"
+
+	"raftarium/internal/host/webstart"
 )
 
 func TestServeEndsWithItsContext(t *testing.T) {
-	ln, err := Listen(t.Context(), "0")
+	ln, err := webstart.Listen(t.Context(), "0")
 	if err != nil {
 		t.Fatalf("listening on port 0: %v", err)
 	}

@@ -25,7 +25,9 @@ type AddrError struct{ Addr, Problem string }
 // Error names the address and the problem.
 func (e *AddrError) Error() string { return fmt.Sprintf("the address %q %s", e.Addr, e.Problem) }
 
-// Listen implements [raftarium/web.Listen]. Its result is a [*Listener].
+// Listen listens on addr, which is either "host:port" or a bare port on loopback. Port 0 picks a free port. ":8777" is
+// rejected: to listen on all interfaces, the user must write "0.0.0.0:8777". If the port is in use, the error suggests
+// a free one. The result is a [*Listener].
 func Listen(ctx context.Context, addr string) (net.Listener, error) {
 	if _, err := strconv.ParseUint(addr, 10, 16); err == nil {
 		addr = net.JoinHostPort("127.0.0.1", addr)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"raftarium/internal/host/webstart"
 	"raftarium/web"
 )
 
@@ -41,7 +42,7 @@ func Serve(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	ln, err := web.Listen(ctx, net.JoinHostPort("127.0.0.1", "0"))
+	ln, err := webstart.Listen(ctx, net.JoinHostPort("127.0.0.1", "0"))
 	if err != nil {
 		return "", err
 	}

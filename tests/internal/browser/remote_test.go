@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"raftarium/internal/host/webstart"
 	"raftarium/internal/testutil/expect"
 	"raftarium/web"
 )
@@ -22,7 +23,7 @@ func TestARemoteControlPresentsACustomCourse(t *testing.T) {
 	if err != nil {
 		t.Fatalf("adding the custom course to the site: %v", err)
 	}
-	ln, err := web.Listen(t.Context(), "127.0.0.1:0")
+	ln, err := webstart.Listen(t.Context(), "127.0.0.1:0")
 	r.ok(err)
 	served := make(chan error)
 	go func() { served <- web.Serve(t.Context(), ln, custom) }()

@@ -8,6 +8,7 @@ import (
 	"net"
 	"sync"
 
+	"raftarium/internal/host/webstart"
 	"raftarium/web"
 )
 
@@ -30,7 +31,7 @@ func offerManual(ctx context.Context, p Program) (manual func(page string) (stri
 	if p.Bundle.manual.Files == nil {
 		return nil, func() {}
 	}
-	return offerManualAt(ctx, p, web.DefaultAddr)
+	return offerManualAt(ctx, p, webstart.DefaultAddr)
 }
 
 // offerManualAt is like offerManual, but prefers the given address.
@@ -79,10 +80,10 @@ func (m *manualServer) start() error {
 
 // listen listens at the preferred address, or else on a free port. Whatever already uses that address may not be ours.
 func (m *manualServer) listen() (net.Listener, error) {
-	if ln, err := web.Listen(m.ctx, m.addr); err == nil {
+	if ln, err := webstart.Listen(m.ctx, m.addr); err == nil {
 		return ln, nil
 	}
-	return web.Listen(m.ctx, "127.0.0.1:0")
+	return webstart.Listen(m.ctx, "127.0.0.1:0")
 }
 
 // buildPage returns the embedded page, or else builds one from the embedded source.
