@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
-	"raftarium/tests/suite"
+	"raftarium/internal/testutil/slow"
 )
 
 func TestMain(m *testing.M) {
@@ -17,5 +17,5 @@ func TestMain(m *testing.M) {
 	if err := selectTwelve(); err != nil {
 		log.Fatalf("applying -twelve: %v", err)
 	}
-	suite.Main(m)
+	slow.Main(m)
 }

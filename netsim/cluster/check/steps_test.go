@@ -249,7 +249,7 @@ func TestRepairEndsAtTheLeadersLastEntryBeforeItsElection(t *testing.T) {
 		p.save(3, raft.HardState{Term: 2}, index, p.logs[1][index-1])
 		p.send(3, 1, &raft.AppendEntriesReply{Term: 2, Success: true, Index: raft.Index(index)})
 		want := index > 2 && index <= 9 // the first acknowledgement repairs nothing
-		if got := p.j.Nearer() == p.now; got != want {
+		if got := p.j.progress.RepairStepAt() == p.now; got != want {
 			t.Errorf("acknowledging index %d counts as log repair: got %t, want %t (only 3 to 9 count)", index, got, want)
 		}
 	}
@@ -269,7 +269,7 @@ func TestFallingProbesCountAsRepairAfterAHeartbeatAtIndexZero(t *testing.T) {
 	}{{9, false}, {8, true}, {7, true}, {9, false}, {8, false}, {6, true}} {
 		p.send(1, 3, &raft.AppendEntries{Term: 2, PrevIndex: c.index})
 		p.send(3, 1, &raft.AppendEntriesReply{Term: 2, Index: c.index})
-		if got := p.j.Nearer() == p.now; got != c.isStep {
+		if got := p.j.progress.RepairStepAt() == p.now; got != c.isStep {
 			t.Errorf("refusal %d, at index %d, counts as log repair: got %t, want %t (only a fall to a new lowest index counts)", i+1, c.index, got, c.isStep)
 		}
 	}
@@ -283,7 +283,7 @@ func TestSnapshotChunksCountAsRepairOnlyBeforeTheLeadersFirstCommit(t *testing.T
 	check := func(what string, have uint64, want bool) {
 		t.Helper()
 		p.chunk(2, have)
-		expect.Equal(t, what+" counts as log repair", p.j.Nearer() == p.now, want)
+		expect.Equal(t, what+" counts as log repair", p.j.progress.RepairStepAt() == p.now, want)
 	}
 
 	check("the first chunk", 10, true)

@@ -3,7 +3,7 @@ package reference_test
 import (
 	"testing"
 
-	"raftarium/tests/suite"
+	"raftarium/internal/testutil/slow"
 )
 
-func TestMain(m *testing.M) { suite.Main(m) }
+func TestMain(m *testing.M) { slow.Main(m) }
