@@ -10,7 +10,6 @@ import (
 // LostReply describes a reply that an action dropped, and what became of the client's retry.
 type LostReply struct {
 	Event netsim.EventID // when the reply was lost; 0 if none was
-	From  raft.ID        // the server that sent the reply
 	// Client, Seq and Op are the operation that the reply would have completed.
 	Client kv.ClientID
 	Seq    uint64
@@ -48,10 +47,10 @@ type retries struct {
 }
 
 // track starts tracking the retry of an operation whose reply an action dropped.
-func (rs *retries) track(event netsim.EventID, from raft.ID, r *kv.Reply, call *operation) {
+func (rs *retries) track(event netsim.EventID, r *kv.Reply, call *operation) {
 	willRetry := call.via == raft.None // a "via" operation gets only one attempt
 	if willRetry {
-		rs.lost = LostReply{Event: event, From: from, Client: r.Client, Seq: r.Seq, Op: call.op, Index: r.Index}
+		rs.lost = LostReply{Event: event, Client: r.Client, Seq: r.Seq, Op: call.op, Index: r.Index}
 	}
 }
 

@@ -29,8 +29,6 @@ type Attempt struct {
 	Offered []*Move // the player must choose one of these
 
 	Next *Move // the replay's next move
-
-	Blocked string // why the rest of the replay is impossible
 }
 
 // Running reports whether the attempt continues without the player's input.
@@ -46,8 +44,8 @@ func (a *Attempt) BrokeRaft() bool { return a.Goal != nil && a.Task.IsPuzzle() &
 // B, C, D and Moves is A, C, then B was skipped and the index is 3.
 func (a *Attempt) replayIndex() int { return len(a.Moves) + len(a.Skipped) }
 
-// findNext sets Next to the first possible move in Replay[from:], skipping impossible ones. If there is none, it
-// sets Blocked.
+// findNext sets Next to the first possible move in Replay[from:], skipping impossible ones. If there is none, Next
+// is nil.
 func (a *Attempt) findNext(s *cluster.Session, from int) {
 	offered := a.Task.Offered(s, a.Moves)
 	for i := from; i < len(a.Replay); i++ {
@@ -57,7 +55,6 @@ func (a *Attempt) findNext(s *cluster.Session, from int) {
 		}
 		a.Skipped = append(a.Skipped, i)
 	}
-	a.Blocked = a.Task.Impossible(s, a.Replay[from])
 }
 
 // addTurn records a played move, and marks the Replay moves passed over as skipped. If Replay repeats the move, the

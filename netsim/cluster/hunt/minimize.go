@@ -86,11 +86,11 @@ type Judge func(sc *script.Scenario) (at netsim.Time, events uint64, wrong bool)
 
 // MinimizeFor is like Minimize, but the function wrong decides whether a run fails. In the
 // result's First, only At is set.
-func MinimizeFor(sc *script.Scenario, wrong Judge, effort Effort, tell func(Minimal) bool) (Minimal, error) {
+func MinimizeFor(sc *script.Scenario, wrong Judge, effort Effort) (Minimal, error) {
 	m, ok := minimize(sc, func(sc *script.Scenario) (check.Violation, uint64, bool) {
 		at, events, ok := wrong(sc)
 		return check.Violation{At: at}, events, ok
-	}, effort, tell)
+	}, effort, nil)
 	if !ok {
 		return m, fmt.Errorf("the run of seed %d does not fail in a replay", sc.Config.Seed)
 	}

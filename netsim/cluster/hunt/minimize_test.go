@@ -98,7 +98,7 @@ func TestMinimizeRemovesEveryOptionalSetting(t *testing.T) {
 	m, err := hunt.MinimizeFor(sc, func(sc *script.Scenario) (netsim.Time, uint64, bool) {
 		tried[write(sc)]++
 		return 0, 1, true
-	}, hunt.DefaultEffort, nil)
+	}, hunt.DefaultEffort)
 	if err != nil {
 		t.Fatalf("MinimizeFor: %v", err)
 	}
@@ -153,7 +153,7 @@ func TestMinimizeRemovesStepsThatCancelEachOther(t *testing.T) {
 			has[step.Action.Verb()] = true
 		}
 		return netsim.Time(sc.Config.For), 1, has["heal"] && has["pause"] && has["crash"] == has["restart"]
-	}, hunt.DefaultEffort, nil)
+	}, hunt.DefaultEffort)
 	if err != nil {
 		t.Fatalf("MinimizeFor: %v", err)
 	}

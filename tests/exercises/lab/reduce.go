@@ -40,7 +40,7 @@ func reduceScenario(sc *script.Scenario, judge hunt.Judge, budget *hunt.Effort) 
 		if *budget <= end {
 			break
 		}
-		if m, err := hunt.MinimizeFor(candidate, wrong, *budget-end, nil); err == nil {
+		if m, err := hunt.MinimizeFor(candidate, wrong, *budget-end); err == nil {
 			return m.Scenario, m.First.At.Duration()
 		}
 	}
