@@ -103,7 +103,7 @@ func labelledBar(bar string, column int, text string, available int) string {
 	indent := strings.Repeat(" ", column)
 	after, before, within := available-column-len(bar)-1, column-1, len(bar)-len("|-  -|")
 	text = Shorten(sanitizeLine(text), max(after, before, within))
-	switch n := Width(text); {
+	switch n := words.Width(text); {
 	case n <= after:
 		return indent + bar + " " + text
 	case n <= before:

@@ -14,6 +14,7 @@ import (
 
 	"raftarium/internal/failure/stall"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/words"
 	"raftarium/netsim"
 )
 
@@ -54,8 +55,8 @@ func TestWrapKeepsAllWordsWithinTheWidth(t *testing.T) {
 		text, width := anyText().Draw(t, "text"), rapid.IntRange(2, 80).Draw(t, "width")
 		rows := Wrap(text, width)
 		for _, row := range rows {
-			if row == "" || Width(row) > width {
-				t.Fatalf("Wrap(%q, %v) has the row %q of %v columns, want a nonempty row of at most %v", text, width, row, Width(row), width)
+			if row == "" || words.Width(row) > width {
+				t.Fatalf("Wrap(%q, %v) has the row %q of %v columns, want a nonempty row of at most %v", text, width, row, words.Width(row), width)
 			}
 		}
 		if got, want := strings.ReplaceAll(strings.Join(rows, ""), " ", ""), strings.ReplaceAll(sanitizeLine(text), " ", ""); got != want {

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"golang.org/x/term"
+
+	"raftarium/internal/words"
 )
 
 // Columns is the default width of a report.
@@ -76,7 +78,7 @@ type Line []Span
 
 func (l Line) width() (n int) {
 	for _, span := range l {
-		n += Width(sanitizeLine(span.Text))
+		n += words.Width(sanitizeLine(span.Text))
 	}
 	return n
 }

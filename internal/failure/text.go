@@ -36,12 +36,9 @@ var lineBreaks = strings.NewReplacer("\n", `\n`, "\t", "    ")
 // sanitizeLine is like Sanitize, but also replaces newlines and tabs.
 func sanitizeLine(text string) string { return lineBreaks.Replace(Sanitize(text)) }
 
-// Width returns the display width of sanitized text.
-func Width(text string) int { return words.Width(text) }
-
 func splitAtWidth(text string, width int) (head, rest string) {
 	for i, r := range text {
-		width -= Width(string(r))
+		width -= words.Width(string(r))
 		if width < 0 {
 			return text[:i], text[i:]
 		}
@@ -51,7 +48,7 @@ func splitAtWidth(text string, width int) (head, rest string) {
 
 // Shorten truncates text to width columns (at least 3), ending it with "..." if anything was cut.
 func Shorten(text string, width int) string {
-	if Width(text) <= width {
+	if words.Width(text) <= width {
 		return text
 	}
 	head, _ := splitAtWidth(text, width-len("..."))
@@ -112,7 +109,7 @@ func (s Style) clipFigure(figure []Line) []Line {
 		var row Line
 		for _, span := range line {
 			available := s.width() - row.width()
-			if Width(span.Text) <= available {
+			if words.Width(span.Text) <= available {
 				row = append(row, span)
 				continue
 			}

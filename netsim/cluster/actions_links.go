@@ -65,7 +65,7 @@ func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	for i, g := range groups {
 		members := make([]string, len(g))
 		for j, e := range g {
-			members[j] = endpointName(e)
+			members[j] = words.Upper(e)
 		}
 		parts[i] = words.List(members)
 	}

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/mark"
@@ -42,7 +43,7 @@ func messageName(sim *netsim.Sim, number netsim.EventID) string {
 		case *kv.Request:
 			kind = "request"
 		}
-		return fmt.Sprintf("Message %d (%s from %s to %s)", number, kind, endpointName(mark.Endpoint(f.From)), endpointName(mark.Endpoint(f.To)))
+		return fmt.Sprintf("Message %d (%s from %s to %s)", number, kind, words.Upper(mark.Endpoint(f.From)), words.Upper(mark.Endpoint(f.To)))
 	}
 	return fmt.Sprintf("Message %d", number)
 }

@@ -3,6 +3,7 @@ package cluster
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -19,6 +20,6 @@ func planResend(sys *system, a script.Resend) (actionFunc, error) {
 		if n > 1 {
 			copies = fmt.Sprintf("copies of %d earlier messages", n)
 		}
-		return fmt.Sprintf("The network sends %s from %s to %s", copies, endpointName(a.From), endpointName(a.To))
+		return fmt.Sprintf("The network sends %s from %s to %s", copies, words.Upper(a.From), words.Upper(a.To))
 	}, nil
 }

@@ -9,7 +9,6 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/site/figures"
-	"raftarium/cmd/raftarium/command/bare"
 	_ "raftarium/cmd/raftarium/failure/pictures" // adds images to violation reports
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/netsim/cluster/travel"
@@ -23,9 +22,9 @@ import (
 // pngScale is the number of pixels per point in a PNG file, enough for print.
 const pngScale = 2
 
-// Pictures returns the rendering functions for a [bare.Program]. In a build without graphics, it returns the zero
+// Pictures returns the rendering functions for a [cli.Program]. In a build without graphics, it returns the zero
 // value.
-func Pictures() bare.Pictures {
+func Pictures() cli.Pictures {
 	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, Lesson: drawArticle, FirstScreen: writeFirstScreen}
 	for _, v := range picture.Views() {
 		p.Views = append(p.Views, v.Name)

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/failure"
 	"raftarium/internal/teach/scenarios"
+	"raftarium/internal/words"
 )
 
 const helpColumns = failure.Columns
@@ -151,7 +152,7 @@ func reflow(text string) string {
 
 // hangingIndent returns label followed by text, wrapped so that continuation lines start where the label ends.
 func hangingIndent(label, text string) string {
-	indent := failure.Width(label)
+	indent := words.Width(label)
 	rows := failure.Wrap(strings.Join(strings.Fields(text), " "), helpColumns-indent)
 	return label + strings.Join(rows, "\n"+strings.Repeat(" ", indent)) + "\n"
 }

@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
-	"raftarium/internal/failure"
+	"raftarium/internal/words"
 	"raftarium/netsim"
 )
 
@@ -91,7 +91,7 @@ func fitRow(line string, width int) string {
 		if !unicode.IsPrint(r) {
 			r = '?'
 		}
-		used += failure.Width(string(r))
+		used += words.Width(string(r))
 		if used > width {
 			return row.String()[:cmp.Or(lastComma, row.Len())]
 		}

@@ -6,20 +6,20 @@ import (
 
 	"pgregory.net/rapid"
 
-	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/words"
 )
 
 func TestWrappingKeepsEachWordWhole(t *testing.T) {
 	word := rapid.OneOf(rapid.StringMatching(`[a-z]{1,9}`), rapid.StringMatching(`(/[a-z王_.-]{8,20}){1,9}`))
 	rapid.Check(t, func(t *rapid.T) {
-		words := rapid.SliceOfN(word, 1, 30).Draw(t, "words")
+		list := rapid.SliceOfN(word, 1, 30).Draw(t, "words")
 		var out strings.Builder
-		writeWrapped(&out, indent, strings.Join(words, " "))
+		writeWrapped(&out, indent, strings.Join(list, " "))
 
-		expect.DeepEqual(t, "the printed words", strings.Fields(out.String()), words)
+		expect.DeepEqual(t, "the printed words", strings.Fields(out.String()), list)
 		for line := range strings.SplitSeq(out.String(), "\n") {
-			if failure.Width(line) > lineWidth && len(strings.Fields(line)) > 1 {
+			if words.Width(line) > lineWidth && len(strings.Fields(line)) > 1 {
 				t.Fatalf("the line %q has several words, want at most %d columns", line, lineWidth)
 			}
 		}

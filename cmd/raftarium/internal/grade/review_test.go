@@ -16,8 +16,8 @@ import (
 	"pgregory.net/rapid"
 
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
-	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/words"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -91,7 +91,7 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 			t.Fatalf("the students without a submission are in list %d, want them first:\n%s", i, &text)
 		}
 		for line := range strings.SplitSeq(text.String(), "\n") {
-			if width := failure.Width(line); width > 80 && len(strings.Fields(line)) > 1 {
+			if width := words.Width(line); width > 80 && len(strings.Fields(line)) > 1 {
 				t.Fatalf("the line %q takes %d columns, want at most 80, or a single word", line, width)
 			}
 			if strings.Contains(line, "\x1b") {
