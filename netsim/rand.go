@@ -1,6 +1,9 @@
 package netsim
 
-import "math/bits"
+import (
+	"encoding/binary"
+	"math/bits"
+)
 
 // Random draws don't come from a stream. Each is a hash of the seed and the draw's purpose, so an extra message or
 // client doesn't affect any other message's latency or loss, and a forked run differs only by the changes made to it.
@@ -93,23 +96,17 @@ func Digest(b []byte) uint64 {
 
 	// Read any trailing bytes as part of one overlapping word, and shift out the overlap below. This is faster than a
 	// byte-by-byte loop.
-	last := littleEndian(b[len(b)-8:])
+	last := binary.LittleEndian.Uint64(b[len(b)-8:])
 	extraBytes := len(b) % 8
 	for len(b) >= 16 {
-		h = Fold(Fold(h, littleEndian(b)), littleEndian(b[8:]))
+		h = Fold(Fold(h, binary.LittleEndian.Uint64(b)), binary.LittleEndian.Uint64(b[8:]))
 		b = b[16:]
 	}
 	if len(b) >= 8 {
-		h = Fold(h, littleEndian(b))
+		h = Fold(h, binary.LittleEndian.Uint64(b))
 	}
 	if extraBytes > 0 {
 		h = Fold(h, last>>(64-8*extraBytes))
 	}
 	return h
-}
-
-func littleEndian(b []byte) uint64 {
-	_ = b[7] // one bounds check for all eight bytes
-	return uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 |
-		uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
 }

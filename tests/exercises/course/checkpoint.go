@@ -31,7 +31,7 @@ func readVersion(dir string) version {
 		if err != nil {
 			return nil
 		}
-		files[filepath.ToSlash(name)] = string(unixText(text))
+		files[filepath.ToSlash(name)] = string(syllabus.UnixText(text))
 	}
 	return files
 }

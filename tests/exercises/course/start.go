@@ -135,7 +135,7 @@ func removeOrKeep(name string, w io.Writer) error {
 		return err
 	}
 	isEditedPlaceholder := isPlaceholder(text) && !isReleasedSkeleton(name, text)
-	isEditedRaft := isGivenRaft(text) && string(unixText(text)) != givenRaft
+	isEditedRaft := isGivenRaft(text) && string(syllabus.UnixText(text)) != givenRaft
 	if !isEditedPlaceholder && !isEditedRaft {
 		return os.Remove(name)
 	}
@@ -184,7 +184,7 @@ func isPlaceholder(text []byte) bool {
 
 func isReleasedSkeleton(name string, text []byte) bool {
 	dir, file, _ := strings.Cut(folderAndName(name), "/")
-	return slices.Contains(syllabus.Named(dir).Skeletons[file], checksum(unixText(text)))
+	return slices.Contains(syllabus.Named(dir).Skeletons[file], syllabus.Checksum(text))
 }
 
 // hasOnlyStubs reports whether a file is valid Go with no struct fields, no branches and no function longer than one
@@ -209,12 +209,6 @@ func hasOnlyStubs(text []byte) bool {
 		}
 	}
 	return true
-}
-
-// unixText removes the byte order mark and the carriage returns that an editor or Git may add on Windows.
-func unixText(text []byte) []byte {
-	text = bytes.TrimPrefix(text, []byte("\ufeff"))
-	return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 }
 
 // folderAndName returns the last two elements of a file's path, such as "01-election/node.go".

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"raftarium/tests/exercises/internal/prints"
 )
 
 // field is a field of a struct with a Clone method.
@@ -61,13 +63,13 @@ func markHandled(f *ast.FuncDecl, forAppendState bool, handled map[string]bool) 
 			}
 		case *ast.CallExpr:
 			for _, a := range n.Args {
-				handled[lastName(a)] = true
+				handled[prints.LastName(a)] = true
 			}
 			if s, ok := n.Fun.(*ast.SelectorExpr); ok {
-				handled[lastName(s.X)] = true
+				handled[prints.LastName(s.X)] = true
 			}
 		case *ast.RangeStmt:
-			handled[lastName(n.X)] = true
+			handled[prints.LastName(n.X)] = true
 		}
 		return true
 	})
@@ -113,7 +115,7 @@ func clonedFields(files []*ast.File) (all []field) {
 		if p, ok := t.(*ast.StarExpr); ok {
 			t = p.X
 		}
-		types = append(types, lastName(t))
+		types = append(types, prints.LastName(t))
 	})
 	for _, f := range files {
 		ast.Inspect(f, func(n ast.Node) bool {

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"raftarium/tests/exercises/internal/prints"
 )
 
 // valueReceivers describes up to three machine methods that lose their changes because of a value receiver, or returns
@@ -81,9 +83,9 @@ func asMethod(fn *ast.FuncDecl) (typeName string, m method, ok bool) {
 	m = method{FuncDecl: fn, receiver: receiver.Names[0].Name}
 	if pointer, isPointer := receiver.Type.(*ast.StarExpr); isPointer {
 		m.byPointer = true
-		return lastName(pointer.X), m, true
+		return prints.LastName(pointer.X), m, true
 	}
-	return lastName(receiver.Type), m, true
+	return prints.LastName(receiver.Type), m, true
 }
 
 func fieldTypes(spec *ast.TypeSpec) map[string]ast.Expr {

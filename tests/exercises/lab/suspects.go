@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"raftarium/tests/exercises/internal/prints"
 )
 
 // maxSuspects caps the source locations listed in a message.
@@ -121,7 +123,7 @@ func (s *search) checkNode(node ast.Node) {
 	case *ast.ChanType:
 		s.add(node, "uses a channel")
 	case *ast.RangeStmt:
-		if s.suspectsMapOrder() && s.maps[lastName(node.X)] {
+		if s.suspectsMapOrder() && s.maps[prints.LastName(node.X)] {
 			s.add(node, "ranges over a map")
 		}
 	case *ast.SelectorExpr:
@@ -207,7 +209,7 @@ func declaredMaps(node ast.Node) (names []string) {
 	case *ast.AssignStmt:
 		for i, target := range node.Lhs {
 			if i < len(node.Rhs) && isMap(node.Rhs[i]) {
-				names = append(names, lastName(target))
+				names = append(names, prints.LastName(target))
 			}
 		}
 	}
@@ -230,15 +232,4 @@ func isMap(e ast.Expr) bool {
 	}
 	_, ok := e.(*ast.MapType)
 	return ok
-}
-
-// lastName returns the last name in an expression: votes for n.votes.
-func lastName(e ast.Expr) string {
-	switch e := e.(type) {
-	case *ast.Ident:
-		return e.Name
-	case *ast.SelectorExpr:
-		return e.Sel.Name
-	}
-	return ""
 }

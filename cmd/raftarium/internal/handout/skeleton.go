@@ -1,9 +1,7 @@
 package handout
 
 import (
-	"bytes"
 	"fmt"
-	"hash/fnv"
 	"os"
 	"path"
 	"path/filepath"
@@ -66,19 +64,6 @@ func isStudentFile(name string) bool {
 
 func isSkeleton(root string, e syllabus.Entry, name string) bool {
 	text, _ := os.ReadFile(filepath.Join(root, filepath.FromSlash(path.Join(exercisesDir, e.Name, name)))) // an unreadable file matches no checksum
-	sum := skeletonChecksum(text)
+	sum := syllabus.Checksum(text)
 	return slices.Contains(e.Skeletons[name], sum) || otherStartingFiles[path.Join(e.Name, name)] == sum
-}
-
-// skeletonChecksum computes a checksum for [syllabus.Entry.Skeletons].
-func skeletonChecksum(text []byte) uint64 {
-	h := fnv.New64a()
-	h.Write(unixText(text))
-	return h.Sum64()
-}
-
-// unixText removes the byte order mark and the carriage returns that an editor or Git may add on Windows.
-func unixText(text []byte) []byte {
-	text = bytes.TrimPrefix(text, []byte("\ufeff"))
-	return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 }

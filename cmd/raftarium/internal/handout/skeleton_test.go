@@ -20,7 +20,7 @@ func TestOurSkeletonsAreKnown(t *testing.T) {
 		for _, name := range filesIn(shipped, e) {
 			if isStudentFile(name) && !isSkeleton(root, e, name) {
 				text, _ := os.ReadFile(filepath.Join(root, exercisesDir, e.Name, name))
-				t.Errorf("%s/%s is taken for a solution, want its checksum %#x among the known skeletons", e.Name, name, skeletonChecksum(text))
+				t.Errorf("%s/%s is taken for a solution, want its checksum %#x among the known skeletons", e.Name, name, syllabus.Checksum(text))
 			}
 		}
 	}

@@ -33,7 +33,7 @@ func solutionFiles(root string, e syllabus.Entry) (map[string][]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		files[filepath.Base(name)] = mainClause.ReplaceAll(unixText(text), []byte("package reference"))
+		files[filepath.Base(name)] = mainClause.ReplaceAll(syllabus.UnixText(text), []byte("package reference"))
 	}
 	return files, nil
 }

@@ -66,7 +66,7 @@ func (c *classifier) noteLogger(node ast.Node) {
 	case *ast.AssignStmt:
 		for i, value := range node.Rhs {
 			if isLogger(value) {
-				c.loggers[lastName(node.Lhs[i])] = true
+				c.loggers[LastName(node.Lhs[i])] = true
 			}
 		}
 	}
@@ -88,7 +88,7 @@ func isLogger(e ast.Expr) bool {
 
 // isPrint reports whether the called function does nothing but print. It doesn't check the arguments for side effects.
 func (c *classifier) isPrint(call *ast.CallExpr) bool {
-	name := lastName(call.Fun)
+	name := LastName(call.Fun)
 	if c.helpers[name] || c.streams.isWrite(call) {
 		return true
 	}
@@ -96,7 +96,7 @@ func (c *classifier) isPrint(call *ast.CallExpr) bool {
 	if !ok {
 		return name == "print" || name == "println"
 	}
-	prints := isPackage(selector.X, "fmt", "log", "slog") || isLogger(selector.X) || c.loggers[lastName(selector.X)]
+	prints := isPackage(selector.X, "fmt", "log", "slog") || isLogger(selector.X) || c.loggers[LastName(selector.X)]
 	return prints && slices.Contains(printFunctions, name)
 }
 
@@ -136,7 +136,7 @@ func (c *classifier) hasEffect(f *ast.FuncDecl) bool {
 
 // isHarmless reports whether call only computes a value or writes to a local buffer.
 func (c *classifier) isHarmless(call *ast.CallExpr, own locals) bool {
-	name := lastName(call.Fun)
+	name := LastName(call.Fun)
 	selector, ok := call.Fun.(*ast.SelectorExpr)
 	switch {
 	case c.harmless[name]:
@@ -171,7 +171,7 @@ func findLocals(f *ast.FuncDecl) locals {
 		case *ast.AssignStmt:
 			for _, e := range node.Lhs {
 				if node.Tok == token.DEFINE {
-					own[lastName(e)] = false
+					own[LastName(e)] = false
 				}
 			}
 		}
@@ -188,15 +188,15 @@ func (l locals) has(e ast.Expr) bool {
 	return ok
 }
 
-func (l locals) isBuffer(e ast.Expr) bool { return l.has(e) && l[lastName(e)] }
+func (l locals) isBuffer(e ast.Expr) bool { return l.has(e) && l[LastName(e)] }
 
 func isPackage(e ast.Expr, names ...string) bool {
 	name, ok := e.(*ast.Ident)
 	return ok && slices.Contains(names, name.Name)
 }
 
-// lastName returns e's final identifier, such as logger for n.logger.
-func lastName(e ast.Expr) string {
+// LastName returns e's final identifier, such as logger for n.logger.
+func LastName(e ast.Expr) string {
 	switch e := e.(type) {
 	case *ast.Ident:
 		return e.Name

@@ -43,15 +43,15 @@ func (s *streams) noteBindings(node ast.Node) {
 			s.reused[name.Name] = true
 		}
 	case *ast.RangeStmt:
-		s.reused[lastName(node.Key)] = true
-		s.reused[lastName(node.Value)] = true
+		s.reused[LastName(node.Key)] = true
+		s.reused[LastName(node.Value)] = true
 	case *ast.ValueSpec:
 		for i, name := range node.Names {
 			s.bind(name.Name, node.Values, i)
 		}
 	case *ast.AssignStmt:
 		for i, target := range node.Lhs {
-			s.bind(lastName(target), node.Rhs, i)
+			s.bind(LastName(target), node.Rhs, i)
 		}
 	}
 }

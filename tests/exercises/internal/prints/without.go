@@ -65,7 +65,7 @@ func (c *classifier) printStatements(file *ast.File) (prints []ast.Stmt) {
 
 func (c *classifier) isPrintStatement(s ast.Stmt) bool {
 	if assignment, ok := s.(*ast.AssignStmt); ok { // linters ask for "_, _ =" before a write
-		keepsResult := slices.ContainsFunc(assignment.Lhs, func(e ast.Expr) bool { return lastName(e) != "_" })
+		keepsResult := slices.ContainsFunc(assignment.Lhs, func(e ast.Expr) bool { return LastName(e) != "_" })
 		return !keepsResult && len(assignment.Rhs) == 1 && c.streams.isWrite(assignment.Rhs[0])
 	}
 	statement, ok := s.(*ast.ExprStmt)
