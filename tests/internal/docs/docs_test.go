@@ -46,14 +46,19 @@ func firstDifference(got, want string) string {
 }
 
 func TestTheIndexLinksToEveryPage(t *testing.T) {
-	index, err := os.ReadFile(root + "/docs/README.md")
-	if err != nil {
-		t.Fatalf("reading the manual's index: %v", err)
-	}
 	for _, page := range manualPages(t) {
 		_, name, _ := strings.Cut(filepath.ToSlash(page), "/docs/")
-		if name != "README.md" && !strings.Contains(string(index), "]("+name+")") {
-			t.Errorf("docs/README.md has no link to %s", name)
+		index := "docs/README.md"
+		if rest, inReference := strings.CutPrefix(name, "reference/"); inReference && rest != "README.md" {
+			index = "docs/reference/README.md"
+			name = rest
+		}
+		text, err := os.ReadFile(root + "/" + index)
+		if err != nil {
+			t.Fatalf("reading an index: %v", err)
+		}
+		if name != "README.md" && !strings.Contains(string(text), "]("+name+")") {
+			t.Errorf("%s has no link to %s", index, name)
 		}
 	}
 }
