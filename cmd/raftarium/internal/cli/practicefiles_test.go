@@ -61,6 +61,8 @@ func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
 			[]string{"S1 (term 2, crashed) 1 1", "\n   S3\n", "up to index 2"}, []string{"lost? No."}},
 		{"Markdown", "# about: possible\n| Server | 1 |\n|---|---|\n| A (term 4) | 1 |\n| B (term 4) | 1 |", []string{"B (term 4) 1"}, nil},
 		{"spreadsheet", "\ufeff# about: possible,,,\r\nServer,1,2\r\nS1,1,1\r\nS2,1,\r\nS3,1,\r\n", nil, []string{"logs? Yes."}},
+		{"brackets that change nothing", "# about: possible\nA: [1] [1] 1\nB: [1] 1\nC: 1", nil, []string{"logs? Yes."}},
+		{"lists", "# about: possible\nA: [1, 1]\nB: [2]\nC: []", nil, []string{"logs? Yes."}},
 		{"history", "initial x 0\nP1 0 5 put x 1\nP2 1 - get x\nP3 3 4 get x -> ?",
 			[]string{"x starts as 0", "with no reply", "Get(x)=?"}, []string{"1. The result of P3's Get(x) can be 0 or 1."}},
 	} {
@@ -115,6 +117,10 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"# about: safe:2\nS1 (term 4): 1 2\nS2 (term 4): 1 2\nS3 (leader, term 3): 1", "q2.txt:1: the key would have no answer"},
 		{"# about: safe\nS1:" + strings.Repeat(" 1", maxFigureColumns+1) + "\nS2: 1", "at most 9 servers and 20 entries"},
 		{strings.Repeat("# about: safe\n", maxOwnQuestions) + labelledRows, "at most 100 questions"},
+		{"# about: possible\nA: [1] [1]\nB: [1]\nC: [1]", `q2.txt:2: found "A: [1] [1]", but its brackets could mark`},
+		{"# about: safe\nA: 1\nB: [1 1] 2\nC: 1", `q2.txt:3: found "B: [1 1] 2", but its brackets`},
+		{"# about: possible\nA: [1]\nB: 2\nC: 2", `q2.txt:2: found "A: [1]", but its brackets`},
+		{"# about: safe\nservers 3\nlog s1 [1][1]", `q2.txt:3: found "log s1 [1][1]", but its brackets`},
 		{"# about: safe\nc1 0 1 put x 1", "q2.txt:1: a history is a question by itself"},
 		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", "q2.txt: line 2"},
 	} {

@@ -126,8 +126,29 @@ func factDoubts(r *row, words []string) (doubts []Doubt) {
 	return doubts
 }
 
-// remarkDoubts returns the doubts about the stars and ignored remarks in a row with the given number of entries.
-func remarkDoubts(r *row, entries int) (doubts []Doubt) {
+// bracketDoubts returns a doubt if square brackets may mark a row's committed entries, as they do in our reports. One
+// pair around a whole log makes a list, but "[1]" may be a mark if another of the rows has no brackets.
+func bracketDoubts(r *row, entries int, rows []row) []Doubt {
+	end := strings.LastIndex(r.cells, "]")
+	if end < 0 || !hasDigit(r.cells[:end]) {
+		return nil
+	}
+	later := slices.DeleteFunc(splitWords(r.cells[end:]), func(w string) bool { return !hasDigit(w) })
+	isList := strings.Count(r.cells, "[") == 1 && !hasDigit(beforeAny(r.cells, "[")) && len(later) == 0
+	isBare := func(o row) bool { return hasDigit(o.cells) && !strings.Contains(o.cells, "[") }
+	isLoneMark := len(strings.Join(r.words(), "")) == 1 && slices.ContainsFunc(rows, isBare)
+	if isList && !isLoneMark {
+		return nil
+	}
+	d := r.doubt(AllQuestions, "its brackets could mark committed entries: remove them, and state any commit in a line like `committed 2`")
+	d.Commit = raft.Index(max(entries-len(later), 0))
+	return []Doubt{d}
+}
+
+// remarkDoubts returns the doubts about the marks and ignored remarks in r, which has the given number of entries.
+// rows is its table, if any.
+func remarkDoubts(r *row, entries int, rows []row) []Doubt {
+	doubts := bracketDoubts(r, entries, rows)
 	claim := func(index raft.Index) {
 		d := r.doubt(AllQuestions, commitAdvice)
 		if int(index) <= entries {

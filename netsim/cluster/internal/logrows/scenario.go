@@ -78,7 +78,7 @@ func Line(line string) (Row, error) {
 	}
 	return Row{
 		ID: raft.ID(r.number), Name: r.displayName(), Log: log, Term: r.term, HasTerm: r.hasTerm, Leader: r.leader, Down: r.down,
-		OldLeader: r.isOldLeader(), Remarks: ignoredTextWarnings(nil, []row{r}), Doubts: remarkDoubts(&r, len(log)),
+		OldLeader: r.isOldLeader(), Remarks: ignoredTextWarnings(nil, []row{r}), Doubts: remarkDoubts(&r, len(log), nil),
 		annotations: r.annotations,
 	}, err
 }
