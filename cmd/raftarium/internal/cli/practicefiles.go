@@ -109,6 +109,9 @@ func isValidHistory(text string) bool {
 	return err == nil
 }
 
+// plainName matches a client's label that has no room for a remark: "Bob", "(a)", "Client 1" or "Process A".
+var plainName = regexp.MustCompile(`^\(?[\pL\pM\pN_.'-]+( \pN+| \pL)?\)?$`)
+
 func (f *questionFile) historyQuestions() ([]sheetQuestion, error) {
 	if len(f.abouts) > 0 {
 		return nil, f.errorAt(f.abouts[0].line, "a history is a question by itself: remove this `# about:` line")
@@ -119,6 +122,12 @@ func (f *questionFile) historyQuestions() ([]sheetQuestion, error) {
 	}
 	if len(h.Clients) > maxFigureRows || len(h.Ops) > maxFigureColumns {
 		return nil, f.errorAt(0, "a history on a sheet can have at most %d clients and %d operations", maxFigureRows, maxFigureColumns)
+	}
+	for _, o := range h.Ops {
+		if !plainName.MatchString(o.Client) {
+			return nil, f.errorAt(o.Line, "students would see the label %.40q: keep only a name like `Bob` or `Client 1`, "+
+				"and move any remark behind a #, or into a `# text:` line", o.Client)
+		}
 	}
 	a := h.Check()
 	if !a.Decided() {

@@ -121,6 +121,9 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"# about: safe\nA: 1\nB: [1 1] 2\nC: 1", `q2.txt:3: found "B: [1 1] 2", but its brackets`},
 		{"# about: possible\nA: [1]\nB: 2\nC: 2", `q2.txt:2: found "A: [1]", but its brackets`},
 		{"# about: safe\nservers 3\nlog s1 [1][1]", `q2.txt:3: found "log s1 [1][1]", but its brackets`},
+		{"Ann:         |--Wx1--|\nBob (stale):           |--Rx1--|", `q2.txt:2: students would see the label "Bob (stale)"`},
+		{"Bob(wrong): |--Wx1--|", "q2.txt:1: students would see"},
+		{"Bob: wrong |--Wx1--|", "q2.txt:1: students would see"},
 		{"# about: safe\nc1 0 1 put x 1", "q2.txt:1: a history is a question by itself"},
 		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", "q2.txt: line 2"},
 	} {
