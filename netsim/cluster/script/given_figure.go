@@ -48,6 +48,10 @@ func newFigure(s *Scenario) ([]FigureRow, error) {
 		})
 	}
 	for _, typed := range extras.rows {
+		if typed.Unread != "" {
+			return refuse(typed.Line, fmt.Sprintf("a figure can't show the remark %.40q: move it behind a #, "+
+				"or into a `# text:` line if students should see it", typed.Unread))
+		}
 		row := &rows[typed.ID-1]
 		if typed.Name != "" && !strings.EqualFold(typed.Name, row.Name) {
 			row.Name = typed.Name

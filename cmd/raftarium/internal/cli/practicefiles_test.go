@@ -63,6 +63,7 @@ func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
 		{"spreadsheet", "\ufeff# about: possible,,,\r\nServer,1,2\r\nS1,1,1\r\nS2,1,\r\nS3,1,\r\n", nil, []string{"logs? Yes."}},
 		{"brackets that change nothing", "# about: possible\nA: [1] [1] 1\nB: [1] 1\nC: 1", nil, []string{"logs? Yes."}},
 		{"lists", "# about: possible\nA: [1, 1]\nB: [2]\nC: []", nil, []string{"logs? Yes."}},
+		{"default remarks", "# about: electable\nA (follower, term 1): 1\nB: 1\nC: (empty)", []string{"A (term 1) 1"}, nil},
 		{"history", "initial x 0\nP1 0 5 put x 1\nP2 1 - get x\nP3 3 4 get x -> ?",
 			[]string{"x starts as 0", "with no reply", "Get(x)=?"}, []string{"1. The result of P3's Get(x) can be 0 or 1."}},
 	} {
@@ -83,7 +84,7 @@ func TestASheetDeniesNoLeaderThatItsFigureShows(t *testing.T) {
 
 func TestStudentsSeeOnlyTheMarkedTextOfAFile(t *testing.T) {
 	text, page := printExam(t, "<i>Quiz</i>",
-		"# secret 1\n# text: Look <b>closely</b>. # secret 2\n# about: electable # secret 3\nThe solution stays a secret\na<u>: 1 1 (secret) # secret\nBob: 1\nCy: 1\n",
+		"# secret 1\n# text: Look <b>closely</b>. # secret 2\n# about: electable # secret 3\nThe solution stays a secret\na<u>: 1 1 # secret\nBob: 1\nCy: 1\n",
 		"# secret 4\nThe solution stays a secret\nc1 0 1 put x <s> # secret 5\nc2 2 3 get x -> <s>\n",
 		"# secret 6\nC1: |--Wx1--|  # secret 7\nC2:    |--Rx1--|\n")
 	for name, document := range map[string]string{"text": text, "page": page} {
@@ -124,6 +125,11 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"Ann:         |--Wx1--|\nBob (stale):           |--Rx1--|", `q2.txt:2: students would see the label "Bob (stale)"`},
 		{"Bob(wrong): |--Wx1--|", "q2.txt:1: students would see"},
 		{"Bob: wrong |--Wx1--|", "q2.txt:1: students would see"},
+		{"# about: electable\nA (partitioned): 1 1 3\nB: 1 1\nC: 1", `q2.txt:2: a figure can't show the remark "(partitioned)"`},
+		{"# about: electable\nA: 1 1\nB (candidate, term 4): 1 1\nC: 1", `q2.txt:3: a figure can't show the remark "(candidate)"`},
+		{"# about: electable\nA (candidate in term 4): 1\nB: 1", `q2.txt:2: a figure can't show the remark "(candidate)"`},
+		{"# about: electable\nA: 1\nB: 1\nC (voted for B): 1", "q2.txt:4: a figure can't show the remark"},
+		{"# about: electable\nservers 3\nS1: 1 (disk lost)", "q2.txt:3: a figure can't show the remark"},
 		{"# about: safe\nc1 0 1 put x 1", "q2.txt:1: a history is a question by itself"},
 		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", "q2.txt: line 2"},
 	} {

@@ -52,6 +52,9 @@ func (f *serverFacts) readRemark(text string) (ignored []string) {
 		switch {
 		case mentionsTerm(part):
 			f.readTerm(part)
+			if strings.Contains(part, "candidate") {
+				ignored = append(ignored, "(candidate)")
+			}
 		case isLeaderLabel(part) && partKind != numbered: // "new leader", but not "leader s3"
 			f.leader = true
 		case inList(part, downWords):

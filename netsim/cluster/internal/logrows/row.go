@@ -140,6 +140,20 @@ func (r *row) saysEmpty() bool {
 	return inList(strings.Trim(r.cells, " "+tableDelimiters), "- [] empty") || slices.Contains(r.remarks, "(empty)")
 }
 
+// unreadRemark returns the first ignored remark that is neither a command like "x=2" nor a default, or "".
+func (r *row) unreadRemark() string {
+	for _, remark := range r.remarks {
+		text := strings.Trim(remark, "()")
+		isCommand := func(a annotation) bool {
+			return strings.Contains(a.text, text) && assignment.MatchString(normalizeCommand(a.text))
+		}
+		if !inList(text, "empty follower") && !slices.ContainsFunc(r.annotations, isCommand) {
+			return remark
+		}
+	}
+	return ""
+}
+
 // hasEntries reports whether the cells are numbers, or say that there are none.
 func (r *row) hasEntries() bool { return r.isNumeric() || r.saysEmpty() }
 

@@ -41,8 +41,9 @@ type Row struct {
 	Log          []raft.Term
 	Term         raft.Term // the current term, if HasTerm is set
 	HasTerm      bool
-	Leader, Down bool // according to the label
-	OldLeader    bool // see [LogSet]
+	Leader, Down bool   // according to the label
+	OldLeader    bool   // see [LogSet]
+	Unread       string // the first remark that says more than these fields and the commands do, or ""
 	Remarks      []string
 	Doubts       []Doubt
 
@@ -79,6 +80,6 @@ func Line(line string) (Row, error) {
 	return Row{
 		ID: raft.ID(r.number), Name: r.displayName(), Log: log, Term: r.term, HasTerm: r.hasTerm, Leader: r.leader, Down: r.down,
 		OldLeader: r.isOldLeader(), Remarks: ignoredTextWarnings(nil, []row{r}), Doubts: remarkDoubts(&r, len(log), nil),
-		annotations: r.annotations,
+		Unread: r.unreadRemark(), annotations: r.annotations,
 	}, err
 }
