@@ -64,6 +64,7 @@ func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
 		{"brackets that change nothing", "# about: possible\nA: [1] [1] 1\nB: [1] 1\nC: 1", nil, []string{"logs? Yes."}},
 		{"lists", "# about: possible\nA: [1, 1]\nB: [2]\nC: []", nil, []string{"logs? Yes."}},
 		{"default remarks", "# about: electable\nA (follower, term 1): 1\nB: 1\nC: (empty)", []string{"A (term 1) 1"}, nil},
+		{"stale leader", "# about: possible\nLeader (term 1): 1 1\nFollower A: 1 2\nFollower B: 1", nil, []string{"logs? Yes.", "Leader leads term 1"}},
 		{"history", "initial x 0\nP1 0 5 put x 1\nP2 1 - get x\nP3 3 4 get x -> ?",
 			[]string{"x starts as 0", "with no reply", "Get(x)=?"}, []string{"1. The result of P3's Get(x) can be 0 or 1."}},
 	} {
@@ -130,6 +131,7 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"# about: electable\nA (candidate in term 4): 1\nB: 1", `q2.txt:2: a figure can't show the remark "(candidate)"`},
 		{"# about: electable\nA: 1\nB: 1\nC (voted for B): 1", "q2.txt:4: a figure can't show the remark"},
 		{"# about: electable\nservers 3\nS1: 1 (disk lost)", "q2.txt:3: a figure can't show the remark"},
+		{"# about: possible\nLeader: 1 1\nFollower A: 1 2\nFollower B: 1", `q2.txt:1: the key needs the term of the leader "Leader"`},
 		{"# about: safe\nc1 0 1 put x 1", "q2.txt:1: a history is a question by itself"},
 		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", "q2.txt: line 2"},
 	} {

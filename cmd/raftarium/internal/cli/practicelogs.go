@@ -94,6 +94,10 @@ func (e *logExam) answer(ctx context.Context, q question) (asked []question, ans
 	if q.kind == aboutPossible {
 		a, err := cluster.Possible(e.code, e.scenario)
 		a.Reason = strings.TrimSuffix(a.Reason, cluster.NoDemo)
+		i := slices.IndexFunc(e.rows, func(r script.FigureRow) bool { return r.Leader && !r.HasTerm })
+		if i >= 0 && a.Decision == cluster.Yes { // the key's run could end with another leader
+			err = fmt.Errorf("the key needs the term of the leader %q: write it like `S1 (leader, term 3): 1 1 2`", e.rows[i].Name)
+		}
 		return nil, []cluster.Answer{a}, err
 	}
 	s, err := cluster.Open(e.code, e.scenario, cluster.Options{Trace: -1})
