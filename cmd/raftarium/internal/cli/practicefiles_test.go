@@ -132,6 +132,9 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"# about: electable\nA: 1\nB: 1\nC (voted for B): 1", "q2.txt:4: a figure can't show the remark"},
 		{"# about: electable\nservers 3\nS1: 1 (disk lost)", "q2.txt:3: a figure can't show the remark"},
 		{"# about: possible\nLeader: 1 1\nFollower A: 1 2\nFollower B: 1", `q2.txt:1: the key needs the term of the leader "Leader"`},
+		{"# about: electable\nA: 1 1 3   <- answer\nB: 1 1\nC: 1", "q2.txt:2:1: a log can hold only terms"},
+		{"# about: electable\nA: 1\nB: 1 1\nC: 1 1 3 <- answer", `q2.txt:4: found "C: 1 1 3 <- answer", but a log can hold only terms`},
+		{"# about: possible\nA: 1\nB: 1 1\nC: 1\nB was just elected.", "election that counts is its leader"},
 		{"# about: safe\nc1 0 1 put x 1", "q2.txt:1: a history is a question by itself"},
 		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", "q2.txt: line 2"},
 	} {

@@ -46,10 +46,10 @@ var facts = []struct {
 	affects Questions
 	advice  string
 }{
-	{crashWords, Electable | EntryFate, "a crash only counts in a server's label: write it like `S1 (crashed): 1 1 2`"},
+	{crashWords, Electable | EntryFate, "a crash must be written like `S1 (crashed): 1 1 2`"},
 	{"leader leads elected won wins voted votedfor", Possible | EntryFate,
-		"an election only counts in a server's label: write it like `S1 (leader, term 3): 1 1 2`"},
-	{"term", Possible, "a current term only counts in a server's label: write it " + termExample},
+		"the only fact about an election that counts is its leader: write it like `S1 (leader, term 3): 1 1 2`"},
+	{"term", Possible, "a current term must be written " + termExample},
 	{"learner nonvoter nonvoting voting removed wiped erased", AllQuestions,
 		"every row counts as a voter with an intact disk: write only such rows, like `S1: 1 1 2`"},
 }
@@ -178,6 +178,9 @@ func remarkDoubts(r *row, entries int, rows []row) []Doubt {
 
 // proseDoubts returns the doubts about a line outside the table.
 func proseDoubts(r *row, rows []row) (doubts []Doubt) {
+	if isLogWithText(r, rows) {
+		return []Doubt{r.doubt(AllQuestions, textAfterLog)}
+	}
 	if looksLikeRow(r, rows) {
 		return []Doubt{r.doubt(AllQuestions, serverOrRemark)}
 	}
@@ -266,4 +269,16 @@ func looksLikeRow(r *row, rows []row) bool {
 	}
 	sameStyle := r.delimited && r.separator == rows[0].separator
 	return sameStyle || r.line > rows[0].line
+}
+
+const textAfterLog = "a log can hold only terms: move the other text behind a #, like `S1: 1 1 2 # remark`"
+
+// isLogWithText reports whether an ignored line is like "C: 1 <- answer" beside the rows A and B. An arbitrary name
+// needs two terms, because "Time: 5 minutes" is no log.
+func isLogWithText(r *row, rows []row) bool {
+	terms := slices.IndexFunc(r.words(), func(word string) bool { return strings.Trim(word, digits) != "" })
+	beginsWithLog := terms > 1 || (terms == 1 && r.kind != freeform)
+	sameStyle := rows[0].delimited && r.separator == rows[0].separator && hasLetter(r.name) == hasLetter(rows[0].name)
+	isNew := !slices.ContainsFunc(rows, func(o row) bool { return o.name == r.name })
+	return beginsWithLog && r.delimited && sameStyle && isNew && !hasTitleWord(r.name) && !isNonServerLabel(r.name)
 }
