@@ -65,6 +65,8 @@ func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
 		{"lists", "# about: possible\nA: [1, 1]\nB: [2]\nC: []", nil, []string{"logs? Yes."}},
 		{"default remarks", "# about: electable\nA (follower, term 1): 1\nB: 1\nC: (empty)", []string{"A (term 1) 1"}, nil},
 		{"stale leader", "# about: possible\nLeader (term 1): 1 1\nFollower A: 1 2\nFollower B: 1", nil, []string{"logs? Yes.", "Leader leads term 1"}},
+		{"crashed voter", "# about: electable\n# about: electable:a\nA: 1 2 2 4\nB: 1 2 2\nC (crashed): 1 2\nD: 1 2 3\nE: 1", nil,
+			[]string{"A: yes, with 5 of 5 votes", "B: yes, with 3 of 5 votes (B, C and E), after a restart of C.", "D and E).\n", "Yes. A gets 5 of 5"}},
 		{"history", "initial x 0\nP1 0 5 put x 1\nP2 1 - get x\nP3 3 4 get x -> ?",
 			[]string{"x starts as 0", "with no reply", "Get(x)=?"}, []string{"1. The result of P3's Get(x) can be 0 or 1."}},
 	} {

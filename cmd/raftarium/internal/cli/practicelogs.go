@@ -55,11 +55,11 @@ func (e *logExam) question(ctx context.Context, about string) (sheetQuestion, er
 	} else {
 		a := &answers[0]
 		out.question = a.Question
-		out.verdict = words.Capitalize(string(a.Decision)) + "." // the sheet lets crashed servers restart
-		if a.WhileDown == cluster.No {
-			out.verdict = fmt.Sprintf("Yes, after a restart of %s.", words.Names(a.Down))
-		}
+		out.verdict = words.Capitalize(string(a.Decision)) + restartClause(a) + "."
 		out.proof = proofLines(a)
+	}
+	if q.kind == aboutElectable && slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return r.Down }) {
+		out.proof[0] += " Crashed servers vote too, because they may restart."
 	}
 	out.question = e.relabel(out.question)
 	out.verdict = e.relabel(out.verdict)
@@ -107,21 +107,46 @@ func (e *logExam) answer(ctx context.Context, q question) (asked []question, ans
 	if origin, err := e.scenario.Origin(); err == nil && origin.Impossible {
 		return nil, nil, fmt.Errorf("these logs are impossible, so ask only `# about: possible`. %s", e.relabel(origin.Reason))
 	}
-	for len(s.Ahead()) > 0 {
-		s.Perform() // a crash
-	}
 
 	var v cluster.View
 	s.View(&v)
 	asked = q.expand(&v)
+	var allUp []cluster.Answer // so that every candidate's count includes the crashed servers
+	if q.kind == aboutElectable {
+		if allUp, err = askEach(ctx, s, asked); err != nil {
+			return nil, nil, err
+		}
+	}
+	for len(s.Ahead()) > 0 {
+		s.Perform() // a crash
+	}
+	if answers, err = askEach(ctx, s, asked); err != nil {
+		return nil, nil, err
+	}
+	for i, a := range allUp {
+		answers[i].Votes = a.Votes
+		answers[i].Reason = a.Reason
+	}
+	return asked, answers, nil
+}
+
+func askEach(ctx context.Context, s *cluster.Session, asked []question) (answers []cluster.Answer, err error) {
 	for _, part := range asked {
 		a, err := part.ask(s)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 		answers = append(answers, a)
 	}
-	return asked, answers, nil
+	return answers, nil
+}
+
+// restartClause returns a phrase like ", after a restart of S2" if a yes needs that, or "".
+func restartClause(a *cluster.Answer) string {
+	if a.WhileDown != cluster.No {
+		return ""
+	}
+	return ", after a restart of " + words.Names(a.Down)
 }
 
 // assumptions states what q's answer depends on, apart from the figure.
@@ -190,7 +215,7 @@ func listKey(kind string, asked []question, answers []cluster.Answer) (verdict s
 // reasonInList returns a's decision and reason without naming its subject, so that equal reasons have equal texts.
 func reasonInList(kind string, subject script.Fact, a *cluster.Answer) string {
 	if kind == aboutElectable {
-		return fmt.Sprintf("%s, with %s.", a.Decision, describeVotes(a.Votes))
+		return fmt.Sprintf("%s, with %s%s.", a.Decision, describeVotes(a.Votes), restartClause(a))
 	}
 	outcome := "can be committed"
 	switch {
@@ -202,7 +227,7 @@ func reasonInList(kind string, subject script.Fact, a *cluster.Answer) string {
 		outcome = "can't be committed"
 	}
 	entry := fmt.Sprintf("ntry %d of term %d ", subject.N, subject.Term)
-	return outcome + ". " + strings.NewReplacer("E"+entry, "The entry ", "e"+entry, "the entry ").Replace(a.Reason)
+	return outcome + restartClause(a) + ". " + strings.NewReplacer("E"+entry, "The entry ", "e"+entry, "the entry ").Replace(a.Reason)
 }
 
 // describeVotes returns a phrase like "2 of 3 votes (S1 and S3)".
