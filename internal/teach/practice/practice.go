@@ -70,7 +70,7 @@ type generator struct {
 func (g *generator) possible(q *Question, h *history) bool {
 	q.Answer = cluster.Answer{Question: "Can Raft produce these logs?", Decision: g.want}
 	term := h.session.Glance(1).Term
-	q.Setting = fmt.Sprintf("No server has seen a term above %d. The membership is fixed, and no disk fails.", term)
+	q.Setting = fmt.Sprintf("No server has seen a term above %d. A leader may send just part of its log. The membership is fixed, and no disk fails.", term)
 	if g.want == cluster.Yes {
 		q.Answer.Reason = origin.Summary(h.story)
 		return q.setScenario(h.session.Scenario())

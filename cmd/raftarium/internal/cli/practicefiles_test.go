@@ -53,8 +53,8 @@ func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
 		{"all servers", "# about: electable\n" + labelledRows, nil, []string{"logs? A and B.\n", "C: no, with 1 of 3 votes (C)."}},
 		{"equal reasons", "# about: safe\nS1: 1 1 2 2 2\nS2: 1 1\nS3: 1 1", nil,
 			[]string{"lost? Entries 1 and 2 of term 1.\n", "Entries 1 and 2 of term 1: can't be lost", "Entries 3, 4 and 5 of term 2: can be lost"}},
-		{"committable", "# about: committable\nS1: 1 3\nS2: 1 3\nS3: 1 2", nil, []string{"committed? Entry 1 of term 1; entry 2 of term 3.\n"}},
-		{"impossible logs", "# about: possible\nAnn: 1 3 2\nBob: 1\nCy: 1", []string{"Ann    1 3 2"}, []string{"logs? No.", "Ann"}},
+		{"committable", "# about: committable\nS1: 1 3\nS2: 1 3\nS3: 1 2", nil, []string{"already are? Entry 1 of term 1; entry 2 of term 3.\n"}},
+		{"impossible logs", "# about: possible\nAnn: 1 3 2\nBob: 1\nCy: 1", []string{"Ann    1 3 2", "may send just part of its log"}, []string{"logs? No.", "Ann"}},
 		{"commands", "# about: possible\nS1: 1(x=1) 1(x=2)\nS2: 1(x=1) 1(x=3)\nS3: 1(x=1)", []string{"1(x=1) 1(x=3)"}, []string{"logs? No."}},
 		{"equal labels", "# about: electable:s3\nLeader: 1 1\nFollower: 1 1\nFollower: 1", []string{"Can Follower S3 win"}, nil},
 		{"scenario lines", "# about: safe:2\nservers 3\nlog s1 1 1\nlog s2 1 1\nterm s1 2\ncommitted 2\nat 0s crash s1",
@@ -83,6 +83,14 @@ func TestASheetDeniesNoLeaderThatItsFigureShows(t *testing.T) {
 	text, _ := printExam(t, "Quiz", "# about: safe:1\nA (leader, term 2): 1 2\nB: 1\nC: 1")
 	expect.Contains(t, "the sheet", text, "A (leader, term 2) 1 2")
 	expect.Equal(t, "the sheet says that nobody leads", strings.Contains(text, "No running server"), false)
+}
+
+func TestAKeyRefersToTheSheetAndNotToTheFile(t *testing.T) {
+	text, _ := printExam(t, "Quiz", "C1: |--Wx1--|\nC2:   |--Wx2--X\nC3:            |--Rx?--|", "C1: |--Wx1--| |--Wx2--|\nC2:                     |--Rx1--|")
+	expect.Contains(t, "the key", text, "At time ", "from time ")
+	for _, word := range []string{"column", "in line"} {
+		expect.Equal(t, "the key says "+word, strings.Contains(text, word), false)
+	}
 }
 
 func TestStudentsSeeOnlyTheMarkedTextOfAFile(t *testing.T) {

@@ -29,7 +29,7 @@ var listQuestions = map[string]struct {
 }{
 	aboutElectable:   {"Which servers can win an election with the current logs?", cluster.Yes},
 	aboutSafe:        {"Which entries can no longer be lost?", cluster.No},
-	aboutCommittable: {"Which entries are committed, or can still be committed?", cluster.Yes},
+	aboutCommittable: {"Which entries can end up committed, including any that already are?", cluster.Yes},
 }
 
 // question returns the question for a value of "# about:", without its table.
@@ -166,7 +166,7 @@ func (e *logExam) assumptions(q question) string {
 		leaderHasTerm := some(func(r script.FigureRow) bool { return r.Leader && r.HasTerm })
 		add(lacksTerm && leaderHasTerm, "A server whose current term isn't shown has seen no term above those of the leaders and entries.")
 		add(lacksTerm && !leaderHasTerm, "A current term that isn't shown may have any value.")
-		return strings.Join(append(text, "The membership is fixed, and no disk fails."), " ")
+		return strings.Join(append(text, "A leader may send just part of its log. The membership is fixed, and no disk fails."), " ")
 	}
 
 	mayLead := slices.ContainsFunc(e.scenario.Premises().Leaders, func(id raft.ID) bool { return !e.rows[id-1].Down })
