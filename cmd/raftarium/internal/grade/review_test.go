@@ -240,6 +240,12 @@ func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
 	}
 }
 
+func TestATeacherWhoNamedTheExercisesIsNotToldToNameThem(t *testing.T) {
+	all := []Submission{{Exercises: []Exercise{{Name: "01-election", Of: 10, findings: findings{isUntouched: true}}}}}
+	got := strings.Join(review{all: all, requested: []string{"01-election"}, hasTable: true}.warnings(), " ")
+	expectParts(t, "the warning", got, []string{"no student has started", "Check that you named the right"}, []string{"Name the exercises"})
+}
+
 func TestEachExampleNamesItsExercises(t *testing.T) {
 	for example := range strings.Lines(Command().Example) {
 		if !strings.Contains(example, "--exercise ") {
