@@ -52,6 +52,14 @@ type excerpt struct {
 // Generated reports whether h is a practice question, whose times mean nothing to its reader.
 func (h *History) Generated() bool { return h.generated }
 
+// ForPaper makes later answers suit a reader who sees a figure of h, but not its text. They give times in place of a
+// diagram's columns, and have no notes about the text's lines.
+func (h *History) ForPaper() {
+	h.Diagram = false
+	h.readingNotes = nil
+	h.ignoredLines = nil
+}
+
 // InitialValues describes the keys at the start, as in "x starts empty and y starts as 0".
 func (h *History) InitialValues() string {
 	var parts []string

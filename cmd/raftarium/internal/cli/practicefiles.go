@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"raftarium/internal/plaintext"
@@ -130,17 +129,13 @@ func (f *questionFile) historyQuestions() ([]sheetQuestion, error) {
 				"and move any remark behind a #, or into a `# text:` line", o.Client)
 		}
 	}
-	h.Diagram = false // the sheet shows its columns as times
+	h.ForPaper()
 	a := h.Check()
 	if !a.Decided() {
 		return nil, f.errorAt(0, "the key would have no complete answer. %s", strings.TrimSpace(historyText(a)))
 	}
-	a.Notes = slices.DeleteFunc(a.Notes, lineNumber.MatchString)
 	return []sheetQuestion{historyQuestion(a)}, nil
 }
-
-// lineNumber matches a note about the file, whose lines aren't on the sheet.
-var lineNumber = regexp.MustCompile(`\blines? \d`)
 
 func (f *questionFile) logQuestions(ctx context.Context, p Program, sc *script.Scenario) (questions []sheetQuestion, err error) {
 	rows, err := sc.Figure()
