@@ -10,6 +10,7 @@ import (
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/dialog/logeditor"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/ui"
 )
@@ -102,12 +103,46 @@ func TestTypingAQuestionGivesTheSameLogsAsPastingIt(t *testing.T) {
 
 			when := fmt.Sprintf("%q typed over %s, compared with pasting it", question, name)
 			if _, err := script.ReadLogs(question); err != nil { // the first row may look like a heading
-				expect.Equal(t, when+": Start is disabled, since the paste is refused", typed.node("dialog/ok").Disabled, true)
+				isRefused := strings.HasPrefix(typed.node("editor/status").Label, "Not a set")
+				expect.Equal(t, when+": refused like the paste, unless it has no labels", isRefused, strings.Contains(question, ":"))
 				continue
 			}
 			expect.Equal(t, when+": the draft", typed.editor.String(), pasted.editor.String())
 			expect.Equal(t, when+": the status", typed.node("editor/status").Label, pasted.node("editor/status").Label)
 		}
+	}
+}
+
+func TestTypedRowsOfPlainTermsAreAlwaysLogs(t *testing.T) {
+	for rows, want := range map[string]string{
+		"1 2 3\n1 2\n1":        "[[1 2 3] [1 2] [1]]",
+		"1,2\n-\n1,2\n1\n-":    "[[1 2] [] [1 2] [1] []]",
+		"2 3\n2\n2":            "[[2 3] [2] [2]]",
+		"1 1\n2 2\n3\n-\n-":    "[[1 1] [2 2] [3] [] []]",
+		"910\n9\n9":            "[[9 10] [9] [9]]",
+		"1 2 3\n1 2\n12\n1\n1": "[[1 2 3] [1 2] [12] [1] [1]]",
+	} {
+		r := open(t, laptop)
+		r.key("@")
+		r.typeRows(rows + "\n\n")
+		expect.Equal(t, fmt.Sprintf("the run's logs after typing %q", rows), fmt.Sprint(r.player.Base.Config.Given.Logs), want)
+	}
+}
+
+func TestTheNewRowsHintPromisesOnlyWhatWorks(t *testing.T) {
+	for rows, want := range map[string]string{
+		"1\n1\n":  "Type a term to add S3, or Enter to start.",
+		"21\n1\n": "Enter a term to add S3.",
+		"1\n1\n0": "",
+	} {
+		r := open(t, laptop)
+		r.key("@")
+		r.typeRows(rows)
+		row := r.node(logeditor.CursorID).Rect
+		row.W = r.node("editor/help").Rect.W
+		hint := strings.Join(r.textsIn(row), " ")
+		expect.Equal(t, fmt.Sprintf("after typing %q, the row %q offers to add a server", rows, hint), strings.Contains(hint, "to add"), want != "")
+		expect.Equal(t, fmt.Sprintf("after typing %q, the row %q offers to start", rows, hint), strings.Contains(hint, "to start"), strings.Contains(want, "to start"))
 	}
 }
 

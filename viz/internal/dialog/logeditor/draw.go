@@ -248,7 +248,10 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 			addCell(0, g.cell(r, 0), "New log", "")
 			at := draw.Point{X: g.cell(r, 1).X + 8, Y: r.Center().Y}
 			hint := "Type a term to add " + name + ", or Enter to start."
-			if c.Touch {
+			switch {
+			case e.typing.err != nil:
+				return
+			case c.Touch || !e.Valid():
 				hint = "Enter a term to add " + name + "."
 			}
 			widget.DrawSentence(c.Context, at, hint, draw.Sans, ui.SizeSmall, draw.Left, r.X+r.W-at.X, th.Dim)

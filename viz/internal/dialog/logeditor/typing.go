@@ -1,6 +1,7 @@
 package logeditor
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"unicode/utf8"
@@ -52,11 +53,13 @@ func (t *typing) removeLastCharacter() {
 var (
 	onlyEmptyLogs = regexp.MustCompile(`^(\s*-)+\s*$`)
 	onlyDigits    = regexp.MustCompile(`^[\d\n-]+$`)
+	plainTerms    = regexp.MustCompile(`^ *(-|[\d[][][\d ,]*) *$`)
 	termWithZeros = regexp.MustCompile(`[1-9]0*`)
 )
 
-// read parses the text like a paste. It also accepts two things that a paste refuses: a table without any entry, which
-// is how a question may begin, and "110" for the terms 1 and 10, because the keypad has no space.
+// read parses the text like a paste. It also accepts three things that a paste refuses: a table without any entry, which
+// is how a question may begin; "110" for the terms 1 and 10, because the keypad has no space; and plain terms that could
+// be a heading or server numbers, because the grid already shows them as a server's log.
 func (t *typing) read() (script.PastedLogs, error) {
 	logs, err := script.ReadLogs(t.text)
 	if err == nil {
@@ -65,8 +68,19 @@ func (t *typing) read() (script.PastedLogs, error) {
 	if rows := len(strings.Fields(t.text)); onlyEmptyLogs.MatchString(t.text) && rows <= script.MaxServers {
 		return script.PastedLogs{Given: script.Given{Logs: make([][]raft.Term, rows)}}, nil
 	}
-	if onlyDigits.MatchString(t.text) {
-		return script.ReadLogs(termWithZeros.ReplaceAllString(t.text, "[$0]"))
+
+	text := t.text
+	if onlyDigits.MatchString(text) {
+		text = termWithZeros.ReplaceAllString(text, "[$0]")
 	}
-	return logs, err
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if plainTerms.MatchString(line) {
+			lines[i] = fmt.Sprintf("S%d: %s", t.row+i+1, line)
+		}
+	}
+	if labelled, err := script.ReadLogs(strings.Join(lines, "\n")); err == nil {
+		return labelled, nil
+	}
+	return logs, err // this error quotes only what the user typed
 }
