@@ -90,6 +90,7 @@ func TestTypingAQuestionGivesTheSameLogsAsPastingIt(t *testing.T) {
 	for name, start := range starts {
 		random := rand.New(rand.NewPCG(1, uint64(len(name))))
 		questions := []string{"11\n11\n1\n-\n-", "-\n-\n1", "S2: 1\nS1: 1 2", "S1: 1 1 2", "Question 3:\n1 1\n1", "[[1,1,2],[1]]", "committed 1\nS1: 1\nS2: 1"}
+		questions = append(questions, "index: 1 2 3\nS1: 1 1\nS2: 1", "S3: 1\nS1: 1 2\nS2: 1")
 		for range count {
 			questions = append(questions, randomQuestion(random))
 		}
@@ -172,6 +173,37 @@ func TestRowsThatCannotBeReadDoNotStart(t *testing.T) {
 	expect.Equal(t, "Start is disabled", r.node("dialog/ok").Disabled, true)
 	r.enterKeys("<<<<2: 1")
 	expect.Equal(t, "the corrected draft", r.editor.String(), "log s1 1\nlog s2 1\n")
+}
+
+func TestEnterStaysInARowWithAMistake(t *testing.T) {
+	for _, rows := range []string{"S1: 1 1 2\nS2: 1 q 2", "1 1 2\n1 q 2"} {
+		r := open(t, laptop)
+		r.key("@")
+		r.typeRows(rows + "\n")
+		expect.Contains(t, "the status", r.node("editor/status").Label, `"q"`)
+		r.enterKeys("<<<1")
+		expect.Equal(t, fmt.Sprintf("the draft after correcting %q", rows), r.editor.String(), "log s1 1 1 2\nlog s2 1 1\n")
+	}
+}
+
+func TestTextThatCannotBeReadStaysOnScreen(t *testing.T) {
+	for _, size := range laptopAndPhone {
+		for _, second := range []string{"S2: 1 q 2", "S2 1 q 2", "S7: 1"} {
+			rows := []string{"S1: 1 1 2", second, "S3: 1 1", "S4: 1", "S5: 1"}
+			r := open(t, size)
+			r.key("@")
+			r.typeRows(strings.Join(rows, "\n"))
+			for _, id := range []string{"editor/1/1", "editor/more", "editor/fewer"} {
+				r.click(id)
+			}
+			for _, key := range []string{"ArrowUp", "Home", "Delete", "Enter", "Enter", "+", "Escape", "@"} {
+				r.key(key)
+			}
+			expect.Contains(t, "the text below the logs", r.node("editor/help").Label, rows...)
+			expect.Contains(t, "the status", r.node("editor/status").Label, "Not a set of logs yet.")
+			checkLayout(t, r)
+		}
+	}
 }
 
 func TestAShortcutsLetterIsNotTyped(t *testing.T) {

@@ -55,10 +55,10 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	rows := float32(max(len(e.Logs), minServers) + 1) // with the new-server row
 	rowHeight := draw.Clamp((body.H-c.Size(minRowHeight+helpHeight))/rows, c.Size(minRowHeight), c.Size(maxRowHeight))
 
-	// The banner never grows, so a detail that doesn't fit there replaces the help. So does a label that is being typed.
+	// The banner never grows, so a detail that doesn't fit there replaces the help. So does text that the grid can't show.
 	var notes []string
-	if e.typing.hasHiddenText() {
-		notes = append(notes, "You typed “"+e.typing.line()+"”.")
+	if typed := e.typing.note(); typed != "" {
+		notes = append(notes, typed)
 	}
 	if detailFits := status.draw(c, banner); !detailFits {
 		notes = append(notes, status.detail)
@@ -86,10 +86,11 @@ func help(touch bool) string {
 }
 
 func (e *Editor) drawButtons(c widget.Surface, footer draw.Rect) {
+	unread := e.typing.err != nil
 	for _, b := range []ui.Button{
 		{ID: c.On("editor/clear", Clear{}), Label: "Clear"},
-		{ID: c.On("editor/fewer", func() { e.resize(len(e.Logs) - 1) }), Label: "− Server", Disabled: len(e.Logs) == 1},
-		{ID: c.On("editor/more", Key("+")), Label: "+ Server", Disabled: len(e.Logs) == script.MaxServers},
+		{ID: c.On("editor/fewer", func() { e.resize(len(e.Logs) - 1) }), Label: "− Server", Disabled: unread || len(e.Logs) == 1},
+		{ID: c.On("editor/more", Key("+")), Label: "+ Server", Disabled: unread || len(e.Logs) == script.MaxServers},
 	} {
 		c.Button(widget.CutLeft(&footer, c.ButtonWidth(b)), b)
 		widget.CutLeft(&footer, buttonGap)

@@ -161,7 +161,7 @@ var editingKeys = []string{"Enter", "Backspace", "Delete", "ArrowUp", "ArrowDown
 func (e *Editor) Press(k Key) widget.Intent {
 	isCharacter := utf8.RuneCountInString(string(k)) == 1
 	switch {
-	case k == "+":
+	case k == "+" && e.typing.err == nil:
 		e.resize(len(e.Logs) + 1)
 	case (k == "c" || k == "C") && e.isAtEntry():
 		e.toggleCommitted(raft.Index(min(e.column+1, len(e.Log(e.server())))))
@@ -169,11 +169,12 @@ func (e *Editor) Press(k Key) widget.Intent {
 		e.typeText(string(k))
 	case k == "Enter" && e.typing.takesEnter():
 		e.typeText("\n")
-	case k == "Enter" && e.row == len(e.Logs):
-		return Start{}
 	case k == "Backspace" && e.typing.isActive():
 		e.typing.removeLastCharacter()
 		e.readTypedRows()
+	case e.typing.err != nil: // any other key would drop the text
+	case k == "Enter" && e.row == len(e.Logs):
+		return Start{}
 	default:
 		e.pressInCell(k)
 	}
@@ -275,8 +276,11 @@ func (e *Editor) pressInCell(k Key) {
 	e.changed()
 }
 
-// moveCursor puts the cursor on a cell that the user has clicked, and ends any typed rows.
+// moveCursor puts the cursor on a cell that the user has clicked, and ends any typed rows, unless they can't be read.
 func (e *Editor) moveCursor(row, column int) {
+	if e.typing.err != nil {
+		return
+	}
 	e.row = row
 	e.column = column
 	e.placedCursor = true

@@ -21,7 +21,7 @@ type typing struct {
 	before script.Given // the draft at the first key; never modified
 	// committed is the commit index that the user has marked since, or nil. It overrides the text's.
 	committed *raft.Index
-	err       error // why text can't be read yet, or nil
+	err       error // why text can't be read yet, or nil; until it can, the cursor stays, so that no text is lost
 }
 
 func (t *typing) isActive() bool { return t.text != "" }
@@ -32,18 +32,34 @@ func (t *typing) line() string { return t.text[strings.LastIndex(t.text, "\n")+1
 func (t *typing) lineIsBlank() bool { return strings.TrimSpace(t.line()) == "" }
 
 // takesEnter reports whether Enter adds a line to the text. Only a text that begins in the first row can be a whole
-// question, and a blank line ends it. A text that can't be read yet is never dropped.
+// question, and a blank line ends it. A later line may complete a text that can't be read yet, such as a title, but it
+// can't correct a mistake in a row.
 func (t *typing) takesEnter() bool {
-	return t.err != nil || (t.row == 0 && !t.lineIsBlank())
+	if t.err == nil || t.lineIsBlank() {
+		return t.row == 0 && !t.lineIsBlank()
+	}
+	_, err := (&typing{text: t.line()}).read()
+	return err == nil || !resemblesRow.MatchString(t.line())
 }
+
+var resemblesRow = regexp.MustCompile(`^ *\d|:.*\d`)
 
 var endsInTerms = regexp.MustCompile(`(^|:) *\d[\d ,]*$`)
 
 // isAfterEntry reports whether the line ends in a log's entries, rather than in its label.
 func (t *typing) isAfterEntry() bool { return endsInTerms.MatchString(t.line()) }
 
-// hasHiddenText reports whether the line has more than the terms that the grid shows, such as a label.
-func (t *typing) hasHiddenText() bool { return strings.Trim(t.line(), "0123456789 ,") != "" }
+// note quotes what the grid doesn't show: all of a text that can't be read, or a line with more than terms. It returns ""
+// if there is nothing to quote.
+func (t *typing) note() string {
+	switch {
+	case t.err != nil:
+		return "You typed “" + strings.ReplaceAll(strings.TrimSpace(t.text), "\n", "”, “") + "”. Complete it, or delete back to the mistake."
+	case strings.Trim(t.line(), "0123456789 ,") != "":
+		return "You typed “" + t.line() + "”."
+	}
+	return ""
+}
 
 func (t *typing) removeLastCharacter() {
 	_, size := utf8.DecodeLastRuneInString(t.text)
