@@ -18,7 +18,7 @@ func Describe(log []raft.Term) string {
 	return "the log " + strings.Trim(fmt.Sprint(log), "[]")
 }
 
-// RoundText describes a round. Every answer and caption about the origin of logs uses these words.
+// RoundText describes a round. Every answer about the origin of logs uses these words.
 type RoundText struct {
 	// Election is a sentence such as "S1 wins term 2 with the votes of S1 and S3."
 	Election string

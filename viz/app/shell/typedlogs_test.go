@@ -305,3 +305,19 @@ func seedsUpTo(n uint64) (seeds []uint64) {
 	}
 	return seeds
 }
+
+func TestShowMeDoesNotCountVotesInFlight(t *testing.T) {
+	r := open(t, laptop)
+	r.key("@")
+	r.typeRows("1 2 4\n1 2\n1 2\n1\n1 3")
+	r.click("editor/show")
+	r.settle()
+	r.key("PageDown")
+	for i := 0; i < 30*TicksPerSecond && !r.guide.At(1); i++ {
+		r.tick(1)
+	}
+	r.find("", "S1 wins term 1 as soon as it has a majority. S1, S2, S3, S4 and S5 voted for it.")
+	for _, s := range r.view.Servers {
+		expect.Equal(t, fmt.Sprint("the vote of ", s.ID), s.Raft.Vote, 1)
+	}
+}
