@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/onscreen"
@@ -362,6 +363,16 @@ func lostReply(t *testing.T, size draw.Point) *rig {
 		r.key("Space")
 	}
 	return r
+}
+
+func TestTheLossOfAReplyIsANotableEvent(t *testing.T) {
+	r := lostReply(t, laptop)
+	for !strings.Contains(r.currentTip().Verdict, "is lost") && r.view.Now.Duration() < 10*time.Second {
+		r.key("Shift+ArrowRight")
+		r.settle()
+	}
+	isLoss := func(n cluster.Note) bool { return n.ID == r.view.Events && n.Says == cluster.SaysReplyLost }
+	expect.Equal(t, "Shift+Right stops at the loss of the reply", slices.ContainsFunc(r.past(), isLoss), true)
 }
 
 func TestTheNextNotableEventAfterARetryIsItsRecognition(t *testing.T) {
