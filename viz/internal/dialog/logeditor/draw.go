@@ -51,6 +51,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	footer := widget.CutBottom(&body, c.ControlHeight())
 	keys := widget.CutBottom(&body, float32(keyRows)*(c.ControlHeight()+buttonGap)+buttonGap)
 	status := e.status(c.Theme)
+	status.detail = backquoted.ReplaceAllString(status.detail, "“$1”")
 	banner := widget.CutTop(&body, bannerHeight(c, body, narrow))
 	rows := float32(max(len(e.Logs), minServers) + 1) // with the new-server row
 	rowHeight := draw.Clamp((body.H-c.Size(minRowHeight+helpHeight))/rows, c.Size(minRowHeight), c.Size(maxRowHeight))
