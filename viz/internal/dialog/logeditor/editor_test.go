@@ -22,15 +22,16 @@ func typed(keys string) *Editor {
 
 func TestKeysEditTheLogs(t *testing.T) {
 	for keys, want := range map[string]string{
-		"1/1/2/Enter/1":     "[[1 1 2] [1]]",
-		"1/ /1/2":           "[[1 12] []]",
-		"1/2/Backspace/3":   "[[1 3] []]",
-		"1/2/Home/Delete":   "[[2] []]",
-		"Enter/Enter/4":     "[[] [] [4]]",
-		"1/Enter/-/Enter/-": "[[1] [] []]",
-		"1/1/0/Enter/1":     "[[1 10] [1]]",
-		"1/1/ArrowLeft/1/0": "[[1 10] []]",
-		"1/+":               "[[1] [] []]",
+		"1/1/2/Enter/1":       "[[1 1 2] [1]]",
+		"1/ /1/2":             "[[1 12] []]",
+		"1/2/Backspace/3":     "[[1 3] []]",
+		"1/2/Home/Delete":     "[[2] []]",
+		"Enter/Enter/4":       "[[] [] [4]]",
+		"1/Enter/-/Enter/-":   "[[1] [] []]",
+		"1/1/0/Enter/1":       "[[1 10] [1]]",
+		"1/1/ArrowLeft/1/0":   "[[1 10] []]",
+		"1/0/Enter/-/Enter/9": "[[10] [] [9]]",
+		"1/+":                 "[[1] [] []]",
 	} {
 		if got := fmt.Sprint(typed(keys).Logs); got != want {
 			t.Errorf("the keys %q give the logs %s, want %s (each server's entry terms)", strings.Split(keys, "/"), got, want)

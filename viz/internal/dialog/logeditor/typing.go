@@ -69,7 +69,7 @@ func (t *typing) removeLastCharacter() {
 var (
 	onlyEmptyLogs = regexp.MustCompile(`^(\s*-)+\s*$`)
 	onlyDigits    = regexp.MustCompile(`^[\d\n-]+$`)
-	plainTerms    = regexp.MustCompile(`^ *(-|[\d[][][\d ,]*) *$`)
+	plainTerms    = regexp.MustCompile(`^ *(-|\d[\d ,]*) *$`)
 	termWithZeros = regexp.MustCompile(`[1-9]0*`)
 )
 
@@ -85,15 +85,16 @@ func (t *typing) read() (script.PastedLogs, error) {
 		return script.PastedLogs{Given: script.Given{Logs: make([][]raft.Term, rows)}}, nil
 	}
 
-	text := t.text
-	if onlyDigits.MatchString(text) {
-		text = termWithZeros.ReplaceAllString(text, "[$0]")
-	}
-	lines := strings.Split(text, "\n")
+	fromKeypad := onlyDigits.MatchString(t.text)
+	lines := strings.Split(t.text, "\n")
 	for i, line := range lines {
-		if plainTerms.MatchString(line) {
-			lines[i] = fmt.Sprintf("S%d: %s", t.row+i+1, line)
+		if !plainTerms.MatchString(line) {
+			continue
 		}
+		if fromKeypad && line != "-" {
+			line = "[" + termWithZeros.ReplaceAllString(line, " $0") + "]"
+		}
+		lines[i] = fmt.Sprintf("S%d: %s", t.row+i+1, line)
 	}
 	if labelled, err := script.ReadLogs(strings.Join(lines, "\n")); err == nil {
 		return labelled, nil
