@@ -97,8 +97,12 @@ func (g *Guide) ForgetFuture(f *travel.Future) {
 	}
 }
 
-// JumpTo jumps to stop, reopening its question if it has one.
+// JumpTo jumps to stop, reopening its question if it has one. It ignores an unknown stop, because in a slow frame a
+// click can still reach a button of the previous run.
 func (g *Guide) JumpTo(stop int) {
+	if stop > g.StopList.last() {
+		return
+	}
 	g.Position.rejoin()
 	g.savedAttempt = savedAttempt{}
 	g.Case.depart()
