@@ -265,7 +265,7 @@ func TestLinksAreRefusedOnlyInsideASubmission(t *testing.T) {
 		}
 		for _, test := range all[i].Tests {
 			expect.Equal(t, kind+": "+test.Name+" passed", test.Passed, false)
-			expect.Equal(t, kind+": why "+test.Name+" failed", test.Reason, want)
+			expect.Contains(t, kind+": why "+test.Name+" failed", test.Reason, want) // the link's target may be named too
 		}
 	}
 	if err := checkSubmissions([]string{folder, gone}); err != nil {
