@@ -6,6 +6,7 @@
 package plaintext
 
 import (
+	"bytes"
 	"errors"
 	"io"
 	"strings"
@@ -23,8 +24,10 @@ func NewReader(r io.Reader) io.Reader { return transform.NewReader(r, newDecoder
 
 // Text converts all of data like [NewReader].
 func Text(data []byte) string {
-	text, _, _ := transform.Bytes(newDecoder(), data) // the decoder accepts any bytes
-	return string(text)
+	var text strings.Builder
+	text.Grow(len(data))
+	_, _ = io.Copy(&text, NewReader(bytes.NewReader(data))) // the decoder accepts any bytes
+	return text.String()
 }
 
 // Check returns [ErrEncoding] if decoded text was saved in another encoding. A code page such as Windows-1252 leaves
