@@ -160,6 +160,7 @@ func TestCommandsReportWhatSamplesHold(t *testing.T) {
 			"old_term_commits.seed": "2",
 			"tests.1.name":          "TestRequests",
 		}},
+		{"hunt --merge @hunts/failed-test.jsonl", 4, fields{"status": "4"}},
 		{"hunt --merge @hunts/caveats-1.jsonl @hunts/caveats-2.jsonl", 0, fields{
 			"unchecked.0.field": "kv.ServerEffects.Performed",
 			"ignored.0.request": "snapshot",
@@ -225,6 +226,22 @@ func TestHuntReplacesOnlyAnUneditedResult(t *testing.T) {
 		if expect.Equal(t, "the "+test.name+" file is kept", err == nil, test.isKept) && test.isKept {
 			expect.Equal(t, "the copy of the "+test.name+" file", string(backup), test.text)
 		}
+	}
+}
+
+func TestPracticeReplacesOnlyAnUneditedSheet(t *testing.T) {
+	t.Parallel()
+	unedited := readSample(t, "saved/sheet-checksum.html")
+	edited := strings.Replace(unedited, "Raft practice", "Quiz", 1)
+	for text, isKept := range map[string]bool{unedited: false, edited: true} {
+		base := filepath.Join(t.TempDir(), "sheet")
+		must(t, os.WriteFile(base+".html", []byte(text), 0o666))
+
+		got := run(t, raftarium, "practice", "--seed", "2", "--sheet", base+".html")
+
+		expect.Equal(t, "the exit status of practice", got.status, 0)
+		_, err := os.Stat(base + "-old-1.html")
+		expect.Equal(t, "the earlier sheet is kept, which should depend on an edit", err == nil, isKept)
 	}
 }
 
