@@ -126,7 +126,7 @@ func (f *questionFile) historyQuestions() ([]sheetQuestion, error) {
 	for _, o := range h.Ops {
 		if !plainName.MatchString(o.Client) {
 			return nil, f.errorAt(o.Line, "students would see the label %.40q: keep only a name like `Bob` or `Client 1`, "+
-				"and move any remark behind a #, or into a `# text:` line", o.Client)
+				"and move any remark behind a #, or into a `# text:` line. In a diagram, leave spaces in its place, so that the bars don't move", o.Client)
 		}
 	}
 	h.ForPaper()
