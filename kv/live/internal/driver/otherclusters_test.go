@@ -4,6 +4,7 @@ package driver
 
 import (
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -24,7 +25,10 @@ func (c *virtualCluster) launchAlone(id raft.ID) {
 
 // restartWith restarts a server with another one added to its --cluster.
 func (c *virtualCluster) restartWith(id, other raft.ID) {
-	c.restart(id, func(config *Config) { config.Cluster[other] = virtualAddress(other) })
+	c.restart(id, func(config *Config) {
+		config.Cluster = maps.Clone(config.Cluster) // the stopped server's HTTP handlers have read the old map
+		config.Cluster[other] = virtualAddress(other)
+	})
 }
 
 func TestListingAServerOfAnotherClusterGetsAdviceThatWorks(t *testing.T) {
