@@ -90,7 +90,7 @@ func (r *replay) run(ctx context.Context) bool {
 		return false
 	}
 	for done := false; !done; {
-		if ctx.Err() != nil || r.session.Events() > maxReplay && r.Progress == nil {
+		if ctx.Err() != nil || (r.session.Events() > maxReplay && r.Progress == nil) {
 			return false
 		}
 		done = r.advance()
