@@ -255,7 +255,8 @@ func TestLinksAreRefusedOnlyInsideASubmission(t *testing.T) {
 	testdir.Link(t, "nowhere", filepath.Join(gone, name))
 	all := grade(t, Options{Dirs: []string{file, folder, gone}, Exercises: []string{name}})
 	for i, want := range []string{
-		"node.go is a symbolic link, which the grader doesn't follow: hand in the file itself",
+		"node.go is a symbolic link, which the grader doesn't follow: hand in the file itself, " +
+			`but "elsewhere.go" may contain the solution: keep only one copy, in the exercise's folder`,
 		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
 		name + " is a symbolic link, which the grader doesn't follow: hand in the folder itself",
 	} {
@@ -265,7 +266,7 @@ func TestLinksAreRefusedOnlyInsideASubmission(t *testing.T) {
 		}
 		for _, test := range all[i].Tests {
 			expect.Equal(t, kind+": "+test.Name+" passed", test.Passed, false)
-			expect.Contains(t, kind+": why "+test.Name+" failed", test.Reason, want) // the link's target may be named too
+			expect.Equal(t, kind+": why "+test.Name+" failed", test.Reason, want)
 		}
 	}
 	if err := checkSubmissions([]string{folder, gone}); err != nil {
