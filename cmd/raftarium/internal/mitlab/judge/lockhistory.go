@@ -33,18 +33,18 @@ func readLockHistory(h *history) *lockHistory {
 	for _, step := range h.lockSteps {
 		call := latest[step.lockID]
 		switch step.kind {
-		case callBegins:
+		case job.MakeLock, job.AcquireLock, job.ReleaseLock:
 			call = newLockCall(step, call)
 			latest[step.lockID] = call
 			locks.calls = append(locks.calls, call)
 			holders.onBegin(call)
-		case callOperates:
+		case job.LockOperation:
 			if step.operation < len(h.operations) { // the history can end between the remark and its Call
-				call.addOperation(h.operations[step.operation], step.site)
+				call.addOperation(h.operations[step.operation], step.detail)
 			}
-		case callHangs:
+		case job.LockHangs:
 			locks.hanging = call
-		case callReturns:
+		case job.LockReturns:
 			call.end = step.event
 			if holder := holders.conflictWith(call); holder != nil {
 				locks.holder = holder
