@@ -46,6 +46,7 @@ func newApplies(c *cluster, acks *acknowledgements, committed *committedTerms, e
 type applyChannel struct {
 	appliedUpTo       int           // the highest index that the service has
 	commands          int           // number of commands applied
+	lastApply         *tape.Event   // the last of them, or nil
 	restored          bool          // the service has received a snapshot
 	senders           []*tape.Event // remarks naming the go statements of competing senders
 	lastAppliedAtBoot int           // lastApplied right after Make, or 0
@@ -131,6 +132,7 @@ func (a *applies) onApply(e *tape.Event) {
 	ch.appliedUpTo = max(ch.appliedUpTo, e.N)
 	ch.unsent = filter(ch.unsent, func(remark *tape.Event) bool { return remark.N > ch.appliedUpTo })
 	ch.commands++
+	ch.lastApply = e
 }
 
 // newApplication describes the current event, an Apply.

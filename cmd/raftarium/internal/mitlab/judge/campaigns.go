@@ -3,9 +3,7 @@ package judge
 import (
 	"fmt"
 	"slices"
-	"strings"
 
-	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -19,7 +17,6 @@ type campaigns struct {
 	voted     map[serverTerm]int // the candidate that each server granted its vote to
 	hadLeader map[int]bool       // by term
 
-	termSite  [tape.MaxServers]string // the line that set the term in the server's next Change, or ""
 	lastRaise [tape.MaxServers]*termIncrease
 	states    [tape.MaxServers]*tape.State
 }
@@ -77,8 +74,7 @@ func (l logTail) String() string {
 
 // isBehind reports whether l is known to be less up-to-date than other (§5.4.1).
 func (l logTail) isBehind(other logTail) bool {
-	behind := l.term < other.term || (l.term == other.term && l.index < other.index)
-	return l.known && other.known && behind
+	return l.known && other.known && isLessUpToDate(l.indexTerm, other.indexTerm)
 }
 
 func newCampaigns(c *cluster, committed *committedTerms) *campaigns {
@@ -88,19 +84,14 @@ func newCampaigns(c *cluster, committed *committedTerms) *campaigns {
 // onEvent handles any event, after cluster has seen it.
 func (cs *campaigns) onEvent(e *tape.Event) {
 	switch e.Kind {
-	case tape.Remark:
-		if site, ok := strings.CutPrefix(e.Text, job.TermRemark); ok {
-			cs.termSite[e.Server] = site
-		}
 	case tape.Change:
 		if before := cs.states[e.Server]; hasTerm(before) && e.State.Term > before.Term {
-			cs.lastRaise[e.Server] = &termIncrease{change: e, before: before, site: cs.termSite[e.Server]}
+			cs.lastRaise[e.Server] = &termIncrease{change: e, before: before, site: cs.cluster.servers[e.Server].termSite}
 		}
 		if e.State.Role == tape.Leader {
 			cs.hadLeader[e.State.Term] = true
 		}
 		cs.states[e.Server] = e.State
-		cs.termSite[e.Server] = ""
 	case tape.Send:
 		cs.onSend(e)
 	case tape.Deliver:

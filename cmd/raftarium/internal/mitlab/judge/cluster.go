@@ -61,6 +61,8 @@ func (c *cluster) onRemark(e *tape.Event) {
 		c.servers[e.Server].outdated = e
 	case e.Text == job.UpToDateRemark:
 		c.servers[e.Server].outdated = nil
+	case strings.HasPrefix(e.Text, job.TermRemark):
+		c.servers[e.Server].nextTermSite = strings.TrimPrefix(e.Text, job.TermRemark)
 	case isLockedRemark(e):
 		c.servers[e.Server].locked = e
 		c.servers[e.Server].outdated = nil
@@ -103,6 +105,8 @@ func (c *cluster) onChange(e *tape.Event) (before *tape.State, logBefore tape.Lo
 	}
 	s.state = after
 	s.log.Follow(after)
+	s.termSite = s.nextTermSite
+	s.nextTermSite = ""
 	if before == nil || before.Role != after.Role {
 		s.roleChange = e
 	}
@@ -167,6 +171,8 @@ type server struct {
 	log        tape.Log
 	roleChange *tape.Event // the Change that gave it its current role
 	down       bool
+	// The lines that set the term in its latest Change and in its next one, or "".
+	termSite, nextTermSite string
 
 	outdated *tape.Event // the remark that flagged state as stale, or nil
 	// locked is the remark saying that state was read under a held lock, or nil. The probe does that only when it's

@@ -31,7 +31,6 @@ type progress struct {
 	started     []job.AcceptedCommand // the commands that Start accepted during the wait
 	// unknownMessage is the last Send within the majority that the probe couldn't interpret, or nil.
 	unknownMessage *tape.Event
-	lastApply      [tape.MaxServers]*tape.Event // since the server last started, or nil
 }
 
 // shortestWait is the least time without faults that can show a stage to fail rather than to be slow.
@@ -60,10 +59,6 @@ func (p *progress) onEvent(e *tape.Event) {
 	p.leaderships.onEvent(e)
 
 	switch {
-	case e.Kind == tape.Boot:
-		p.lastApply[e.Server] = nil
-	case e.Kind == tape.Apply:
-		p.lastApply[e.Server] = e
 	case e.Kind == tape.Propose && e.At >= p.wait.Since:
 		p.started = append(p.started, job.AcceptedCommand{At: e.At, Server: e.Server, Index: e.Op.Index})
 	case e.Kind == tape.Send && e.Message.RPC == tape.Other && majority.has(e.Message.To):
@@ -127,7 +122,7 @@ func (p *progress) firstFailedStage(end time.Duration) *failedStage {
 	if len(terms) == 0 {
 		return stuckElection{period: period, campaigns: p.campaigns}.diagnose()
 	}
-	s := stuckLeader{period: period, campaigns: p.campaigns, started: p.started, applies: p.applies, lastApply: &p.lastApply}
+	s := stuckLeader{period: period, campaigns: p.campaigns, started: p.started, applies: p.applies}
 	return s.diagnose(terms)
 }
 

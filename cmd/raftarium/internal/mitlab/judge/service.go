@@ -45,11 +45,8 @@ func (v *Verdict) noteJudged(wrong *operation, decided bool) {
 	if decided {
 		v.Judged = append(v.Judged, Linearizability, ExactlyOnce)
 	} else if wrong == nil {
-		v.Warnings = append(v.Warnings, tape.Finding{
-			Rule:    "history not judged",
-			Text:    "Too many operations on one key overlapped in a run, so `lab` gave up checking whether their results are linearizable.",
-			Warning: true,
-		})
+		const text = "Too many operations on one key overlapped in a run, so `lab` gave up checking whether their results are linearizable."
+		v.Warnings = append(v.Warnings, *newWarning("history not judged", text))
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -45,11 +44,7 @@ func stickyClerkWarning(h *history, op *operation, served *tape.Event, retries [
 	e.add(served, "", "%s, the new leader, completes another clerk's write", nameOf(served))
 	e.addAttempt(retries[0], nil)
 	e.add(last, last.Site, "%v still goes to %s", retries[len(retries)-1], nameOf(last))
-	return &tape.Finding{
-		Rule: "clerk keeps retrying one server",
-		Text: fmt.Sprintf("In a separate run, `lab` cut the leader %s off from the other servers. Your clerk kept retrying it, although it could reach the new leader. "+
-			"A leader that is cut off can't commit, and may never learn that it was replaced. After a timeout, try another server.", nameOf(last)),
-		Lines:   job.Texts(e.lines()),
-		Warning: true,
-	}
+	text := fmt.Sprintf("In a separate run, `lab` cut the leader %s off from the other servers. Your clerk kept retrying it, although it could reach the new leader. "+
+		"A leader that is cut off can't commit, and may never learn that it was replaced. After a timeout, try another server.", nameOf(last))
+	return newWarning("clerk keeps retrying one server", text, e.lines()...)
 }
