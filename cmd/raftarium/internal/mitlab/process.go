@@ -40,7 +40,7 @@ var processEnv = []string{
 var interruptedExits = []string{"signal: interrupt", "exit status 0xc000013a"}
 
 // runProcess runs j in the empty folder dir. A failed test or a crash isn't an error.
-func runProcess(ctx context.Context, program *build.Program, j job.Job, dir string) (*process, error) {
+func runProcess(ctx context.Context, program string, j job.Job, dir string) (*process, error) {
 	var input bytes.Buffer
 	if err := gob.NewEncoder(&input).Encode(j); err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func runProcess(ctx context.Context, program *build.Program, j job.Job, dir stri
 	limited, cancel := context.WithTimeout(ctx, cpu.ClockLimit(j.Time))
 	defer cancel()
 	var output tailBuffer
-	cmd := exec.CommandContext(limited, program.Path, "-test.run=^"+build.EntryPoint+"$", "-test.v")
+	cmd := exec.CommandContext(limited, program, "-test.run=^"+build.EntryPoint+"$", "-test.v")
 	cmd.Dir = dir
 	cmd.Env = slices.Concat(os.Environ(), processEnv, []string{"TMPDIR=" + dir, "TMP=" + dir})
 	cmd.Stdout, cmd.Stderr = &output, &output

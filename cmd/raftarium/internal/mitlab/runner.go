@@ -49,7 +49,7 @@ type runner struct {
 	// These fields do not change after the first run.
 	Options
 	target          target
-	program         *build.Program
+	program         string // the test program's path
 	temp            string // parent of each run's folder
 	changedHandlers bool   // see job.Job
 

@@ -29,14 +29,14 @@ var labWithAllServices = sync.OnceValue(func() string {
 })
 
 // builtService returns a function that builds a service of the small lab once.
-func builtService(pkg string) func() (*build.Tree, *build.Program) {
-	return sync.OnceValues(func() (*build.Tree, *build.Program) {
+func builtService(pkg string) func() (*build.Tree, string) {
+	return sync.OnceValues(func() (*build.Tree, string) {
 		tree := must(build.Find(filepath.Join(labWithAllServices(), pkg)))
 		return tree, must(tree.Build(context.Background(), build.Options{Package: pkg, Probe: probeSource, Temp: must(os.MkdirTemp(scratch, "build"))}))
 	})
 }
 
-var services = map[string]func() (*build.Tree, *build.Program){
+var services = map[string]func() (*build.Tree, string){
 	"kvraft": builtService("kvraft"), "kvraft1": builtService("kvraft1"), "kvsrv": builtService("kvsrv"), lockPackage: builtService(lockPackage),
 }
 

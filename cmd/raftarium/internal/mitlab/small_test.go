@@ -48,7 +48,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-var smallProgram = sync.OnceValue(func() *build.Program {
+var smallProgram = sync.OnceValue(func() string {
 	return must(must(build.Find(smallLab)).Build(context.Background(), build.Options{Package: "counter", Probe: probeSource, Temp: scratch}))
 })
 

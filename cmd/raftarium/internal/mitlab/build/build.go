@@ -23,50 +23,44 @@ type Options struct {
 	Temp    string // an existing folder for the overlay and the program
 }
 
-// Program is a compiled test program.
-type Program struct {
-	Path string
-}
-
-// Build compiles the test program. It downloads nothing, and leaves the student's files unchanged: the go command
-// reads our versions of them from an overlay. If the code does not compile, the error is a *CompileError.
-func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
-	var err error
+// Build compiles the test program and returns its path. It downloads nothing, and leaves the student's files unchanged:
+// the go command reads our versions of them from an overlay. If the code does not compile, the error is a *CompileError.
+func (t *Tree) Build(ctx context.Context, o Options) (program string, err error) {
 	if o.Temp, err = filepath.Abs(o.Temp); err != nil { // the go command runs in another folder
-		return nil, err
+		return "", err
 	}
 	tools, err := findToolchain(ctx, t.Root)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 
 	b := builder{tree: t, options: o}
 	files, err := b.overlay()
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 	b.addTurns(files)
 	overlay, originalPaths, err := writeOverlay(o.Temp, files)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 
-	p := &Program{Path: filepath.Join(o.Temp, "lab.test.exe")}
-	args := slices.Concat([]string{"test", "-c", "-overlay", overlay, "-vet=off", "-o", p.Path}, b.compilerFlags(), []string{"./" + o.Package})
+	program = filepath.Join(o.Temp, "lab.test.exe")
+	args := slices.Concat([]string{"test", "-c", "-overlay", overlay, "-vet=off", "-o", program}, b.compilerFlags(), []string{"./" + o.Package})
 	cmd, err := tools.command(ctx, t.Root, args...)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 	cmd.Env = append(cmd.Env, "GOTMPDIR="+o.Temp)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		if ctx.Err() != nil {
-			return nil, context.Cause(ctx)
+			return "", context.Cause(ctx)
 		}
 		compilesUnchanged := func() bool { return b.compilesUnchanged(ctx, tools) }
 		failed := failedBuild{tree: t, output: cmp.Or(string(out), err.Error()), originalPaths: originalPaths}
-		return nil, failed.explain(compilesUnchanged)
+		return "", failed.explain(compilesUnchanged)
 	}
-	return p, nil
+	return program, nil
 }
 
 // FillCache warms the build cache with the standard packages that a lab needs, so that the first Build is no slower

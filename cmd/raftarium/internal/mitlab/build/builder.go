@@ -151,7 +151,7 @@ func (b builder) daemonSource() string {
 	var addresses []string
 	for _, f := range b.tree.files("tester1") {
 		if !f.isTest() && !isDaemonFile("tester1", f) {
-			addresses = append(addresses, connectionAddresses(f.ast)...)
+			addresses = append(addresses, connectionAddresses(f)...)
 		}
 	}
 	return strings.ReplaceAll(source, "CONNECTIONS", strings.Join(addresses, ", "))

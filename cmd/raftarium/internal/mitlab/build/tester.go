@@ -42,21 +42,14 @@ func makesTesterClient(d *ast.FuncDecl) bool {
 }
 
 // connectionAddresses returns an expression like &rpcc for each package-level connectionType variable in f.
-func connectionAddresses(f *ast.File) (addresses []string) {
-	for _, d := range f.Decls {
-		d, ok := d.(*ast.GenDecl)
-		if !ok || d.Tok != token.VAR {
+func connectionAddresses(f *file) (addresses []string) {
+	for _, variables := range f.valueSpecs(token.VAR) {
+		if variables.Type == nil || types.ExprString(variables.Type) != connectionType {
 			continue
 		}
-		for _, spec := range d.Specs {
-			variables := spec.(*ast.ValueSpec)
-			if variables.Type == nil || types.ExprString(variables.Type) != connectionType {
-				continue
-			}
-			for _, name := range variables.Names {
-				if name.Name != "_" {
-					addresses = append(addresses, "&"+name.Name)
-				}
+		for _, name := range variables.Names {
+			if name.Name != "_" {
+				addresses = append(addresses, "&"+name.Name)
 			}
 		}
 	}

@@ -82,7 +82,7 @@ func drive() {
 	}
 
 	for _, step := range thisJob.Steps {
-		recordStepBegin()
+		recordRemark(job.StepRemark) // so that a report can say how far a run got
 		d.perform(step)
 		d.wait(step.Then + 7*time.Microsecond) // the odd offset keeps the next step from coinciding with timers
 	}
@@ -92,13 +92,6 @@ func drive() {
 	for id := range d.cluster.nodes {
 		d.cluster.crash(id)
 	}
-}
-
-// recordStepBegin records the start of a step, so that a report can say how far a run got.
-func recordStepBegin() {
-	mu.Lock()
-	defer mu.Unlock()
-	emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.StepRemark})
 }
 
 func newDriver() *driver {

@@ -87,6 +87,13 @@ func warn(rule, text string, lines ...string) {
 	emit(tape.Event{Kind: tape.Found, Server: tape.None, Finding: finding})
 }
 
+// recordRemark records a remark about the whole run.
+func recordRemark(text string) {
+	mu.Lock()
+	defer mu.Unlock()
+	emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: text})
+}
+
 // recordSend records a request or reply to the server with the given ID, and returns its message number. source is the
 // student's sending site. The caller holds mu.
 func recordSend(from *incarnation, to int, m *tape.Message, source string) (number int) {

@@ -61,13 +61,6 @@ func init() {
 	go workInRealTime()
 }
 
-// recordSkip records that the course test has called t.Skip.
-func recordSkip() {
-	mu.Lock()
-	defer mu.Unlock()
-	emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.SkipRemark})
-}
-
 // finish exits the process once the test has returned.
 func finish(failed bool) {
 	time.Sleep(time.Microsecond) // lets the scheduler record the last step
