@@ -5,11 +5,13 @@ import "slices"
 // Puzzles is the topic of the built-in puzzles.
 const Puzzles = "Break Raft"
 
-// puzzles lists the rules that each puzzle switches off, and the lesson that teaches them.
-var puzzles = []struct {
-	name, lesson string
+// Puzzle names a built-in puzzle, and the lesson that teaches the rules that it switches off.
+type Puzzle struct {
+	Name, Lesson string
 	rules        []string
-}{
+}
+
+var puzzles = []Puzzle{
 	{"puzzle-1", "lesson-8", []string{"session-table"}},
 	{"puzzle-2", "lesson-9", []string{"reads-through-log"}},
 	{"puzzle-3", "lesson-1", []string{"majority-to-commit", "majority-to-win"}},
@@ -24,22 +26,12 @@ var puzzles = []struct {
 	{"puzzle-12", "lesson-6", []string{"current-term-commit"}},
 }
 
-// PuzzleFor returns the name of the puzzle that switches off the given rule.
-func PuzzleFor(rule string) (name string, ok bool) {
+// PuzzleFor returns the puzzle that switches off the given rule, or the zero value if there is none.
+func PuzzleFor(rule string) Puzzle {
 	for _, p := range puzzles {
 		if slices.Contains(p.rules, rule) {
-			return p.name, true
+			return p
 		}
 	}
-	return "", false
-}
-
-// LessonFor returns the name of the lesson that teaches rule. It only knows the rules that have a puzzle.
-func LessonFor(rule string) (name string, ok bool) {
-	for _, p := range puzzles {
-		if slices.Contains(p.rules, rule) {
-			return p.lesson, true
-		}
-	}
-	return "", false
+	return Puzzle{}
 }

@@ -197,13 +197,13 @@ func TestEachPuzzleIsCompleteAndItsSolutionWins(t *testing.T) {
 		expect.Len(t, "hints", z.file.Hints(), 2)
 		expect.Equal(t, "the task counts as a puzzle", z.IsPuzzle(), true)
 		for _, rule := range z.Rules {
-			name, _ := shipped.PuzzleFor(rule)
-			lesson, _ := shipped.LessonFor(rule)
+			name := shipped.PuzzleFor(rule).Name
+			lesson := shipped.PuzzleFor(rule).Lesson
 			expect.Equal(t, "the puzzle for "+rule, name, z.file.Name)
 			if _, found := shipped.Find(lesson); !found {
-				t.Errorf("LessonFor(%q) = %q, which isn't in the library", rule, lesson)
+				t.Errorf("PuzzleFor(%q).Lesson = %q, which isn't in the library", rule, lesson)
 			} else if !strings.HasPrefix(lesson, "lesson-") {
-				t.Errorf("LessonFor(%q) = %q, want the prefix \"lesson-\"", rule, lesson)
+				t.Errorf("PuzzleFor(%q).Lesson = %q, want the prefix \"lesson-\"", rule, lesson)
 			}
 		}
 	})

@@ -242,7 +242,7 @@ func (m *model) chapterLink() widget.Item {
 	case !m.isBuiltIn() || m.presenting:
 		return widget.Item{}
 	case m.puzzleNumber() > 0 && attempt != nil && attempt.Task.IsPuzzle():
-		lesson, _ = scenarios.LessonFor(attempt.Task.Rules[0]) // a puzzle uses the chapter on its rule
+		lesson = scenarios.PuzzleFor(attempt.Task.Rules[0]).Lesson // a puzzle uses the chapter on its rule
 	case !m.origin.file.Lesson():
 		return widget.Item{}
 	}
@@ -331,7 +331,7 @@ func (m *model) addPuzzleLinks(in *turns.In) {
 		return
 	}
 
-	name, _ := scenarios.LessonFor(in.Task.Rules[0])
+	name := scenarios.PuzzleFor(in.Task.Rules[0]).Lesson
 	if n := m.library.LessonNumber(name); n > 0 && !m.library.Custom {
 		in.Lesson = widget.Item{Label: "More in lesson " + strconv.Itoa(n), Intent: openFromLibrary{Scenario: &m.library.Lessons[n-1]}}
 	}

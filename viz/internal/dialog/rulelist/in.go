@@ -62,8 +62,8 @@ func (in *In) watch(name string) widget.Intent {
 
 // openPuzzle returns the intent that opens a rule's puzzle, or nil if the library has none.
 func (in *In) openPuzzle(name string) widget.Intent {
-	file, ok := scenarios.PuzzleFor(name)
-	if !ok {
+	file := scenarios.PuzzleFor(name).Name
+	if file == "" {
 		return nil
 	}
 	puzzle, err := in.Library.Find(file)
