@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/internal/conformance/promise"
@@ -65,9 +66,7 @@ func playTables(s *subject, tables ...promise.Table) Result {
 			return brokenPromise(r.Failure)
 		}
 		combinations += r.Combinations
-		if gap == "" {
-			gap = r.Gap
-		}
+		gap = cmp.Or(gap, r.Gap)
 	}
 	if gap != "" {
 		return notChecked("%s", gap)

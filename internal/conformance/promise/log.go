@@ -1,6 +1,7 @@
 package promise
 
 import (
+	"cmp"
 	"strings"
 
 	"raftarium/raft"
@@ -62,21 +63,15 @@ func (l log) commonPrefix(other log) log {
 	return l[:n]
 }
 
-// isAhead reports whether the log is more up to date than one that ends with the given entry (§5.4.1).
-func (l log) isAhead(index raft.Index, term raft.Term) bool {
-	if l.lastTerm() != term {
-		return l.lastTerm() > term
-	}
-	return l.last() > index
+// compare is positive if the log is more up to date than one that ends with the given entry (§5.4.1), and negative if
+// it's less up to date.
+func (l log) compare(index raft.Index, term raft.Term) int {
+	return cmp.Or(cmp.Compare(l.lastTerm(), term), cmp.Compare(l.last(), index))
 }
 
-// isBehind reports whether the log is less up to date than one that ends with the given entry.
-func (l log) isBehind(index raft.Index, term raft.Term) bool {
-	if l.lastTerm() != term {
-		return l.lastTerm() < term
-	}
-	return l.last() < index
-}
+func (l log) isAhead(index raft.Index, term raft.Term) bool { return l.compare(index, term) > 0 }
+
+func (l log) isBehind(index raft.Index, term raft.Term) bool { return l.compare(index, term) < 0 }
 
 func (l log) isAheadOf(other log) bool { return l.isAhead(other.last(), other.lastTerm()) }
 

@@ -151,9 +151,9 @@ func (t *trial) settle() {
 func (t *trial) deliver(r request) bool { return t.deliverEvent(r, t.event(r)) }
 
 // deliverSubject is like deliver, but marks r as the event to name in a report.
-func (t *trial) deliverSubject(r request) bool {
+func (t *trial) deliverSubject(r request) {
 	t.subject = t.event(r)
-	return t.deliverEvent(r, t.subject)
+	t.deliverEvent(r, t.subject)
 }
 
 func (t *trial) event(r request) *raft.Deliver {
