@@ -79,9 +79,6 @@ func (f followers) addOtherStuckFollowers(section *Section, described raft.ID) {
 	for _, id := range others {
 		since = max(since, f.judge.AdvancedAt(id))
 	}
-	verb := "has"
-	if len(others) > 1 {
-		verb = "have"
-	}
+	verb := words.ByCount(len(others), "has", "have")
 	section.remark(fmt.Sprintf("%s %s not advanced since %s either", words.List(serverNames(others)), verb, Time(since)))
 }

@@ -49,7 +49,7 @@ func (c currentLeader) uncommitted() Section {
 	from := c.countFrom(since)
 	section := replication{c.evidence, c.leadership(), from}.section(c.otherVoters(c.leader))
 	section.Heading = fmt.Sprintf("%s leads term %d, and has committed nothing since %s. To commit %s, it needs %s%s",
-		words.Upper(c.leader.ID), st.Term, Time(since), entryRange(st.Commit+1, st.Last()), describeQuorum(c.config(c.leader)), repliesSince(from, since))
+		words.Upper(c.leader.ID), st.Term, Time(since), words.Span(st.Commit+1, st.Last()), describeQuorum(c.config(c.leader)), repliesSince(from, since))
 
 	if index := c.acknowledgedByMajority(); index > st.Commit {
 		text := fmt.Sprintf("%s has enough acknowledgements for entry %d", words.Upper(c.leader.ID), index)
@@ -153,6 +153,6 @@ func (c currentLeader) majorityReplies(from netsim.Time) bool {
 func unapplied(view *cluster.View, s *cluster.ServerView) Section {
 	st := statement{server: s.ID}
 	st.addDisk(s)
-	heading := fmt.Sprintf("%s has commitIndex %d, but has not applied %s", words.Upper(s.ID), s.Raft.Commit, entryRange(applied(s)+1, s.Raft.Commit))
+	heading := fmt.Sprintf("%s has commitIndex %d, but has not applied %s", words.Upper(s.ID), s.Raft.Commit, words.Span(applied(s)+1, s.Raft.Commit))
 	return Section{Heading: heading, Rows: rows(view, []statement{st})}
 }

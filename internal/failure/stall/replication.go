@@ -148,7 +148,7 @@ func summarizeRequests(st *statement, requests []message) string {
 			request := m.Payload.(*raft.AppendEntries)
 			indexes = append(indexes, request.PrevIndex+1, request.PrevIndex+raft.Index(len(request.Entries)))
 		}
-		items = append(items, fmt.Sprintf("%s AppendEntries with %s", st.count(len(appends)), entryRange(slices.Min(indexes), slices.Max(indexes))))
+		items = append(items, fmt.Sprintf("%s AppendEntries with %s", st.count(len(appends)), words.Span(slices.Min(indexes), slices.Max(indexes))))
 	}
 	if chunks := filter(requests, is[*raft.InstallSnapshot]); len(chunks) > 0 {
 		items = append(items, st.plural(len(chunks), "chunk", "chunks")+" of "+describeSnapshots(chunks))

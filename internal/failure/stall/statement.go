@@ -231,11 +231,3 @@ func repliesSince(from, named netsim.Time) string {
 	}
 	return ". Since " + Time(from) + ":"
 }
-
-// entryRange formats a range of entries: "entry 3" or "entries 3-5".
-func entryRange(first, last raft.Index) string {
-	if first == last {
-		return fmt.Sprintf("entry %d", first)
-	}
-	return fmt.Sprintf("entries %d-%d", first, last)
-}

@@ -110,8 +110,7 @@ func explain(h *History, key string, results []int) (string, anomaly) {
 
 	for i, disputed := range witnesses {
 		// An argument against a result must not rest on that result.
-		others := append([]witness{}, witnesses[:i]...)
-		others = append(others, witnesses[i+1:]...)
+		others := slices.Concat(witnesses[:i], witnesses[i+1:])
 		if text, kind := e.explainChain(disputed.get, disputed.chain, others); text != "" {
 			return text, kind
 		}

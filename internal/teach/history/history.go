@@ -184,13 +184,11 @@ func (h *History) answerWithin(limit budget) *Answer {
 	a, key := h.decideKeys(limit)
 	switch a.Linearizable {
 	case check.Yes:
-		a = h.linearize(a.Order, limit)
+		return h.linearize(a.Order, limit)
 	case check.No:
-		a = refuter{h, key}.shortestRefutation(limit)
-	default:
-		a = refuter{h, key}.refutePartOrGiveUp(limit)
+		return refuter{h, key}.shortestRefutation(limit)
 	}
-	return a
+	return refuter{h, key}.refutePartOrGiveUp(limit)
 }
 
 // decide returns the same verdict as answerWithin, without its evidence.
@@ -229,9 +227,6 @@ func (h *History) decideKeys(limit budget) (a *Answer, key string) {
 		default:
 			a.Order = append(a.Order, s.steps()...)
 		}
-	}
-	if a.Linearizable != check.Yes {
-		a.Order = nil
 	}
 	return a, key
 }

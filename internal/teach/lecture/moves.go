@@ -161,7 +161,7 @@ func (m *Move) serverStateAllows(s *cluster.Session) bool {
 
 // isRedundant reports whether m would repeat a client operation or change nothing.
 func (m *Move) isRedundant(s *cluster.Session, played []*Move) bool {
-	if slices.ContainsFunc(m.Actions, isOperation) {
+	if m.IsOperation() {
 		return slices.ContainsFunc(played, func(earlier *Move) bool { return earlier.Label == m.Label })
 	}
 	switch last := m.Actions[len(m.Actions)-1]; {
@@ -179,9 +179,12 @@ func (m *Move) isRedundant(s *cluster.Session, played []*Move) bool {
 	return false
 }
 
-func isOperation(a script.Action) bool {
-	_, ok := a.(script.Do)
-	return ok
+// IsOperation reports whether m starts a client operation.
+func (m *Move) IsOperation() bool {
+	return slices.ContainsFunc(m.Actions, func(a script.Action) bool {
+		_, ok := a.(script.Do)
+		return ok
+	})
 }
 
 func changesLinks(a script.Action) bool {
@@ -196,17 +199,13 @@ func describeGroup(moves []*Move) string {
 		return first.Label + " at a leader"
 	}
 
-	var phrase strings.Builder
-	phrase.WriteString(first.Name)
-	for i, m := range moves[1:] {
-		separator := ", "
-		if i == len(moves)-2 {
-			separator = " or "
-		}
-		phrase.WriteString(separator + words.Name(m.Place.Server))
+	alternatives := []string{first.Name}
+	for _, m := range moves[1:] {
+		alternatives = append(alternatives, words.Name(m.Place.Server))
 	}
+	phrase := words.Join(alternatives, "or")
 	if first.precondition == connected {
-		phrase.WriteString(", which also repairs any earlier cut")
+		phrase += ", which also repairs any earlier cut"
 	}
-	return phrase.String()
+	return phrase
 }

@@ -27,10 +27,7 @@ func For(rule string) (text string, ok bool) {
 
 // Names returns the sorted names of the rules that have a lesson. The caller owns the slice.
 func Names() []string {
-	entries, err := fs.ReadDir(files, ".")
-	if err != nil {
-		return nil // can't happen: the files are embedded
-	}
+	entries, _ := fs.ReadDir(files, ".") // can't fail: the files are embedded
 	names := make([]string, 0, len(entries))
 	for _, e := range entries {
 		names = append(names, strings.TrimSuffix(e.Name(), suffix))

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"strings"
@@ -32,10 +33,7 @@ const (
 // normalised to NFC, because macOS decomposes umlauts. It also serves as the title if the file has none.
 func New(name, text string) Scenario {
 	s := Scenario{Name: norm.NFC.String(strings.TrimSuffix(name, suffix)), Text: text}
-	s.Title = s.Name
-	if title := s.headerValue(""); title != "" {
-		s.Title = title
-	}
+	s.Title = cmp.Or(s.headerValue(""), s.Name)
 	return s
 }
 

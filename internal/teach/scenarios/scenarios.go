@@ -56,10 +56,7 @@ func (s *Scenario) Summary() string {
 
 // All returns the built-in scenarios, sorted by file name. The caller owns the slice.
 func All() []Scenario {
-	entries, err := fs.ReadDir(files, ".")
-	if err != nil {
-		return nil // can't happen: the files are embedded
-	}
+	entries, _ := fs.ReadDir(files, ".") // can't fail: the files are embedded
 	list := make([]Scenario, 0, len(entries))
 	for _, e := range entries {
 		if s, ok := Find(e.Name()); ok {

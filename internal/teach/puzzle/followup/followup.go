@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/rulename"
 	"raftarium/internal/teach/lecture"
 	"raftarium/internal/words"
 	"raftarium/kv"
@@ -75,13 +76,10 @@ func leadersOfOneTerm(v *cluster.View) (first, second raft.ID, found bool) {
 	return raft.None, raft.None, false
 }
 
-// currentTermCommit is the rule that a leader never commits an old entry by counting replicas (§5.4.2).
-const currentTermCommit = "current-term-commit"
-
 // OwnTerm replays a puzzle's winning moves on real Raft. After the decisive move, it sends a write to the leader that
 // declined to commit an old entry. It returns nil if the puzzle is about a different rule, or the write doesn't commit.
 func OwnTerm(code cluster.Code, task *lecture.Task, moves []string, m *lecture.Moment) *Run {
-	if m == nil || !slices.Contains(task.Rules, currentTermCommit) {
+	if m == nil || !slices.Contains(task.Rules, rulename.CurrentTermCommit) {
 		return nil
 	}
 	r := newRunner(code, task, true)

@@ -9,7 +9,6 @@ import (
 
 	"raftarium/internal/teach/lecture"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -96,11 +95,4 @@ func (p Position) appendHistory(operation *lecture.Move) []byte {
 	var v cluster.View
 	p.View(&v)
 	return fmt.Appendln(appendResults([]byte(p.history), &v), operation.Label)
-}
-
-func isOperation(m *lecture.Move) bool {
-	return slices.ContainsFunc(m.Actions, func(a script.Action) bool {
-		_, is := a.(script.Do)
-		return is
-	})
 }

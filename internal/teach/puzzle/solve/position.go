@@ -54,7 +54,7 @@ func (p Position) Offered() []*lecture.Move {
 
 // After returns the position after one more move, and leaves p unchanged.
 func (p Position) After(m *lecture.Move) (Position, error) {
-	if isOperation(m) {
+	if m.IsOperation() {
 		p.history = string(p.appendHistory(m))
 	}
 	p.Session = p.Clone()
