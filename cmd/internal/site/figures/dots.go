@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/internal/words"
 	"raftarium/viz/draw"
 	"raftarium/viz/picture"
 	"raftarium/viz/ui"
@@ -32,11 +33,11 @@ func dotsFigure(outages []outage) article.Figure {
 }
 
 func describeAverage(outages []outage) string {
-	words := "On average, there is no leader for "
+	opening := "On average, there is no leader for "
 	if anyTimedOut(outages) {
-		words += "over "
+		opening += "over "
 	}
-	return fmt.Sprintf("%s%.2f s.", words, averageLength(outages).Seconds())
+	return fmt.Sprintf("%s%.2f s.", opening, averageLength(outages).Seconds())
 }
 
 // dotChart draws the histogram in one size and theme.
@@ -102,13 +103,10 @@ func (c *dotChart) legend(outages []outage) {
 	}
 
 	runs := func(n int) string {
-		switch {
-		case len(outages) == 0:
+		if len(outages) == 0 {
 			return "a run"
-		case n == 1:
-			return "1 run"
 		}
-		return fmt.Sprintf("%d runs", n)
+		return words.Count(n, "run")
 	}
 
 	successes := countFirstSuccesses(outages)

@@ -47,7 +47,7 @@ func markup(data filmData, frame frameData, colours []string) string {
 
 func TestAFilmEndsWithThePictureOfItsFigure(t *testing.T) {
 	lesson, _ := scenarios.Find("lesson-3")
-	f := filmOf(t, lesson, article.Request{Moment: article.Moment{Step: 6}, After: article.Moment{Step: 5}, Form: article.Poster})
+	f := filmOf(t, lesson, article.Request{Step: 6, After: 5, Form: article.Poster})
 	poster := f.poster()
 	for narrow, image := range map[bool]article.Image{false: poster.Wide, true: poster.Narrow} {
 		data, _ := recordFilm(t, f, narrow)
@@ -65,15 +65,14 @@ func TestAFilmEndsWithThePictureOfItsFigure(t *testing.T) {
 
 func TestAFilmBeginsAtThePreviousFigureOrAtItsFork(t *testing.T) {
 	lesson, _ := scenarios.Find("lesson-6")
-	at := func(step int) article.Moment { return article.Moment{Step: step} }
 	for name, c := range map[string]struct {
 		request article.Request
 		want    time.Duration
 	}{
-		"the first figure":           {article.Request{Moment: at(1)}, 0},
-		"after another figure":       {article.Request{Moment: at(2), After: at(1)}, 150 * time.Millisecond},
-		"in another future":          {article.Request{Moment: at(8), After: at(5)}, 440 * time.Millisecond},
-		"before the previous figure": {article.Request{Moment: at(1), After: at(2)}, 0},
+		"the first figure":           {article.Request{Step: 1}, 0},
+		"after another figure":       {article.Request{Step: 2, After: 1}, 150 * time.Millisecond},
+		"in another future":          {article.Request{Step: 8, After: 5}, 440 * time.Millisecond},
+		"before the previous figure": {article.Request{Step: 1, After: 2}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.request.Form = article.Poster
@@ -88,7 +87,7 @@ func TestAFilmBeginsAtThePreviousFigureOrAtItsFork(t *testing.T) {
 func TestAFigureBeforeWhichNothingHappensHasNoFilm(t *testing.T) {
 	lesson, _ := scenarios.Find("lesson-4")
 	for step, want := range map[int]bool{1: false, 2: true} {
-		if got := filmOf(t, lesson, article.Request{Moment: article.Moment{Step: step}, Form: article.Poster}).poster().HasFilm; got != want {
+		if got := filmOf(t, lesson, article.Request{Step: step, Form: article.Poster}).poster().HasFilm; got != want {
 			t.Errorf("lesson-4, stop %d has a film: got %t, want %t (the first events come after stop 1)", step, got, want)
 		}
 	}
@@ -102,7 +101,7 @@ func TestTheFilmOfALongOrLargeRunKeepsItsLimits(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			lesson := scenarios.New("large", fmt.Sprintf("for 20s\n%s\n", settings))
-			f := filmOf(t, lesson, article.Request{Moment: article.Moment{Step: 1}, Form: article.Poster})
+			f := filmOf(t, lesson, article.Request{Step: 1, Form: article.Poster})
 			data, script := recordFilm(t, f, false)
 			var length time.Duration
 			for _, frame := range data.Frames {
@@ -123,7 +122,7 @@ func TestTheFilmOfALongOrLargeRunKeepsItsLimits(t *testing.T) {
 
 func TestEachCaptionStaysUntilItIsRead(t *testing.T) {
 	lesson, _ := scenarios.Find("lesson-6")
-	f := filmOf(t, lesson, article.Request{Moment: article.Moment{Step: 5}, After: article.Moment{Step: 3}, Form: article.Poster})
+	f := filmOf(t, lesson, article.Request{Step: 5, After: 3, Form: article.Poster})
 	shown := map[string]time.Duration{}
 	for _, s := range f.shots {
 		shown[s.caption] += s.length
@@ -145,7 +144,7 @@ func TestACaseNumbersItsStepsAndShowsTheEvidenceButNoCaptionBeforeItsQuestions(t
 		t.Fatalf("parsing %s: %v", file.Name, err)
 	}
 	poster := func(step int) article.Request {
-		return article.Request{Form: article.Poster, After: article.Moment{Step: step - 1}, Moment: article.Moment{Step: step}}
+		return article.Request{Form: article.Poster, After: step - 1, Step: step}
 	}
 	const twoVotes, forbiddenStep, repairedRun = 3, 6, 13
 	drawn, err := Article(t.Context(), builtin.Code(), sc, []article.Request{poster(twoVotes), poster(forbiddenStep), poster(repairedRun)})

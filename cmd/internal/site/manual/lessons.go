@@ -28,20 +28,20 @@ var unsafeInName = regexp.MustCompile(`[^\pL\pM\pN_.-]`)
 
 // lessonRequests returns a request for each stop that needs a figure. Only the first maxFilms of them get a film.
 func lessonRequests(stops []article.Stop, style article.Request, maxFilms int) (requests []article.Request) {
-	var previous article.Moment
+	previous := 0
 	for i, s := range stops {
 		if s.Repeats {
 			continue
 		}
 		r := style
-		r.Moment = article.Moment{Step: i + 1}
+		r.Step = i + 1
 		r.After = previous
 		r.Form = article.Still
 		if len(requests) < maxFilms {
 			r.Form = article.Poster
 		}
 		requests = append(requests, r)
-		previous = r.Moment
+		previous = r.Step
 	}
 	return requests
 }
