@@ -43,10 +43,7 @@ error.`,
   raftarium bug answer perch --solution`,
 		Args: oneBugArg(p), ValidArgsFunction: completeBug(p),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			b, err := findBug(p, args[0])
-			if err != nil {
-				return err
-			}
+			b, _ := p.Code.Bug(args[0]) // oneBugArg has checked the name
 			if o.event == 0 && cmd.Flags().Changed("event") {
 				return usageErrorf("--event: found 0, but events are numbered from 1: `%s bug show %s --events` shows their numbers", p.name(), b.Name)
 			}

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"raftarium/internal/teach/scenarios"
 	"raftarium/netsim"
@@ -24,13 +23,13 @@ type futureChecker struct {
 // lecture steps, such as a run saved from free play.
 func (c *futureChecker) check(ctx context.Context, o *outcomes) error {
 	sc, session := c.current.scenario, c.current.session
-	futures := sc.Branches()
-	if !slices.ContainsFunc(futures, func(f script.Future) bool { return slices.ContainsFunc(f.Steps, isLectureStep) }) {
+	if !hasStep(sc, isLectureStep) {
 		return nil
 	}
 	file := scenarios.New(sc.Source.Name, sc.Source.Text)
 	o.lesson.hints = len(file.Hints())
 
+	futures := sc.Branches()
 	switch {
 	case c.current.interrupted():
 		o.addUnfinished(session, sc)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -55,10 +56,7 @@ func help(cmd *cobra.Command) string {
 		}
 		return programHelp(cmd)
 	}
-	description := cmd.Long
-	if description == "" {
-		description = cmd.Short
-	}
+	description := cmp.Or(cmd.Long, cmd.Short)
 	usage := "  " + cmd.UseLine()
 	if cmd.HasAvailableSubCommands() {
 		usage += "\n  " + cmd.CommandPath() + " COMMAND"

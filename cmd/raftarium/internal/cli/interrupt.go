@@ -46,3 +46,15 @@ func awaitUnless[T any](ctx context.Context, abandon <-chan error, work func() (
 		return none, errInterrupted
 	}
 }
+
+// awaitInput calls read, but abandons it as soon as ctx is cancelled. kind names the input in that error.
+func awaitInput(ctx context.Context, kind string, read func() error) error {
+	done := make(chan error, 1)
+	go func() { done <- read() }()
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+		return errors.New("interrupted while reading the " + kind)
+	}
+}

@@ -92,5 +92,5 @@ func (m *manualServer) buildPage(ctx context.Context) (*web.Site, error) {
 	if site != nil || err != nil {
 		return site, err
 	}
-	return web.Build(ctx, web.Options{Source: m.program.Bundle.source, Package: m.program.Package, Tags: pageTags, Effort: web.Quick})
+	return web.Build(ctx, web.Options{Source: m.program.Bundle.source, Package: m.program.Package, Tags: webstart.PageTags, Effort: web.Quick})
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"time"
 	"unicode"
@@ -70,13 +69,7 @@ func ShowProgress(w io.Writer, line string) {
 // ClearProgress erases the line written by ShowProgress.
 func ClearProgress(w io.Writer) { fmt.Fprint(w, emptyRow(terminalWidth(w))) }
 
-func terminalWidth(w io.Writer) int {
-	width := 0
-	if f, ok := w.(*os.File); ok {
-		width, _ = tty.Columns(f)
-	}
-	return cmp.Or(width, fallbackWidth)
-}
+func terminalWidth(w io.Writer) int { return cmp.Or(tty.SizeOf(w).Columns, fallbackWidth) }
 
 // emptyRow returns a string that blanks the current row and moves the cursor to its start. It skips the last column,
 // because writing there makes some terminals wrap.

@@ -137,11 +137,7 @@ func createTrace(name string, notes io.Writer) (*os.File, error) {
 // IsTerminal reports whether w is a terminal that supports overwriting a line.
 func IsTerminal(w io.Writer) bool {
 	f, ok := w.(*os.File)
-	if !ok || os.Getenv("TERM") == "dumb" {
-		return false
-	}
-	_, ok = tty.Columns(f)
-	return ok
+	return ok && os.Getenv("TERM") != "dumb" && tty.IsTerminal(f)
 }
 
 // writeHistory writes the client history to the named file as an HTML diagram.

@@ -11,12 +11,7 @@ const singleDashAnnotation = "single-dash"
 
 // AcceptSingleDash lets cmd accept long flags with a single hyphen, as go test does. cmd must have no shorthand flags
 // other than -h.
-func AcceptSingleDash(cmd *cobra.Command) {
-	if cmd.Annotations == nil {
-		cmd.Annotations = map[string]string{}
-	}
-	cmd.Annotations[singleDashAnnotation] = "true"
-}
+func AcceptSingleDash(cmd *cobra.Command) { annotate(cmd, singleDashAnnotation, "true") }
 
 // withDoubleDashes rewrites flags such as -run to --run, if args starts with a command marked by AcceptSingleDash.
 func withDoubleDashes(root *cobra.Command, args []string) []string {

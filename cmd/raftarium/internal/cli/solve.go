@@ -134,15 +134,11 @@ func (s *solver) searchWins(ctx context.Context, task *lecture.Task, realRaft bo
 // hasResendMove reports whether any move redelivers old messages. If so, the search can't merge equal positions,
 // because their old messages may differ.
 func hasResendMove(sc *script.Scenario) bool {
-	for _, future := range sc.Branches() {
-		for _, step := range future.Steps {
-			move, _ := step.Action.(script.Move)
-			if _, resends := move.Action.(script.Resend); resends {
-				return true
-			}
-		}
-	}
-	return false
+	return hasStep(sc, func(st script.Step) bool {
+		move, _ := st.Action.(script.Move)
+		_, resends := move.Action.(script.Resend)
+		return resends
+	})
 }
 
 // lines returns the extent of the searches and their findings.

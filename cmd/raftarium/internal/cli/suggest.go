@@ -71,9 +71,7 @@ var flagSuggestions = map[string]string{
 
 // unknownFlag returns the error for an unknown flag, with a suggestion if possible.
 func unknownFlag(cmd *cobra.Command, name string) error {
-	has := func(flag string) bool {
-		return cmd.Flags().Lookup(flag) != nil || cmd.InheritedFlags().Lookup(flag) != nil
-	}
+	has := func(flag string) bool { return cmd.Flag(flag) != nil }
 	suggestion := flagSuggestions[cmd.Name()+" "+name]
 	if suggestion == "" {
 		if m := flagSuggestions[name]; m != "" && has(strings.Trim(strings.Fields(m)[0], "`-,")) {

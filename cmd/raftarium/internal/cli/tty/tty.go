@@ -9,15 +9,14 @@ import (
 	"golang.org/x/term"
 )
 
-// Columns returns the width of the terminal f. It returns false if f is not a terminal. The width
-// is 0 if it is unknown, as on a serial line.
-func Columns(f *os.File) (width int, ok bool) {
+// IsTerminal reports whether f is a terminal.
+func IsTerminal(f *os.File) bool {
 	if runtime.GOOS == "js" { // package term does not support Node.js
 		info, err := f.Stat()
-		return 0, err == nil && info.Mode()&os.ModeCharDevice != 0
+		return err == nil && info.Mode()&os.ModeCharDevice != 0
 	}
-	width, _, err := term.GetSize(int(f.Fd()))
-	return width, err == nil
+	_, _, err := term.GetSize(int(f.Fd()))
+	return err == nil
 }
 
 // Size is the size of a terminal, in characters. A field is 0 if it is unknown.
