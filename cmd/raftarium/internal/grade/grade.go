@@ -31,6 +31,7 @@
 package grade
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -223,10 +224,7 @@ type task struct {
 
 // gradeAll grades the tasks in parallel.
 func (b *builder) gradeAll(ctx context.Context, o Options, tasks []task) {
-	jobs := o.Jobs
-	if jobs <= 0 {
-		jobs = runtime.GOMAXPROCS(0)
-	}
+	jobs := cmp.Or(o.Jobs, runtime.GOMAXPROCS(0))
 	queue := make(chan *task, len(tasks))
 	for i := range tasks {
 		queue <- &tasks[i]
@@ -306,9 +304,7 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	}
 	defer os.RemoveAll(work)
 	for i := range sources {
-		if sources[i], err = filepath.Abs(sources[i]); err != nil {
-			return nil, err
-		}
+		sources[i] = absolute(sources[i])
 	}
 	process := workerProcess(program, work, o.Limits)
 	process.Rebuild = func(ctx context.Context, folder string) (string, error) {
@@ -336,12 +332,8 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 	}
 	t.credit = credit
 
-	abs, err := filepath.Abs(t.path)
-	if err != nil {
-		return nil, err
-	}
 	show := func(file string) string {
-		return fmt.Sprintf("%s try %s %s %s", b.program, cli.Quote(abs), e.Name, cli.Quote(file))
+		return fmt.Sprintf("%s try %s %s %s", b.program, cli.Quote(absolute(t.path)), e.Name, cli.Quote(file))
 	}
 
 	draw := &illustrator{builder: *b, folder: filepath.Join(dir, e.Name), exercise: e, work: work, limits: o.Limits}
