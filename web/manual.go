@@ -29,7 +29,7 @@ func ServeManual(ctx context.Context, ln net.Listener, manual map[string]func() 
 	b := &rebuilder{ctx: ctx, build: build, folders: noFolders, notice: pageNotice, site: manualOnly, buildIsDue: true}
 	defer b.builds.Wait()
 	defer cancel()
-	return serve(ctx, ln, b)
+	return Serve(ctx, ln, b)
 }
 
 //go:embed page/preparing.html

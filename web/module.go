@@ -10,9 +10,6 @@ import (
 // moduleName is raftarium's module path.
 var moduleName = gotool.Module()
 
-// ErrNoSource reports that the WebAssembly can't be built because this program's source wasn't found.
-var ErrNoSource = webstart.ErrNoSource
-
 // FindModule returns the named module's directory. It searches upwards from the working directory, the executable, and
 // the directory where this program was compiled.
 func FindModule(name string) (string, error) {
@@ -22,5 +19,5 @@ func FindModule(name string) (string, error) {
 	if name != moduleName {
 		return "", fmt.Errorf("the source of the module %s was not found: run this command inside that module's folder", name)
 	}
-	return "", ErrNoSource
+	return "", webstart.ErrNoSource
 }

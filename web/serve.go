@@ -16,10 +16,9 @@ import (
 // RawSizeHeader is the response header that gives a file's uncompressed size.
 const RawSizeHeader = "X-Raw-Size"
 
-// Serve serves s on ln, rejecting requests for other host names. It returns nil once ctx is done, and always closes ln.
-func Serve(ctx context.Context, ln net.Listener, s *Site) error { return serve(ctx, ln, s) }
-
-func serve(ctx context.Context, ln net.Listener, s http.Handler) error {
+// Serve serves s, such as a [Site], on ln. It rejects requests for other host names, returns nil once ctx is done, and
+// always closes ln.
+func Serve(ctx context.Context, ln net.Listener, s http.Handler) error {
 	names := allowedHostsFor(ln)
 	srv := &http.Server{
 		Handler:           names.guard(s),

@@ -35,7 +35,7 @@ func ServeRebuilding(ctx context.Context, ln net.Listener, o Options, build func
 		return b.err
 	}
 	ready()
-	return serve(ctx, ln, b)
+	return Serve(ctx, ln, b)
 }
 
 // rebuilder is a handler that keeps its site in sync with the source.

@@ -25,10 +25,7 @@ func Module() string {
 
 // Name returns the module path in dir's go.mod, or "" if there is none.
 func Name(dir string) string {
-	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
-	if err != nil {
-		return ""
-	}
+	text, _ := os.ReadFile(filepath.Join(dir, "go.mod")) // an unreadable file names no module
 	return modfile.ModulePath(text)
 }
 
@@ -38,10 +35,8 @@ func moduleRoot(dir string) string {
 	if err != nil {
 		return dir
 	}
-	for up := range fileutil.Upward(abs) {
-		if info, err := os.Stat(filepath.Join(up, "go.mod")); err == nil && info.Mode().IsRegular() {
-			return up
-		}
+	if goMod := nearestFile(abs, "go.mod"); goMod != "" {
+		return filepath.Dir(goMod)
 	}
 	return abs
 }
@@ -59,10 +54,7 @@ func readGoEnvFile() string {
 		}
 		name = filepath.Join(dir, "go", "env")
 	}
-	text, err := os.ReadFile(name)
-	if err != nil {
-		return "" // the go command ignores it too
-	}
+	text, _ := os.ReadFile(name) // the go command ignores an unreadable file too
 	return string(text)
 }
 
@@ -75,7 +67,7 @@ func workspace(goWork, dir string) string {
 	}
 
 	if goWork == "" || goWork == "auto" {
-		goWork = nearestWorkspace(dir)
+		goWork = nearestFile(dir, "go.work")
 	}
 	if slices.ContainsFunc(workspaceModules(goWork), func(module string) bool { return fileutil.Same(module, dir) }) {
 		return goWork
@@ -83,10 +75,10 @@ func workspace(goWork, dir string) string {
 	return "off"
 }
 
-// nearestWorkspace returns the go.work file in or above dir, or "" if there is none.
-func nearestWorkspace(dir string) string {
+// nearestFile returns the path of the file called base in or above dir, or "" if there is none.
+func nearestFile(dir, base string) string {
 	for up := range fileutil.Upward(dir) {
-		name := filepath.Join(up, "go.work")
+		name := filepath.Join(up, base)
 		if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() {
 			return name
 		}
@@ -96,10 +88,7 @@ func nearestWorkspace(dir string) string {
 
 // workspaceModules returns the module directories that a go.work file lists, or nil if it can't be read.
 func workspaceModules(goWork string) (dirs []string) {
-	text, err := os.ReadFile(goWork)
-	if err != nil {
-		return nil
-	}
+	text, _ := os.ReadFile(goWork) // an unreadable file lists no modules
 	work, err := modfile.ParseWork(goWork, text, nil)
 	if err != nil {
 		return nil
