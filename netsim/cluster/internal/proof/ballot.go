@@ -23,17 +23,14 @@ type Ballot struct {
 }
 
 // Ballot works out how the servers would vote for candidate.
-func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.ballot(candidate, nil) }
+func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.BallotWithout(candidate, nil) }
 
 // BallotWithout is like Ballot, but assumes that the given servers stay down.
 func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 	if slices.Contains(down, candidate) {
 		return Ballot{Text: "the candidate is down"}
 	}
-	return c.ballot(candidate, down)
-}
 
-func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) Ballot {
 	s := c.server(candidate)
 	config, _ := c.configOf(s)
 	campaignsAsNonvoter := slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
