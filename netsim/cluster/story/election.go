@@ -9,7 +9,6 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/internal/narration"
-	"raftarium/netsim/cluster/internal/proof"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -79,7 +78,7 @@ func (e *electionWatcher) tellMessage(t *Teller, r *netsim.Record) {
 		case s.Raft.Term == e.term && s.Raft.Vote == from:
 			t.tellOnce(r, Voted, to, fmt.Sprintf("%s votes for %s", words.Upper(to), words.Upper(from)))
 		default:
-			t.tellOnce(r, Voted, to, fmt.Sprintf("%s does not vote for %s%s", words.Upper(to), words.Upper(from), refusal(&s.Raft, m)))
+			t.tellOnce(r, Voted, to, fmt.Sprintf("%s does not vote for %s%s", words.Upper(to), words.Upper(from), narration.Refusal(&s.Raft, m)))
 		}
 	case *raft.RequestVoteReply:
 		switch {
@@ -90,15 +89,6 @@ func (e *electionWatcher) tellMessage(t *Teller, r *netsim.Record) {
 			e.votes[to] = append(e.votes[to], words.Upper(from))
 		}
 	}
-}
-
-// refusal returns why a server refused a vote, or "" if its state doesn't show why.
-func refusal(st *raft.Status, m *raft.RequestVote) string {
-	end := proof.Position{Index: st.Last(), Term: st.Snapshot.Term}
-	if last := st.Entry(end.Index); last != nil {
-		end.Term = last.Term
-	}
-	return narration.Refusal(st, end, m, st.Without)
 }
 
 // tellRoleChange reports a server's new role in this term. A server that is down or in another term counts as a
@@ -157,15 +147,8 @@ func (e *electionWatcher) withdrawalText(v *cluster.View, r *netsim.Record, s *c
 // keepsRole reports whether a server that has just changed its term is a leader or a candidate only because it did not
 // step down: the event is a message that can't start an election.
 func keepsRole(r *netsim.Record, s *cluster.ServerView) bool {
-	switch m := r.Payload.(type) {
-	case *raft.TimeoutNow:
-		return false
-	case *raft.PreVoteReply:
-		if m.Granted {
-			return false
-		}
-	}
-	return r.Kind == netsim.Delivery && s.Up && s.Raft.Role != raft.Follower
+	isOtherMessage := r.Kind == netsim.Delivery && !narration.CanStartElection(r.Payload)
+	return isOtherMessage && s.Up && s.Raft.Role != raft.Follower
 }
 
 // candidacyCause describes what made a server a candidate, as in "times out and ".

@@ -58,9 +58,9 @@ func (h *timeoutHistory) explain(w World, note *Note, role raft.Role, term raft.
 	}
 }
 
-// canStartElection reports whether receiving message can legitimately start an election. A nil message stands for a
+// CanStartElection reports whether receiving message can legitimately start an election. A nil message stands for a
 // timer.
-func canStartElection(message any) bool {
+func CanStartElection(message any) bool {
 	switch m := message.(type) {
 	case nil, *raft.TimeoutNow:
 		return true

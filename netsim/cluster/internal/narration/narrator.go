@@ -213,7 +213,7 @@ func (n *Narrator) noteRole(s Server, before *previousState) {
 	switch {
 	case n.run.Recorded: // a recording doesn't reveal the reason
 		n.add(roleNote(s, before))
-	case sameRole && st.Term > before.term && !canStartElection(received(n.w, s)):
+	case sameRole && st.Term > before.term && !CanStartElection(received(n.w, s)):
 		// A candidate keeps its role when it times out again, but a server that receives a higher term, say in an
 		// AppendEntries, must step down (§5.1).
 		n.add(Note{Says: saysTermIgnored, Server: s.ID, Term: st.Term})

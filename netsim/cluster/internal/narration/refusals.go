@@ -9,9 +9,10 @@ import (
 )
 
 // Refusal returns a clause explaining why a server refused a vote, or "" if its state doesn't show why. voter is its
-// status right after the request, end is its last log position, and off lists the rules known to be switched off.
-func Refusal(voter *raft.Status, end proof.Position, m *raft.RequestVote, off []string) string {
-	return refusalClause(explainRefusal(voter, end, m, off))
+// status right after the request, including its log.
+func Refusal(voter *raft.Status, m *raft.RequestVote) string {
+	end := proof.Position{Index: voter.Last(), Term: voter.LastTerm()}
+	return refusalClause(explainRefusal(voter, end, m, voter.Without))
 }
 
 // voterState holds the facts behind a refused vote.
@@ -22,7 +23,8 @@ type voterState struct {
 	candidateEnd proof.Position
 }
 
-// explainRefusal is like Refusal, but returns the facts instead of text.
+// explainRefusal is like Refusal, but returns the facts instead of text. end is the voter's last log position, and off
+// lists the rules known to be switched off.
 func explainRefusal(voter *raft.Status, end proof.Position, m *raft.RequestVote, off []string) (Reason, *voterState) {
 	candidateEnd := proof.Position{Index: m.LastIndex, Term: m.LastTerm}
 	state := &voterState{term: voter.Term, vote: voter.Vote, end: end, candidateEnd: candidateEnd}
