@@ -138,7 +138,7 @@ func (c *TestCluster) report(verdict *check.Verdict) string {
 		program, hint = "PROGRAM", "PROGRAM is a main package that passes your machines to command.Main: see docs/own-raft.md"
 	}
 	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
-	return driver.ReportIn(artifactDir(c.t), program, name, hint, c.code, c.run.Recorded(), check.ByPriority(verdict.Violations))
+	return driver.Report(artifactDir(c.t), program, name, hint, c.code, c.run.Recorded(), check.ByPriority(verdict.Violations))
 }
 
 // Do performs an action line. See [Cluster.Do].

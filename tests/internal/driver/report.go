@@ -20,14 +20,10 @@ import (
 // testIndent is how far go test indents a message's lines.
 const testIndent = 8
 
-// Report saves a failed test's scenario and returns a failure report. The report's link and command use program to open
-// the run just before the first violation, or at its end if there is none. hint is optional.
-func Report(program, test, hint string, code cluster.Code, sc *script.Scenario, violations []check.Violation) string {
-	return ReportIn("", program, test, hint, code, sc, violations)
-}
-
-// ReportIn is like [Report], but saves its files in the folder dir. If dir is "", it uses the temporary folder.
-func ReportIn(dir, program, test, hint string, code cluster.Code, sc *script.Scenario, violations []check.Violation) string {
+// Report saves a failed test's scenario in the folder dir, or in the temporary folder if dir is "", and returns a
+// failure report. The report's link and command use program to open the run just before the first violation, or at its
+// end if there is none. hint is optional.
+func Report(dir, program, test, hint string, code cluster.Code, sc *script.Scenario, violations []check.Violation) string {
 	failed := failedTest{dir: dir, program: program, name: test, hint: hint, code: code, scenario: sc}
 	if len(violations) > 0 {
 		return failed.report(violations[0])
@@ -48,7 +44,7 @@ func ReportResult(program, test, hint string, code cluster.Code, sc *script.Scen
 	return failed.report(check.Violation{At: at, Event: event})
 }
 
-// failedTest holds the arguments of [ReportIn].
+// failedTest holds the arguments of [Report].
 type failedTest struct {
 	dir, program, name, hint string
 	code                     cluster.Code
@@ -58,7 +54,7 @@ type failedTest struct {
 // report saves the scenario and describes the failure v, which has no Property unless a checker found it.
 func (t failedTest) report(v check.Violation) string {
 	sc := t.scenario
-	file, err := storeIn(t.dir, sc, fmt.Sprintf("%s-seed%d", t.name, sc.Config.Seed))
+	file, err := Store(t.dir, sc, fmt.Sprintf("%s-seed%d", t.name, sc.Config.Seed))
 	var text strings.Builder
 	if err == nil {
 		_, err = sc.WriteTo(&text)
@@ -113,10 +109,8 @@ func savePictures(code cluster.Code, sc *script.Scenario, file string, n int, un
 	return lines
 }
 
-// Store writes sc to a new temporary file prefixed with name, and returns its path.
-func Store(sc *script.Scenario, name string) (string, error) { return storeIn("", sc, name) }
-
-func storeIn(dir string, sc *script.Scenario, name string) (string, error) {
+// Store writes sc to a new file prefixed with name, and returns its path. If dir is "", it uses the temporary folder.
+func Store(dir string, sc *script.Scenario, name string) (string, error) {
 	file, err := os.CreateTemp(dir, name+"-*.raft")
 	if err != nil {
 		return "", err
