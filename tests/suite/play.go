@@ -46,8 +46,8 @@ func generic(r *run) {
 			if err := checkAppends(got, u.number, u.appends); err != nil {
 				u.failAppends(got, "after %s's Appends to %s: %w", u.id, u.key, err)
 			}
-			if string(got) != string(u.want) {
-				u.failAppends(got, "%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
+			if string(got) != string(u.written) {
+				u.failAppends(got, "%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.written))
 			}
 		}
 	}
@@ -65,11 +65,9 @@ func oneKey(r *run) {
 	for _, u := range users {
 		u.key = key
 		u.next = func(u *user) {
-			if u.appends == each {
-				return
+			if u.appends < each {
+				u.startAppend("")
 			}
-			u.appends++
-			u.begin(kv.Append, key, appendValue(u.number, u.appends-1))
 		}
 		u.next(u)
 	}
@@ -80,9 +78,7 @@ func oneKey(r *run) {
 		if err := checkAppends(got, u.number, each); err != nil {
 			u.failAppends(got, "%s's Appends: %w", u.id, err)
 		}
-		for j := range each {
-			length += len(appendValue(u.number, j))
-		}
+		length += len(u.written)
 	}
 	if length != len(got) && !r.hasRepeatedWrite() {
 		reader.done.failResult("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"cmp"
 	"strconv"
 	"time"
 
@@ -68,9 +69,7 @@ func RaftSnapshotTests() []Test {
 func prepareRaftTests(tests []Test) {
 	for i := range tests {
 		t := &tests[i]
-		if t.Clients == 0 {
-			t.Clients = 1
-		}
+		t.Clients = cmp.Or(t.Clients, 1)
 		t.play = withUsers(t.play)
 	}
 	applyDefaults(tests)

@@ -103,9 +103,7 @@ func SnapshotTests() []Test {
 	}
 	for i := range tests {
 		tests[i].Snapshot = snapshotLimit
-		if tests[i].Clients == 0 {
-			tests[i].Clients = 5
-		}
+		tests[i].Clients = cmp.Or(tests[i].Clients, 5)
 	}
 	applyDefaults(tests)
 	return tests

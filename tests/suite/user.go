@@ -31,7 +31,6 @@ type user struct {
 	next func(*user)
 
 	key       string
-	want      []byte // the expected value of the key, according to the user's own operations
 	appends   int
 	randomOps uint64 // number of random operations so far
 	stop      bool   // start no more operations
@@ -76,13 +75,8 @@ func (u *user) expect(key, want string) {
 // nextMixedOp generates the generic test's workload: equally likely Appends and Gets on a key that only this user
 // writes. Each Get must return everything written so far.
 func (u *user) nextMixedOp() {
-	switch u.op.Kind {
-	case kv.Append:
-		u.want = append(u.want, u.op.Value...)
-	case kv.Get:
-		if !bytes.Equal(u.got, u.want) {
-			u.failAppends(u.got, "%s read %q from the key %s, but its own writes should give %q", u.id, shorten(u.got), u.key, shorten(u.want))
-		}
+	if u.op.Kind == kv.Get && !bytes.Equal(u.got, u.written) {
+		u.failAppends(u.got, "%s read %q from the key %s, but its own writes should give %q", u.id, shorten(u.got), u.key, shorten(u.written))
 	}
 	if u.stop {
 		return
@@ -92,9 +86,7 @@ func (u *user) nextMixedOp() {
 		u.begin(kv.Get, u.key, "")
 		return
 	}
-	value := appendValue(u.number, u.appends)
-	u.appends++
-	u.begin(kv.Append, u.key, value)
+	u.startAppend("")
 }
 
 // appendValue returns the j-th value that client number i appends.
