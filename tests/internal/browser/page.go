@@ -40,7 +40,6 @@ type Page struct {
 	ctx          context.Context
 	timeout      time.Duration // per step; normally stepTimeout
 	close        func()
-	scale        float64
 	script       pagedomain.ScriptIdentifier // the script that runs before the page's own
 	lastX, lastY float64                     // the last click or tap, for avoidDoubleClick
 
@@ -103,7 +102,7 @@ func (b *Browser) emptyPage(v View) (*Page, error) {
 		return nil, err
 	}
 	ctx, end := context.WithCancel(tab)
-	p := &Page{ctx: ctx, timeout: stepTimeout, scale: cmp.Or(v.Scale, 1)}
+	p := &Page{ctx: ctx, timeout: stepTimeout}
 	p.close = func() {
 		// Blank the tab and reuse it, unless its program has hung.
 		unloadCtx, stop := context.WithTimeout(ctx, unloadTimeout)
@@ -126,7 +125,7 @@ func (b *Browser) emptyPage(v View) (*Page, error) {
 
 // prepare sets the tab up before it loads anything.
 func (p *Page) prepare(v View) error {
-	options := []chromedp.EmulateViewportOption{chromedp.EmulateScale(p.scale)}
+	options := []chromedp.EmulateViewportOption{chromedp.EmulateScale(cmp.Or(v.Scale, 1))}
 	if v.Touch {
 		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
 	}

@@ -12,7 +12,6 @@ import (
 // Execution is a single sequence of steps on fresh machines. It doesn't clone, encode or share them, so it confirms the
 // search's findings independently.
 type Execution struct {
-	model   *Model
 	servers [clusterSize]*server
 	facts   []fact   // oldest first
 	lines   []string // one for each step
@@ -21,7 +20,7 @@ type Execution struct {
 // Replay starts a cluster, and takes the model's prefix and then the steps. It ignores the model's bounds, but fails if
 // a step is impossible, such as delivering a message that nobody sent.
 func Replay(m *Model, steps []Step) (*Execution, error) {
-	e := &Execution{model: m}
+	e := &Execution{}
 	for i := range e.servers {
 		e.servers[i] = &server{model: m, id: raft.ID(i + 1)}
 		e.facts = append(e.facts, e.servers[i].take(Step{Kind: Restart})...)

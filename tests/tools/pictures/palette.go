@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"image"
 	"image/color"
+	"image/draw"
 	"image/png"
 	"slices"
 )
@@ -22,24 +23,15 @@ func quantizePNG(data []byte) ([]byte, error) {
 		return nil, err
 	}
 	bounds := img.Bounds()
-	pixels := make([]color.RGBA, 0, bounds.Dx()*bounds.Dy())
 	counts := map[color.RGBA]int{}
 	for y := bounds.Min.Y; y < bounds.Max.Y; y++ {
 		for x := bounds.Min.X; x < bounds.Max.X; x++ {
 			c := color.RGBAModel.Convert(img.At(x, y)).(color.RGBA)
-			pixels = append(pixels, c)
 			counts[c]++
 		}
 	}
-	pal := palette(counts)
-	to := image.NewPaletted(image.Rect(0, 0, bounds.Dx(), bounds.Dy()), pal)
-	nearest := make(map[color.RGBA]uint8, len(counts))
-	for c := range counts {
-		nearest[c] = uint8(pal.Index(c))
-	}
-	for i, c := range pixels {
-		to.Pix[i] = nearest[c]
-	}
+	to := image.NewPaletted(bounds, palette(counts))
+	draw.Draw(to, bounds, img, bounds.Min, draw.Src) // picks each pixel's nearest colour
 	var b bytes.Buffer
 	err = (&png.Encoder{CompressionLevel: png.BestCompression}).Encode(&b, to)
 	return b.Bytes(), err

@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
@@ -97,7 +98,7 @@ func (s *search) line(rule *raft.Rule) string {
 	case !ok:
 		fmt.Fprintf(os.Stderr, "%s: nothing in %d seeds and %v; it defends %s\n", rule.Name, s.limit, took, rule.Defends)
 		return ""
-	case !slices.Contains(propertyNames(&r), rule.Defends):
+	case !slices.Contains(r.Properties(), check.Property(rule.Defends)):
 		fmt.Fprintf(os.Stderr, "%s: seed %d after %v, which does not violate what it defends, %s\n", rule.Name, r.Seed, took, rule.Defends)
 	default:
 		fmt.Fprintf(os.Stderr, "%s: seed %d after %v\n", rule.Name, r.Seed, took)
@@ -106,15 +107,7 @@ func (s *search) line(rule *raft.Rule) string {
 }
 
 func formatLine(rule string, r *hunt.Result) string {
-	return fmt.Sprintf("%s %d %s\n", rule, r.Seed, strings.Join(propertyNames(r), ", "))
-}
-
-func propertyNames(r *hunt.Result) []string {
-	list := make([]string, 0, 4)
-	for _, p := range r.Properties() {
-		list = append(list, string(p))
-	}
-	return list
+	return fmt.Sprintf("%s %d %s\n", rule, r.Seed, check.List(r.Properties()))
 }
 
 // try runs one seed with the named rule disabled.
