@@ -34,17 +34,11 @@ func describeDivergence(view *cluster.View, v *check.Violation, d check.Divergen
 	case v.Server:
 		return fmt.Sprintf("%s, but had applied %s before.", start, earlier)
 	default:
-		if s := view.Server(other); s != nil && view.Playback == nil && hasLost(s, v.Index, d.EarlierTerm) {
+		if s := view.Server(other); s != nil && view.Playback == nil && facts.IsLost(s, &raft.Entry{Index: v.Index, Term: d.EarlierTerm}) {
 			earlier += " earlier"
 		}
 		return fmt.Sprintf("%s, but %s applied %s.", start, words.Name(other), earlier)
 	}
-}
-
-// hasLost reports whether s's log lacks an entry that its snapshot doesn't cover.
-func hasLost(s *cluster.ServerView, index raft.Index, term raft.Term) bool {
-	e := s.Raft.Entry(index)
-	return index >= s.Raft.FirstIndex() && (e == nil || e.Term != term)
 }
 
 // earlierApplier returns a server that applied the earlier entry. That's the first one to do so, unless only another

@@ -37,15 +37,13 @@ func lostAmong(view *cluster.View, writes []cluster.ConfirmedWrite) (lost []clus
 	}
 
 	missing := slices.Clone(writes)
-	var latest raft.Term
 	for i := range view.Servers {
-		s := &view.Servers[i]
-		latest = max(latest, s.Raft.Term)
-		if facts.Leads(s) {
+		if s := &view.Servers[i]; facts.Leads(s) {
 			missing = deleteStored(missing, s)
 		}
 	}
 
+	latest := facts.HighestTerm(view)
 	var undecided []cluster.ConfirmedWrite
 	for _, w := range missing {
 		if isRuledOut(view, latest, w.Index) {

@@ -59,16 +59,16 @@ func CompareLogs(a, b *cluster.ServerView) int {
 func Overwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
 	for _, list := range [...][]raft.Entry{s.Overwriting, s.Overwritten} { // both are sorted by index
 		k, found := slices.BinarySearchFunc(list, i, func(e raft.Entry, i raft.Index) int { return cmp.Compare(e.Index, i) })
-		if found && isLost(s, &list[k]) {
+		if found && IsLost(s, &list[k]) {
 			return &list[k]
 		}
 	}
 	return nil
 }
 
-// isLost reports whether s is known to still lack the overwritten entry e. A later leader may have restored it, and
+// IsLost reports whether s is known to still lack the overwritten entry e. A later leader may have restored it, and
 // once the index is in a snapshot we can't tell.
-func isLost(s *cluster.ServerView, e *raft.Entry) bool {
+func IsLost(s *cluster.ServerView, e *raft.Entry) bool {
 	return e.Index >= s.Raft.FirstIndex() && !Stores(s, e)
 }
 
@@ -101,7 +101,7 @@ func lostTogether(s *cluster.ServerView, list []raft.Entry) int {
 	for n := range list {
 		e := &list[n]
 		isSuperseded := len(newer) > 0 && e.Index >= newer[0].Index && e.Index <= newer[len(newer)-1].Index
-		if isSuperseded || !isLost(s, e) {
+		if isSuperseded || !IsLost(s, e) {
 			return n
 		}
 		follows := n > 0 && e.Index == list[n-1].Index+1 && e.Term >= list[n-1].Term

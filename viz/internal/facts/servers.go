@@ -111,6 +111,24 @@ func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
 	return n
 }
 
+// ServersWhere returns the IDs of the servers that satisfy the predicate, or nil.
+func ServersWhere(v *cluster.View, passes func(*cluster.ServerView) bool) (ids []raft.ID) {
+	for i := range v.Servers {
+		if s := &v.Servers[i]; passes(s) {
+			ids = append(ids, s.ID)
+		}
+	}
+	return ids
+}
+
+// HighestTerm returns the highest term of any server, including crashed ones.
+func HighestTerm(v *cluster.View) (term raft.Term) {
+	for i := range v.Servers {
+		term = max(term, v.Servers[i].Raft.Term)
+	}
+	return term
+}
+
 // Peer returns the leader's replication state for follower, or nil. leader may be nil.
 func Peer(leader *cluster.ServerView, follower raft.ID) *raft.PeerStatus {
 	if leader == nil {

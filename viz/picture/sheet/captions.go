@@ -188,12 +188,7 @@ func (c *captioner) oldEntryCaption() string {
 		return ""
 	}
 
-	copies := 0
-	for i := range c.view.Servers {
-		if e := c.view.Servers[i].Raft.Entry(last.Index); e != nil && e.Term == last.Term {
-			copies++
-		}
-	}
+	copies := len(facts.ServersWhere(&c.view, func(s *cluster.ServerView) bool { return facts.Stores(s, last) }))
 	if copies < raft.Quorum(len(c.view.Servers)) {
 		c.minorityEntry = last.Index
 		return ""

@@ -64,27 +64,21 @@ func (d *Decision) describeEntry(view *cluster.View, s *cluster.ServerView) stri
 
 // describeElection says how far the election of view's latest term has got.
 func describeElection(view *cluster.View) string {
-	var term raft.Term
-	for i := range view.Servers {
-		term = max(term, view.Servers[i].Raft.Term)
-	}
+	term := facts.HighestTerm(view)
 	if leader := view.Leader(); leader != nil && leader.Raft.Term == term {
 		return fmt.Sprintf("Term %d has only one leader, %s.", term, words.Name(leader.ID))
 	}
 
-	var candidates []string
-	for i := range view.Servers {
-		if s := &view.Servers[i]; s.Up && s.Raft.Role == raft.Candidate && s.Raft.Term == term {
-			candidates = append(candidates, words.Name(s.ID))
-		}
-	}
+	candidates := facts.ServersWhere(view, func(s *cluster.ServerView) bool {
+		return s.Up && s.Raft.Role == raft.Candidate && s.Raft.Term == term
+	})
 	switch len(candidates) {
 	case 0:
 		return fmt.Sprintf("Term %d gets at most one leader.", term)
 	case 1:
-		return fmt.Sprintf("%s has no majority, so it doesn't lead term %d.", candidates[0], term)
+		return fmt.Sprintf("%s has no majority, so it doesn't lead term %d.", words.Name(candidates[0]), term)
 	}
-	return fmt.Sprintf("%s have no majority yet, and only one of them can win term %d.", words.List(candidates), term)
+	return fmt.Sprintf("%s have no majority yet, and only one of them can win term %d.", words.Names(candidates), term)
 }
 
 // isAboutVotes reports whether v concerns only terms and votes, which the logs don't show.

@@ -184,14 +184,9 @@ func (r *Run) OldLeader() *cluster.ServerView {
 
 // OldLeaders returns the stale leaders: servers that believe they lead, other than r.Leader(), which has the highest
 // term. Partitions typically leave one behind.
-func (r *Run) OldLeaders() (ids []raft.ID) {
+func (r *Run) OldLeaders() []raft.ID {
 	leader := r.Leader()
-	for i := range r.Servers {
-		if s := &r.Servers[i]; s != leader && facts.Leads(s) {
-			ids = append(ids, s.ID)
-		}
-	}
-	return ids
+	return facts.ServersWhere(r.View, func(s *cluster.ServerView) bool { return s != leader && facts.Leads(s) })
 }
 
 // ChecksQuorum reports whether s is a leader that will step down unless it hears from a majority.

@@ -96,13 +96,5 @@ func (p *Problem) Solved(v *cluster.View) bool {
 		return old.Raft.Role != raft.Leader && leader.Raft.Term > p.Term
 	}
 	outlasted := v.Now >= p.At.Add(v.Timing.Heartbeat)
-	return outlasted && leader == old && highestTerm(v) == p.Term
-}
-
-// highestTerm returns the highest term of any server, including crashed ones.
-func highestTerm(v *cluster.View) (term raft.Term) {
-	for i := range v.Servers {
-		term = max(term, v.Servers[i].Raft.Term)
-	}
-	return term
+	return outlasted && leader == old && facts.HighestTerm(v) == p.Term
 }

@@ -38,7 +38,7 @@ func (h *healthyLeader) update(v *cluster.View, notes []cluster.Note) (p Problem
 	}
 
 	// Start tracking the leader if no server has a later term.
-	if l := v.Leader(); h.id == raft.None && canCommit(l) && highestTerm(v) == l.Raft.Term {
+	if l := v.Leader(); h.id == raft.None && canCommit(l) && facts.HighestTerm(v) == l.Raft.Term {
 		*h = healthyLeader{id: l.ID, term: l.Raft.Term}
 	}
 	return p, found

@@ -50,7 +50,7 @@ func (d *describer) ackCount() *Comparison {
 	if mayBeAsked || d.HidesTerms || d.overwritten {
 		return nil
 	}
-	waiting := d.serversWhere(func(s *cluster.ServerView) bool {
+	waiting := facts.ServersWhere(d.View, func(s *cluster.ServerView) bool {
 		waits := facts.Leads(s) && s.Raft.Commit < d.entry.Index && !d.isCommitted()
 		return d.isStoredOn(s) && (waits || (s.ID == d.CountedBy && s.Up))
 	})
@@ -140,15 +140,6 @@ func (d *describer) serverName() string { return words.Name(d.server.ID) }
 
 // isStoredOn reports whether s's log contains the entry, whether or not it has reached the disk.
 func (d *describer) isStoredOn(s *cluster.ServerView) bool { return facts.Stores(s, d.entry) }
-
-func (d *describer) serversWhere(match func(*cluster.ServerView) bool) (ids []raft.ID) {
-	for i := range d.View.Servers {
-		if s := &d.View.Servers[i]; match(s) {
-			ids = append(ids, s.ID)
-		}
-	}
-	return ids
-}
 
 // copyNoun names this particular entry for use mid-sentence. A retry can put one operation into several entries with
 // different fates, in which case it says "this copy of".
@@ -326,7 +317,7 @@ func (d *describer) committedSentence(e *raft.Entry) string {
 // in Figure 8.
 func (d *describer) despiteMajority() string {
 	voters := d.View.Config.Voters
-	copies := len(d.serversWhere(func(s *cluster.ServerView) bool {
+	copies := len(facts.ServersWhere(d.View, func(s *cluster.ServerView) bool {
 		return slices.Contains(voters, s.ID) && d.View.DurableTerm(s.ID, d.entry.Index) == d.entry.Term
 	}))
 	// During a membership change, a majority of one set of voters may not be enough.
@@ -402,8 +393,8 @@ func (d *describer) reason(f fate.Fate) string {
 // whoKnowsCommit names the servers that know of the commit, and those that have yet to learn of it.
 func (d *describer) whoKnowsCommit() string {
 	knows := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Commit >= d.entry.Index }
-	knowing := d.serversWhere(knows)
-	learning := d.serversWhere(func(s *cluster.ServerView) bool { return s.Up && !knows(s) && s.Standing != cluster.Outside })
+	knowing := facts.ServersWhere(d.View, knows)
+	learning := facts.ServersWhere(d.View, func(s *cluster.ServerView) bool { return s.Up && !knows(s) && s.Standing != cluster.Outside })
 	switch len(knowing) {
 	case len(d.View.Servers):
 		return "Every server knows that."
@@ -420,7 +411,7 @@ func (d *describer) whoKnowsCommit() string {
 
 // holdersSentence says which servers' logs contain the entry, or returns "" if none do.
 func (d *describer) holdersSentence() string {
-	holders := d.serversWhere(d.isStoredOn)
+	holders := facts.ServersWhere(d.View, d.isStoredOn)
 	if len(holders) == 0 {
 		return ""
 	}

@@ -48,23 +48,14 @@ func tellCutOffLeader(run *diagnosis.Run, leader *cluster.ServerView) fact {
 // majorityCampaign names the servers on the majority side that are requesting votes or, failing that, pre-votes. It
 // also returns the first of them, or None. The sentence is short because an election lasts only one round trip.
 func majorityCampaign(run *diagnosis.Run) (_ phrase, first raft.ID) {
-	var candidates, preCandidates []raft.ID
-	for i := range run.Servers {
-		s := &run.Servers[i]
-		if !s.Quorum || !facts.IsRunning(s) {
-			continue
-		}
-		if s.Raft.Role == raft.Candidate {
-			candidates = append(candidates, s.ID)
-		} else if len(s.Raft.PreVotes) > 0 {
-			preCandidates = append(preCandidates, s.ID)
-		}
+	inMajority := func(s *cluster.ServerView) bool { return s.Quorum && facts.IsRunning(s) }
+	wanted := "votes"
+	askers := facts.ServersWhere(run.View, func(s *cluster.ServerView) bool { return inMajority(s) && s.Raft.Role == raft.Candidate })
+	if len(askers) == 0 {
+		wanted = "pre-votes"
+		askers = facts.ServersWhere(run.View, func(s *cluster.ServerView) bool { return inMajority(s) && len(s.Raft.PreVotes) > 0 })
 	}
 
-	askers, wanted := candidates, "votes"
-	if len(candidates) == 0 {
-		askers, wanted = preCandidates, "pre-votes"
-	}
 	switch len(askers) {
 	case 0:
 		return phrase{}, raft.None
@@ -129,9 +120,7 @@ func tellSides(run *diagnosis.Run, fallback fact) fact {
 func serverSides(run *diagnosis.Run) (sides [][]raft.ID) {
 	for i := range run.Servers {
 		id := run.Servers[i].ID
-		k := slices.IndexFunc(sides, func(side []raft.ID) bool {
-			return !run.IsCut(script.Endpoint{Server: side[0]}, script.Endpoint{Server: id})
-		})
+		k := slices.IndexFunc(sides, func(side []raft.ID) bool { return run.LinkWorks(side[0], id) })
 		if k < 0 {
 			sides = append(sides, []raft.ID{id})
 		} else {
@@ -211,13 +200,8 @@ func groupOf(p script.Partition, e script.Endpoint) int {
 	return slices.IndexFunc(p.Groups, func(group []script.Endpoint) bool { return slices.Contains(group, e) })
 }
 
-func serversReachedBy(run *diagnosis.Run, c kv.ClientID) (servers []raft.ID) {
-	for i := range run.Servers {
-		if id := run.Servers[i].ID; run.ClientReaches(c, id) {
-			servers = append(servers, id)
-		}
-	}
-	return servers
+func serversReachedBy(run *diagnosis.Run, c kv.ClientID) []raft.ID {
+	return facts.ServersWhere(run.View, func(s *cluster.ServerView) bool { return run.ClientReaches(c, s.ID) })
 }
 
 // tellNewSide announces which side the clients are now on, and expires when any of them moves. It returns fallback if
