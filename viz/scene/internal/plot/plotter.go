@@ -55,12 +55,9 @@ func (pl *Plotter) drawBreaks(p *Plot) {
 		}
 		pl.List.Rect(band, 0, pl.Theme.Line.Fade(0.35))
 		at := draw.Point{X: band.Center().X, Y: band.Y + pl.Pt(9)}
-		for _, mark := range []string{"// " + label + " //", label, "//"} {
-			if pl.Width(mark, draw.Sans, canvas.Small) <= band.W {
-				pl.Text(at, mark, draw.Sans, canvas.Small, draw.Center, pl.Theme.Dim)
-				pl.Reserve(pl.TextRect(at, pl.Width(mark, draw.Sans, canvas.Small), canvas.Small, draw.Center))
-				break
-			}
+		if mark := pl.FirstFitting(band.W, draw.Sans, canvas.Small, "// "+label+" //", label, "//"); mark != "" {
+			pl.Text(at, mark, draw.Sans, canvas.Small, draw.Center, pl.Theme.Dim)
+			pl.Reserve(pl.TextRect(at, pl.Width(mark, draw.Sans, canvas.Small), canvas.Small, draw.Center))
 		}
 	}
 }

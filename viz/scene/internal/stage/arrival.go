@@ -8,7 +8,7 @@ import (
 // drawArrivals draws a trail along each marked link. A step's card marks the link that its message has just arrived
 // on, because the message itself is gone. The trail is faint from the sender on, and ends in a short, solid arrow.
 func drawArrivals(pen *messagePen) {
-	const points, largestHead = 25, 11
+	const largestHead = 11
 	for _, marked := range pen.Marked {
 		if marked.Kind != thing.Link {
 			continue
@@ -20,15 +20,8 @@ func drawArrivals(pen *messagePen) {
 
 		head := min(largestHead, route.length/2)
 		end := route.length - min(ringClearance*pen.geo.Radius, route.length/4) - head/2
-		stroke := func(from float32, c draw.Color) {
-			var line [points]draw.Point
-			for i := range line {
-				line[i] = route.at(from + (end-from)*float32(i)/(points-1))
-			}
-			pen.List.Line(c, 2, line[:]...)
-		}
-		stroke(0, pen.Theme.Accent.Fade(0.3))
-		stroke(max(end-pen.trailLength()/2, 0), pen.Theme.Accent)
+		pen.drawMarkedLine(&route, 0, end, pen.Theme.Accent.Fade(0.3))
+		pen.drawMarkedLine(&route, max(end-pen.trailLength()/2, 0), end, pen.Theme.Accent)
 		draw.ArrowHead(pen.List, route.at(end), draw.Direction(route.at(end-head), route.at(end)), head, pen.Theme.Accent)
 	}
 }

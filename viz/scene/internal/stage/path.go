@@ -126,6 +126,14 @@ func (route *path) at(s float32) draw.Point {
 	return draw.Shifted(route.start, route.dir, s, right)
 }
 
+// sample fills line with evenly spaced points on the given stretch of the path, and returns it.
+func (route *path) sample(line []draw.Point, from, length float32) []draw.Point {
+	for i := range line {
+		line[i] = route.at(from + length*float32(i)/float32(len(line)-1))
+	}
+	return line
+}
+
 // travelled returns the fraction of the path that m has covered. A lost message stays where it was lost.
 func (route *path) travelled(m *cluster.MessageView, now netsim.Time) float32 {
 	if m.Lost {

@@ -22,7 +22,7 @@ func (t Thing) ID() string {
 	case Message:
 		return "message/" + strconv.FormatUint(uint64(t.Message), 10)
 	case Link:
-		return "link/" + endpointName(t.From) + "/" + endpointName(t.To)
+		return "link/" + t.From.String() + "/" + t.To.String()
 	case Operation:
 		return "operation/" + strconv.Itoa(int(t.Client)) + "/" + strconv.FormatUint(t.Seq, 10)
 	case Cell:
@@ -69,13 +69,6 @@ func Parse(id string) Thing {
 		}
 	}
 	return Thing{}
-}
-
-func endpointName(e script.Endpoint) string {
-	if e.Server != raft.None {
-		return e.Server.String()
-	}
-	return e.Client.String()
 }
 
 // parseEndpoint parses a server or client name, such as "s1" or "c2".

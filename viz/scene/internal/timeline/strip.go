@@ -55,22 +55,13 @@ func (s *TimeStrip) Snap(t *outline.Timeline, x float32) netsim.Time {
 // laneMiddle returns the vertical centre of a row's lane.
 func (s *TimeStrip) laneMiddle(row int) float32 { return s.Strip.Y + s.laneHeight*(float32(row)+0.5) }
 
-// roundEnd rounds a run's end time up, so that the scale rarely changes.
+// roundEnd rounds a run's end time up, so that the scale rarely changes. The result is 2, 3, 4, 6, 8, 10, 15, 20, 30
+// seconds and so on.
 func roundEnd(end netsim.Time) netsim.Time {
-	round := 2 * time.Second
-	for round < end.Duration() {
-		round = nextRoundLength(round)
-	}
-	return netsim.Time(round)
-}
-
-// nextRoundLength returns the round length after d. The sequence is 2, 3, 4, 6, 8, 10, 15, 20, 30 seconds and so
-// on.
-func nextRoundLength(d time.Duration) time.Duration {
 	for unit := time.Second; ; unit *= 10 {
 		for _, n := range [...]time.Duration{2, 3, 4, 6, 8, 10, 15} {
-			if n*unit > d {
-				return n * unit
+			if n*unit >= end.Duration() {
+				return netsim.Time(n * unit)
 			}
 		}
 	}
