@@ -1,6 +1,9 @@
 package paint
 
-import "image"
+import (
+	"bytes"
+	"image"
+)
 
 // atlas is the single texture that all triangles sample, along with the caches that point into it. It holds a white
 // square for solid colours, and a mask for each glyph and sprite drawn so far. Masks are never evicted. When the
@@ -23,10 +26,7 @@ const (
 
 // newAtlas returns an atlas of size x size pixels backed by tex.
 func newAtlas(size int, tex texture) *atlas {
-	white := make([]byte, whiteSize*whiteSize*4)
-	for i := range white {
-		white[i] = 0xff
-	}
+	white := bytes.Repeat([]byte{0xff}, whiteSize*whiteSize*4)
 	tex.upload(image.Rect(0, 0, whiteSize, whiteSize), white)
 
 	p := &packer{size: size, tex: tex, x: whiteSize + 1, rowHeight: whiteSize + 1}

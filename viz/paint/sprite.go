@@ -2,6 +2,7 @@ package paint
 
 import (
 	"image"
+	"maps"
 	"math"
 )
 
@@ -153,11 +154,7 @@ func (c *spriteCache) entry(s *shape) *sprite {
 	}
 	if len(c.entries) >= maxSprites {
 		// Evict entries that were never stored, such as those left by a shape that keeps changing size.
-		for k, e := range c.entries {
-			if !e.stored {
-				delete(c.entries, k)
-			}
-		}
+		maps.DeleteFunc(c.entries, func(_ shapeKey, e *sprite) bool { return !e.stored })
 		if len(c.entries) >= maxSprites {
 			return nil
 		}

@@ -40,8 +40,7 @@ func (p path) arc(c draw.Point, radius, from, to float32) path {
 	// A full circle gets about 24 to 200 segments, depending on the radius.
 	steps := int((to-from)*min(24+2*max(radius, 0), 200)) + 1
 	for i := range steps + 1 {
-		sin, cos := math.Sincos(2 * math.Pi * float64(from+(to-from)*float32(i)/float32(steps)))
-		p = append(p, draw.Point{X: c.X + radius*float32(sin), Y: c.Y - radius*float32(cos)})
+		p = append(p, draw.Polar(c, radius, float64(from+(to-from)*float32(i)/float32(steps))))
 	}
 	return p
 }

@@ -61,16 +61,11 @@ func lostAmong(view *cluster.View, writes []cluster.ConfirmedWrite) (lost []clus
 // isRuledOut reports whether the commits of a leader of term rule out an entry at index that it lacks. It may have
 // committed another entry there. Or it has committed one from its own term, which no entry from an earlier term can follow.
 func isRuledOut(view *cluster.View, term raft.Term, index raft.Index) bool {
-	for i := range view.Servers {
-		s := &view.Servers[i]
-		if !facts.Leads(s) || s.Raft.Term != term {
-			continue
-		}
-		if last := s.Raft.Entry(s.Raft.Commit); s.Raft.Commit >= index || (last != nil && last.Term == term) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(view.Servers, func(s cluster.ServerView) bool {
+		last := s.Raft.Entry(s.Raft.Commit)
+		committedOwnEntry := last != nil && last.Term == term
+		return facts.Leads(&s) && s.Raft.Term == term && (s.Raft.Commit >= index || committedOwnEntry)
+	})
 }
 
 // deleteStored deletes the writes that are in s's log, or could be in its snapshot, and returns the shortened slice.

@@ -1,6 +1,8 @@
 package disruption
 
 import (
+	"slices"
+
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -93,16 +95,12 @@ func (h *healthyLeader) explain(v *cluster.View, stepDown *cluster.Note) (p Prob
 
 // termReachesLeader reports whether s can pass its term to the leader, directly or through one other server.
 func (h *healthyLeader) termReachesLeader(v *cluster.View, s *cluster.ServerView) bool {
-	for i := range v.Servers {
-		o := &v.Servers[i]
+	return slices.ContainsFunc(v.Servers, func(o cluster.ServerView) bool {
 		// A server that has started elections is itself a suspect, so it doesn't count as a relay.
 		canRelay := h.candidacies[o.ID] == 0 && !isCut(v, o.ID, h.id)
 		tellsLeader := o.ID == h.id || canRelay
-		if facts.IsRunning(s) && facts.IsRunning(o) && tellsLeader && !isCut(v, s.ID, o.ID) {
-			return true
-		}
-	}
-	return false
+		return facts.IsRunning(s) && facts.IsRunning(&o) && tellsLeader && !isCut(v, s.ID, o.ID)
+	})
 }
 
 // kindOf returns the reason why s wasn't hearing from the leader.

@@ -3,6 +3,7 @@ package voice
 import (
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -116,10 +117,7 @@ func missingMajority(run *diagnosis.Run, b diagnosis.Blocker) (wordings []phrase
 		if n == 0 {
 			return
 		}
-		are := "are"
-		if n == 1 {
-			are = "is"
-		}
+		are := words.ByCount(n, "is", "are")
 		if causes == nil { // only the first cause names the total
 			causes = append(causes, compose("%v of %v %v %v", n, voterTotal(run.Group(run.Config.Voters)), are, state))
 		} else {

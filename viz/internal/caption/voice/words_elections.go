@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/internal/rulename"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -209,10 +210,7 @@ func votersRefusingLog(run *diagnosis.Run, s *cluster.ServerView) (ids []raft.ID
 // tellRefusedLog builds tellLaggingCandidate's fact.
 func tellRefusedLog(candidate *cluster.ServerView, voters []raft.ID) fact {
 	id, term := candidate.ID, candidate.Raft.Term
-	refuse := compose("%v refuse", list(voters))
-	if len(voters) == 1 {
-		refuse = compose("%v refuses", voters[0])
-	}
+	refuse := compose("%v %v", list(voters), words.ByCount(len(voters), "refuses", "refuse"))
 	const wording = "%v's log is behind, so %v to vote for it."
 	f := newsFact(rankMajor, laggingCandidateTopic, compose(wording, id, refuse), compose(wording, id, compose("%v servers refuse", len(voters))))
 	return f.aboutServer(id).withDisplay(displayUntilFalse).aboutTerm(term).trueWhile(func(run *diagnosis.Run) bool {
@@ -375,17 +373,13 @@ func leadsUnchallenged(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 		return false
 	}
 
-	for i := range run.Servers {
-		other := &run.Servers[i]
+	return !slices.ContainsFunc(run.Servers, func(other cluster.ServerView) bool {
 		// A pre-vote does not raise the term yet, but it can succeed if its server reaches a majority.
 		challenges := other.Quorum && other.Raft.Term == term && len(other.Raft.PreVotes) > 0
 		// A later term is harmless as long as its server is cut off.
 		spreadsLaterTerm := other.Raft.Term > term && (other.Quorum || run.LinkWorks(other.ID, id))
-		if other.Up && (spreadsLaterTerm || challenges) {
-			return false
-		}
-	}
-	return true
+		return other.Up && (spreadsLaterTerm || challenges)
+	})
 }
 
 // tellStepDown announces that a leader has stepped down.

@@ -3,6 +3,7 @@ package voice
 import (
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -215,10 +216,7 @@ func tellNewSide(run *diagnosis.Run, clients []kv.ClientID, fallback fact) fact 
 		return fallback
 	}
 
-	are := compose("%v are", list(clients))
-	if len(clients) == 1 {
-		are = compose("%v is", clients[0])
-	}
+	are := compose("%v %v", list(clients), words.ByCount(len(clients), "is", "are"))
 	text := compose("%v now on the side of %v.", are, list(side))
 	if len(side) == 0 {
 		text = compose("%v now cut off from all servers.", are)

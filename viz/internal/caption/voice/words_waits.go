@@ -67,11 +67,10 @@ func describeUnexplainedStall(run *diagnosis.Run) fact {
 // describeCutOffClient describes a client that can't reach the leader, once the clients that can are done.
 func describeCutOffClient(run *diagnosis.Run) fact {
 	leader := run.Leader()
-	i := slices.IndexFunc(run.Clients, func(c cluster.ClientView) bool { return c.Busy })
-	if leader == nil || i < 0 || query.HasWaitingClient(run, leader) {
+	c := waitingClient(run, nil)
+	if leader == nil || c == nil || query.HasWaitingClient(run, leader) {
 		return fact{}
 	}
-	c := &run.Clients[i]
 	op := operationNoun(c.ID, c.Seq, c.Op)
 	text := compose("%v is waiting for the result of %v: it is cut off from the leader, %v.", c.ID, op.possessive(), leader.ID)
 	return stateFact(text).aboutServer(leader.ID).about(op).dependsOn(c.ID, c.Seq, leader.ID)

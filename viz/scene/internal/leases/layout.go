@@ -1,6 +1,7 @@
 package leases
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/kv"
@@ -86,10 +87,7 @@ func chooseLease(v *cluster.View) *cluster.LeasePeriod {
 			ended = p
 		}
 	}
-	if running != nil {
-		return running
-	}
-	return ended
+	return cmp.Or(running, ended)
 }
 
 // chooseAxis makes the axis cover the present, the lease and its promises. Without a lease, it covers the running

@@ -2,9 +2,11 @@ package logs
 
 import (
 	"bytes"
+	"slices"
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/fate"
 )
 
@@ -36,13 +38,9 @@ func isConflicting(v *cluster.View, s *cluster.ServerView, i, conflict raft.Inde
 
 // isInLogWithoutConflict reports whether a server whose log agrees with the committed entries has e.
 func isInLogWithoutConflict(v *cluster.View, e *raft.Entry) bool {
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		if twin := s.Raft.Entry(e.Index); twin != nil && twin.Term == e.Term && fate.FirstCommittedConflict(v, s) == 0 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool {
+		return facts.Stores(&s, e) && fate.FirstCommittedConflict(v, &s) == 0
+	})
 }
 
 // hasCommittedTwin reports whether a server that hasn't diverged has committed other data at e's index. The terms can

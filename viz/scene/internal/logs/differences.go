@@ -83,12 +83,8 @@ func firstMismatch(s, leader *cluster.ServerView) raft.Index {
 // hasFault reports whether a member is down or cut off, or has entries that conflict with the leader's.
 func hasFault(v *cluster.View, in *In) bool {
 	leader := v.Leader()
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		conflicts := in.showsConflicts() && firstMismatch(s, leader) > 0
-		if s.Standing != cluster.Outside && (!s.InQuorum || conflicts) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool {
+		conflicts := in.showsConflicts() && firstMismatch(&s, leader) > 0
+		return s.Standing != cluster.Outside && (!s.InQuorum || conflicts)
+	})
 }

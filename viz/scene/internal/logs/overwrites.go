@@ -55,13 +55,11 @@ func (g *overwriteGroup) hasEntries(entries []raft.Entry) bool {
 
 // isReplacedByNoOp reports whether g is a single entry that all its servers have replaced with a no-op.
 func (g *overwriteGroup) isReplacedByNoOp(v *cluster.View) bool {
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		if e := s.Raft.Entry(g.from()); g.has(s.ID) && (e == nil || e.Kind != raft.EntryNoOp) {
-			return false
-		}
+	lacksNoOp := func(s cluster.ServerView) bool {
+		e := s.Raft.Entry(g.from())
+		return g.has(s.ID) && (e == nil || e.Kind != raft.EntryNoOp)
 	}
-	return len(g.entries) == 1
+	return len(g.entries) == 1 && !slices.ContainsFunc(v.Servers, lacksNoOp)
 }
 
 // committedCopy returns the execution of g's only command, if a later leader appended that command again and committed

@@ -6,6 +6,7 @@ package scenetest
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -122,15 +123,11 @@ func (f *Cluster) Log(id int, entries []raft.Entry, commit int) {
 	s.Raft.Applied = raft.Index(commit)
 	s.Durable, s.KV.Applied = raft.Index(len(entries)), raft.Index(commit)
 	values := map[string]string{}
-	var keys []string
 
 	for _, e := range entries[:commit] {
 		cmd, err := kv.DecodeCommand(e.Data)
 		if err != nil || cmd.Op.Kind == kv.Get {
 			continue
-		}
-		if _, ok := values[cmd.Op.Key]; !ok {
-			keys = append(keys, cmd.Op.Key)
 		}
 		if cmd.Op.Kind == kv.Put {
 			values[cmd.Op.Key] = ""
@@ -139,9 +136,8 @@ func (f *Cluster) Log(id int, entries []raft.Entry, commit int) {
 		s.KV.Sessions = append(s.KV.Sessions[:0], kv.Session{Client: 1, Seq: 4}, kv.Session{Client: 2, Seq: 9})
 	}
 
-	slices.Sort(keys)
 	s.KV.Keys = nil
-	for _, k := range keys {
+	for _, k := range slices.Sorted(maps.Keys(values)) {
 		s.KV.Keys = append(s.KV.Keys, kv.KeyValue{Key: k, Value: []byte(values[k])})
 	}
 }

@@ -61,12 +61,7 @@ func majorityOf(t *viewtext.Builder, v *cluster.View, side serverSet, preview bo
 // hasQuorum reports whether any server on side has two-way links to a majority of its configuration. Counting isn't
 // enough, because an indirect chain of links is all it takes to share a side.
 func hasQuorum(v *cluster.View, side serverSet) bool {
-	for i := range v.Servers {
-		if s := &v.Servers[i]; side.has(s.ID) && s.Quorum {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return side.has(s.ID) && s.Quorum })
 }
 
 // mostUpToDate returns the server with the most up-to-date log on a side (section 5.4.1). The side must not be empty.
