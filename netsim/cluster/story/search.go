@@ -25,7 +25,7 @@ func (es *entrySearch) observe(t *Teller, r *netsim.Record) {
 		if len(es.checkpoints) == 3 {
 			es.checkpoints = slices.Delete(es.checkpoints, 1, 2)
 		}
-		es.checkpoints = append(es.checkpoints, t.cloneSession())
+		es.checkpoints = append(es.checkpoints, t.session.Checkpoint())
 	}
 	_, found := t.about.entryIn(&t.view)
 	if found == nil {

@@ -136,13 +136,6 @@ func (t *Teller) step() *netsim.Record {
 	return nil
 }
 
-// cloneSession returns a copy of the session without its trace.
-func (t *Teller) cloneSession() *cluster.Session {
-	c := t.session.Clone()
-	c.KeepLast(0)
-	return c
-}
-
 // Work processes up to the given number of events, and reports whether the explanation is complete.
 func (t *Teller) Work(events int) (done bool) {
 	if t.tracer != nil {

@@ -108,7 +108,7 @@ func (vt *violationTracer) find(t *Teller) (next pass) {
 		vt.hasDisabledRule = true
 	}
 	if r.ID%causeWindow == 0 {
-		vt.checkpoints = append(vt.checkpoints, t.cloneSession())
+		vt.checkpoints = append(vt.checkpoints, t.session.Checkpoint())
 	}
 	return finding
 }
