@@ -16,8 +16,6 @@ import (
 const (
 	cloneEvery = 10 * time.Second
 	cloneCount = 60
-	// cloneKeeps is the number of events of which a clone keeps the trace and the narration.
-	cloneKeeps = 512
 )
 
 // BenchmarkClones reports the cost of sixty clones of a run with narration: the memory that
@@ -30,11 +28,7 @@ func BenchmarkClones(b *testing.B) {
 		_, took := cloneRun(b, func(*cluster.Session) {})
 		plain += took
 		var kept []*cluster.Session
-		s, took := cloneRun(b, func(s *cluster.Session) {
-			c := s.Clone()
-			c.KeepLast(cloneKeeps)
-			kept = append(kept, c)
-		})
+		s, took := cloneRun(b, func(s *cluster.Session) { kept = append(kept, s.Checkpoint()) })
 		cloning += took
 		for _, c := range kept {
 			c = c.Clone()

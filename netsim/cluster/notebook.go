@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"cmp"
 	"slices"
 
 	"raftarium/netsim"
@@ -34,14 +33,6 @@ func (n *notebook) clone() notebook {
 	return c
 }
 
-// Keep drops the notes of events before from.
-func (n *notebook) Keep(from netsim.EventID) {
-	i, _ := slices.BinarySearchFunc(n.list, from, func(one Note, id netsim.EventID) int { return cmp.Compare(one.ID, id) })
-	if i > 0 {
-		n.dropInto([]Note{}, i)
-	}
-}
-
 // Write adds a note.
 func (n *notebook) Write(note *narration.Note) {
 	if len(n.list) == notesKept {
@@ -56,15 +47,11 @@ func (n *notebook) Write(note *narration.Note) {
 
 // dropOldest evicts the oldest quarter of the notes.
 func (n *notebook) dropOldest() {
+	const count = notesKept / 4
 	memory := n.list[:0]
 	if n.shared {
 		memory = make([]Note, 0, notesKept)
 	}
-	n.dropInto(memory, notesKept/4)
-}
-
-// dropInto drops the oldest count notes and moves the rest into memory, an empty slice that no other world reads.
-func (n *notebook) dropInto(memory []Note, count int) {
 	n.list = append(memory, n.list[count:]...)
 	n.shared = false
 	n.dropped += count

@@ -93,20 +93,6 @@ func (r *records) get(id netsim.EventID) (*netsim.Record, bool) {
 	return &c[(id-1)%recordsPerChunk], true
 }
 
-// keep drops all but the newest n records, and the chunks that hold none of those.
-func (r *records) keep(n int) {
-	if n >= r.limit || netsim.EventID(n) >= r.last {
-		return
-	}
-	r.from = max(r.from, r.last+1-netsim.EventID(n))
-	ring := make([]recordChunk, len(r.ring))
-	for k := (r.from - 1) / recordsPerChunk; k*recordsPerChunk < r.last; k++ {
-		i := r.slot(k)
-		ring[i] = r.ring[i]
-	}
-	r.ring = ring
-}
-
 // emptied returns an empty trace that continues r's numbering but shares none of its memory.
 func (r *records) emptied() records {
 	empty := records{limit: r.limit, last: r.last, from: r.last + 1}

@@ -78,16 +78,6 @@ func (w *World) Causes(id netsim.EventID, limit int) []netsim.Record {
 	return chain
 }
 
-// KeepLast trims the trace and narration to the given number of recent events. Use it to save memory in clones that are
-// kept for time travel. To recover earlier events, replay from an earlier clone.
-func (w *World) KeepLast(events int) {
-	events = max(events, 0)
-	w.obs.tracer.records.keep(events)
-	if w.obs.narrator != nil {
-		w.obs.notebook.Keep(w.event + 1 - min(w.event, netsim.EventID(events)))
-	}
-}
-
 // TakeCompleted returns the operations that completed since the last call. Without Options.Completions, it returns only
 // the last 100 started by actions. The slice is valid until the next event.
 func (w *World) TakeCompleted() []Completion { return w.obs.completions.take() }
