@@ -1,7 +1,6 @@
 package netsim
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 	"time"
@@ -24,23 +23,19 @@ var bandwidthUnits = [...]struct {
 
 // ParseBandwidth parses "unlimited", or a bandwidth from 1kbit to 1000Gbit, such as "10Mbit"
 // or "1.5Mbit". It ignores case.
-func ParseBandwidth(s string) (Bandwidth, error) {
+func ParseBandwidth(s string) (b Bandwidth, ok bool) {
 	lower := strings.ToLower(s)
 	if lower == "unlimited" {
-		return 0, nil
+		return 0, true
 	}
 	for _, unit := range bandwidthUnits {
-		num, ok := strings.CutSuffix(lower, strings.ToLower(unit.name))
-		whole, frac, _ := strings.Cut(num, ".")
-		if !ok || whole == "" || len(frac) > unit.zeros {
-			continue
-		}
-		n, err := strconv.ParseUint(whole+frac+strings.Repeat("0", unit.zeros-len(frac)), 10, 63)
-		if b := Bandwidth(n); err == nil && b >= MinBandwidth && b <= MaxBandwidth {
-			return b, nil
+		if number, hasUnit := strings.CutSuffix(lower, strings.ToLower(unit.name)); hasUnit {
+			n, ok := parseDecimal(number, unit.zeros)
+			b = Bandwidth(n)
+			return b, ok && b >= MinBandwidth && b <= MaxBandwidth
 		}
 	}
-	return 0, fmt.Errorf("%q is not a bandwidth from %v to %v: write it like 10Mbit", s, MinBandwidth, MaxBandwidth)
+	return 0, false
 }
 
 // String formats the bandwidth in the syntax that ParseBandwidth accepts.

@@ -20,8 +20,8 @@ func arrivals(s *Sim) (times []time.Duration, payloads []int) {
 }
 
 func TestBandwidthInBitsIsPrintedInKilobits(t *testing.T) {
-	if b, err := ParseBandwidth("9600bit"); err != nil || b.String() != "9.6kbit" {
-		t.Errorf("ParseBandwidth(\"9600bit\") = %v, %v; want 9.6kbit", b, err)
+	if b, ok := ParseBandwidth("9600bit"); !ok || b.String() != "9.6kbit" {
+		t.Errorf("ParseBandwidth(\"9600bit\") = %v, %v; want 9.6kbit", b, ok)
 	}
 }
 
@@ -66,14 +66,14 @@ func TestCutEmptiesTheQueue(t *testing.T) {
 
 func TestParseBandwidthAcceptsOnlyValidRates(t *testing.T) {
 	for text, want := range map[string]Bandwidth{"unlimited": 0, "1kbit": 1e3, "10Mbit": 1e7, "1.5Mbit": 15e5, "1.001kbit": 1001, "1000Gbit": 1e12} {
-		if got, err := ParseBandwidth(text); got != want || err != nil {
-			t.Errorf("ParseBandwidth(%q) = %d, %v; want %d", text, got, err, want)
+		if got, ok := ParseBandwidth(text); got != want || !ok {
+			t.Errorf("ParseBandwidth(%q) = %d, %v; want %d", text, got, ok, want)
 		}
 		expect.Equal(t, fmt.Sprintf("Bandwidth(%d).String()", want), want.String(), text)
 	}
 	for _, text := range []string{"", "10", "10MB", "0Mbit", "-1Mbit", "+1Mbit", ".5Mbit", "0.9kbit", "999bit", "9600.5bit", "1.0001kbit", "1001Gbit", "99999999999999999999Gbit"} {
-		if got, err := ParseBandwidth(text); err == nil {
-			t.Errorf("ParseBandwidth(%q) = %v, want an error", text, got)
+		if got, ok := ParseBandwidth(text); ok {
+			t.Errorf("ParseBandwidth(%q) = %v, want it refused", text, got)
 		}
 	}
 }

@@ -1,10 +1,7 @@
 package netsim
 
 import (
-	"errors"
-	"fmt"
 	"math/bits"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -21,11 +18,10 @@ const (
 
 // ParseDrift parses a drift from -90% to +900%, with at most four decimals, such as
 // "+10%", "-0.5%" or "0%".
-func ParseDrift(s string) (Drift, error) {
-	malformed := fmt.Errorf("%q is not a clock drift: write it like +10%% or -0.5%%", s)
-	number, ok := strings.CutSuffix(s, "%")
-	if !ok && number != "0" {
-		return 0, malformed
+func ParseDrift(s string) (d Drift, ok bool) {
+	number, hasUnit := strings.CutSuffix(s, "%")
+	if !hasUnit {
+		return 0, s == "0"
 	}
 
 	sign := int64(1)
@@ -35,20 +31,12 @@ func ParseDrift(s string) (Drift, error) {
 		number = strings.TrimPrefix(number, "+")
 	}
 
-	// Padding a percentage to four decimal places gives parts per million: 0.5% is 0.5000%, or 5000.
-	whole, decimals, _ := strings.Cut(number, ".")
-	if len(decimals) > 4 || whole == "" {
-		return 0, malformed
+	magnitude, ok := parseDecimal(number, percentDecimals)
+	perMillion := sign * magnitude
+	if !ok || perMillion < int64(MinDrift) || perMillion > int64(MaxDrift) {
+		return 0, false
 	}
-	magnitude, err := strconv.ParseUint(whole+decimals+strings.Repeat("0", 4-len(decimals)), 10, 31)
-	perMillion := sign * int64(magnitude)
-	switch {
-	case err != nil && !errors.Is(err, strconv.ErrRange):
-		return 0, malformed
-	case err != nil || perMillion < int64(MinDrift) || perMillion > int64(MaxDrift):
-		return 0, fmt.Errorf("%q is out of range: a clock's drift must be from %v to %v", s, MinDrift, MaxDrift)
-	}
-	return Drift(perMillion), nil
+	return Drift(perMillion), true
 }
 
 // String formats the drift as a signed percentage, such as "+10%", which ParseDrift accepts.

@@ -12,18 +12,18 @@ func TestParseDriftRoundTripsAndRefusesInvalidText(t *testing.T) {
 	for text, want := range map[string]Drift{
 		"+10%": 100_000, "-0.5%": -5000, "0%": 0, "0": 0, "25%": 250_000, "-90%": MinDrift, "+900%": MaxDrift, "+0.0001%": 1,
 	} {
-		d, err := ParseDrift(text)
-		if err != nil || d != want {
-			t.Errorf("ParseDrift(%q) = %d ppm, %v; want %d ppm", text, d, err, want)
+		d, ok := ParseDrift(text)
+		if !ok || d != want {
+			t.Errorf("ParseDrift(%q) = %d ppm, %v; want %d ppm", text, d, ok, want)
 			continue
 		}
-		if again, err := ParseDrift(d.String()); err != nil || again != d {
-			t.Errorf("%q is formatted as %q, which parses to %d (error %v), want %d", text, d, again, err, d)
+		if again, ok := ParseDrift(d.String()); !ok || again != d {
+			t.Errorf("%q is formatted as %q, which parses to %d (ok %v), want %d", text, d, again, ok, d)
 		}
 	}
 	for _, text := range []string{"", "10", "%", "+%", "-91%", "901%", "1.23456%", "a%", "--1%", "+-1%", "99999999999%"} {
-		if d, err := ParseDrift(text); err == nil {
-			t.Errorf("ParseDrift(%q) = %v, want an error", text, d)
+		if d, ok := ParseDrift(text); ok {
+			t.Errorf("ParseDrift(%q) = %v, want it refused", text, d)
 		}
 	}
 }

@@ -38,25 +38,32 @@ const Always Ratio = 1_000_000
 // Percent returns the ratio for n percent.
 func Percent(n int) Ratio { return Ratio(n) * (Always / 100) }
 
+// percentDecimals is the number of decimals that turn a percentage into parts per million: 0.5% is 0.5000%, or 5000.
+const percentDecimals = 4
+
 // ParseRatio parses a percentage from 0% to 100%, with at most four decimals, such as
 // "5%", "0.25%" or "0".
-func ParseRatio(s string) (Ratio, error) {
-	num, ok := strings.CutSuffix(s, "%")
-	if !ok && num != "0" {
-		return 0, fmt.Errorf("%q is not a percentage: write it like 5%% or 0.1%%", s)
+func ParseRatio(s string) (r Ratio, ok bool) {
+	number, hasUnit := strings.CutSuffix(s, "%")
+	if !hasUnit {
+		return 0, s == "0"
 	}
-	whole, frac, _ := strings.Cut(num, ".")
-	if len(frac) > 4 || whole == "" {
-		return 0, fmt.Errorf("%q is not a percentage: write it like 5%% or 0.1%%", s)
+	perMillion, ok := parseDecimal(number, percentDecimals)
+	if !ok || perMillion > int64(Always) {
+		return 0, false
 	}
-	n, err := strconv.ParseUint(whole+frac+strings.Repeat("0", 4-len(frac)), 10, 32)
-	if n > uint64(Always) { // also catches overflow, where ParseUint returns its maximum
-		return 0, fmt.Errorf("%q is more than 100%%", s)
+	return Ratio(perMillion), true
+}
+
+// parseDecimal parses an unsigned number with at most the given number of decimals, and returns it multiplied by ten to
+// that power.
+func parseDecimal(s string, decimals int) (n int64, ok bool) {
+	whole, fraction, _ := strings.Cut(s, ".")
+	if whole == "" || len(fraction) > decimals {
+		return 0, false
 	}
-	if err != nil {
-		return 0, fmt.Errorf("%q is not a percentage: write it like 5%% or 0.1%%", s)
-	}
-	return Ratio(n), nil
+	parsed, err := strconv.ParseUint(whole+fraction+strings.Repeat("0", decimals-len(fraction)), 10, 63)
+	return int64(parsed), err == nil
 }
 
 // String formats the ratio as a percentage that ParseRatio accepts.

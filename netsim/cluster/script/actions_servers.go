@@ -215,12 +215,12 @@ func (a Clock) withTarget(at Target) action { return Clock{at, a.Drift} }
 // readClock reads "s1 +10%".
 func readClock(args arguments) action {
 	target, t := readTarget(args)
-	drift, err := netsim.ParseDrift(t.Lower())
+	drift, ok := netsim.ParseDrift(t.Lower())
 	isPercentage := strings.ContainsAny(t.Lower(), "0123456789") && strings.HasSuffix(t.Lower(), "%")
 	switch {
-	case err != nil && isPercentage:
+	case !ok && isPercentage:
 		args.fail(t, fmt.Sprintf("a clock's drift must be from %v to %v, with at most four decimals", netsim.MinDrift, netsim.MaxDrift))
-	case err != nil:
+	case !ok:
 		args.failExpected(t, "servers, and then how much faster or slower their clocks run")
 	}
 	return Clock{target, drift}

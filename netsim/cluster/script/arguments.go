@@ -101,7 +101,7 @@ func (args arguments) interval(t lex.Token) netsim.Range {
 // ratio reads a percentage.
 func (args arguments) ratio() netsim.Ratio {
 	t := args.next()
-	r, ok := parseRatio(t)
+	r, ok := netsim.ParseRatio(t.Lower())
 	if !ok {
 		args.failLazily(t, func() string { return cmp.Or(diagnoseRatio(t), args.verb.usageError("a percentage from 0% to 100%")) })
 	}

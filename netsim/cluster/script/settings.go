@@ -173,8 +173,8 @@ const validBandwidths = "bits per second from 1kbit to 1000Gbit, or `unlimited`"
 // readBandwidth reads a bandwidth, or "unlimited".
 func readBandwidth(args arguments) netsim.Bandwidth {
 	t := args.next()
-	b, err := netsim.ParseBandwidth(t.Lower())
-	if err != nil {
+	b, ok := netsim.ParseBandwidth(t.Lower())
+	if !ok {
 		args.failExpected(t, validBandwidths)
 	}
 	return b
