@@ -36,7 +36,7 @@
 // World drives the machines. Delivering, stepping, saving and sending call each other, so they are all World methods,
 // in these files:
 //
-//   - world.go: the fields, New, Clone and AppendState
+//   - world.go: the fields, newWorld, Clone and AppendState
 //   - world_events.go: the main loop, which passes each event to its machine
 //   - world_servers.go, world_clients.go: starting, stopping and stepping machines, and membership changes
 //   - world_effects.go, world_service.go: node and service effects

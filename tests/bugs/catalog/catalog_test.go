@@ -396,7 +396,7 @@ func TestAnUnavailableBugIsRefused(t *testing.T) {
 			cfg.Bug = c.name
 			other := code
 			c.cut(&other)
-			if _, err := cluster.New(other, cfg, cluster.Options{}); err == nil || !strings.Contains(err.Error(), c.want) {
+			if _, err := cluster.Open(other, &script.Scenario{Config: cfg}, cluster.Options{}); err == nil || !strings.Contains(err.Error(), c.want) {
 				t.Errorf("starting a run with the bug %q: got the error %v, want one with %q", c.name, err, c.want)
 			}
 		})
