@@ -34,10 +34,7 @@ func planTear(sys *system, a script.Tear) (actionFunc, error) {
 			records, intact := w.tearWrite(s)
 			w.obs.writeTorn(s.id, records, intact)
 		})
-		if len(ids) == 0 {
-			return "Every server is already down"
-		}
-		return words.Names(ids) + words.ByCount(len(ids), " crashes", " crash") + " during a write"
+		return actionText("%s crashes during a write", "%s crash during a write", ids, "Every server is already down")
 	}, err
 }
 

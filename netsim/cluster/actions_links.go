@@ -110,7 +110,7 @@ func planBridge(_ *system, a script.Bridge) (actionFunc, error) {
 // bridge splits the other servers into two halves that are connected only through server id. It restores all other
 // links between servers.
 func bridge(sys *system, id raft.ID) {
-	others := slices.DeleteFunc(sys.servers.ids(), func(o raft.ID) bool { return o == id })
+	others := except(sys.servers.ids(), id)
 	half := (len(others) + 1) / 2
 	for i, a := range others {
 		for j, b := range others {
@@ -142,6 +142,13 @@ func planMend(sys *system, a script.Mend) (actionFunc, error) {
 		}
 		return "The " + linkText(a.From, a.To, a.OneWay) + " is mended"
 	}, noEffectIf(!wasCut)
+}
+
+func linkText(from, to script.Endpoint, oneWay bool) string {
+	if oneWay {
+		return "link from " + words.Upper(from) + " to " + words.Upper(to)
+	}
+	return "link between " + words.Upper(from) + " and " + words.Upper(to)
 }
 
 // setLink cuts a link, or restores it if cut is false.

@@ -6,7 +6,6 @@ import (
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
-	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -17,48 +16,37 @@ var messageVerbs = []verb{
 }
 
 func planDrop(sys *system, a script.Drop) (actionFunc, error) {
-	if !sys.sim.InTransit(a.Message) {
+	f, inTransit := sys.sim.InTransit(a.Message)
+	if !inTransit {
 		return nil, fmt.Errorf("there is no message %d in flight", a.Message)
 	}
-	if a.Checksum != 0 && a.Checksum != messageChecksum(sys.sim, a.Message) {
+	if a.Checksum != 0 && a.Checksum != messageChecksum(f) {
 		return nil, fmt.Errorf("message %d is not the one that was dropped when the run was saved", a.Message)
 	}
 	return func(w *World) string {
-		name := messageName(w.sim, a.Message)
 		w.sim.Drop(a.Message)
-		return name + " is dropped"
+		return messageName(f) + " is dropped"
 	}, nil
 }
 
 // messageName identifies an in-flight message for a reader, as in "Message 15 (AppendEntries from S1 to S2)".
-func messageName(sim *netsim.Sim, number netsim.EventID) string {
-	for f := range sim.Flights {
-		if f.Number != number {
-			continue
-		}
-		kind := "reply"
-		switch m := f.Payload.(type) {
-		case raft.Message:
-			kind = m.Kind().String()
-		case *kv.Request:
-			kind = "request"
-		}
-		return fmt.Sprintf("Message %d (%s from %s to %s)", number, kind, words.Upper(mark.Endpoint(f.From)), words.Upper(mark.Endpoint(f.To)))
+func messageName(f netsim.Flight) string {
+	kind := "reply"
+	switch m := f.Payload.(type) {
+	case raft.Message:
+		kind = m.Kind().String()
+	case *kv.Request:
+		kind = "request"
 	}
-	return fmt.Sprintf("Message %d", number)
+	return fmt.Sprintf("Message %d (%s from %s to %s)", f.Number, kind, words.Upper(endpoint(f.From)), words.Upper(endpoint(f.To)))
 }
 
-// messageChecksum returns a checksum that identifies an in-flight message across runs, or 0 if there is no such
-// message. The message number alone isn't enough: with different code or earlier actions, a saved "drop" would hit
-// another message with that number. The checksum has at most five digits, to keep URLs short.
-func messageChecksum(sim *netsim.Sim, number netsim.EventID) uint32 {
-	for f := range sim.Flights {
-		if f.Number == number {
-			h := netsim.Mix(uint64(f.From)<<8|uint64(f.To), uint64(f.Sent))
-			return 1 + uint32(netsim.Mix(h, new(digester).of(f.Payload))%99_999)
-		}
-	}
-	return 0
+// messageChecksum returns a checksum that identifies an in-flight message across runs. The message number alone isn't
+// enough: with different code or earlier actions, a saved "drop" would hit another message with that number. The
+// checksum has at most five digits, to keep URLs short.
+func messageChecksum(f netsim.Flight) uint32 {
+	h := netsim.Mix(uint64(f.From)<<8|uint64(f.To), uint64(f.Sent))
+	return 1 + uint32(netsim.Mix(h, new(digester).of(f.Payload))%99_999)
 }
 
 // unpinned undoes Pin, because pinning must not change a run's digest or trace.

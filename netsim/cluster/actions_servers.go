@@ -82,10 +82,7 @@ func planTimeout(sys *system, a script.Timeout) (actionFunc, error) {
 	})
 	return func(w *World) string {
 		w.forEachTarget(ids, func(s *server) { w.sim.Expire(s.node, int(raft.TimerElection)) })
-		if len(ids) == 0 {
-			return "No server has a running election timer"
-		}
-		return words.Names(ids) + words.ByCount(len(ids), " is", " are") + " forced to time out"
+		return actionText("%s is forced to time out", "%s are forced to time out", ids, "No server has a running election timer")
 	}, err
 }
 

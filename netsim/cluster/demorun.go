@@ -104,20 +104,11 @@ func (run *demoRun) serversWhere(meets func(*server) bool) []raft.ID {
 	return slices.DeleteFunc(run.session.servers.ids(), func(id raft.ID) bool { return !meets(run.session.servers.byID(id)) })
 }
 
-// joinIDs formats server IDs as action arguments.
-func joinIDs(ids []raft.ID, separator string) string {
-	words := make([]string, len(ids))
-	for i, id := range ids {
-		words[i] = id.String()
-	}
-	return strings.Join(words, separator)
-}
-
 // applyVerb applies verb to the servers that satisfy meets. one and many are the caption's singular and plural format
 // strings.
 func (run *demoRun) applyVerb(verb, one, many string, meets func(*server) bool) {
 	if ids := run.serversWhere(meets); len(ids) > 0 {
-		run.do("%s %s", verb, joinIDs(ids, " "))
+		run.do("%s %v", verb, script.Target{IDs: ids})
 		run.addToCaption(words.ByCount(len(ids), one, many), words.Names(ids))
 	}
 }
@@ -132,7 +123,7 @@ func (run *demoRun) healLinks() {
 // cutLinks separates all servers, which also drops the messages in flight.
 func (run *demoRun) cutLinks() {
 	if len(run.session.servers.ids()) > 1 {
-		run.do("partition %s", joinIDs(run.session.servers.ids(), " | "))
+		run.connectOnly(nil)
 		run.addToCaption("The links between the servers fail.")
 	}
 }
@@ -141,7 +132,7 @@ func (run *demoRun) cutLinks() {
 func (run *demoRun) connectOnly(group []raft.ID) {
 	var parts []string
 	if len(group) > 0 {
-		parts = append(parts, joinIDs(group, " "))
+		parts = append(parts, script.Target{IDs: group}.String())
 	}
 	for _, id := range run.serversWhere(func(s *server) bool { return !slices.Contains(group, s.id) }) {
 		parts = append(parts, id.String())

@@ -67,7 +67,7 @@
 //   - disks: disk.go, disklog.go, saveloop.go, tornwrite.go, given.go
 //   - messages: digest.go, bandwidth.go, flood.go
 //   - actions: actions.go, and one actions_SUBJECT.go per subject, such as actions_links.go
-//   - narration: note.go, notebook.go, narrated.go, words.go
+//   - narration: note.go, notebook.go, narrated.go
 //   - questions about given logs: answer.go, answer_possible.go, proofs.go
 //   - examples for the answers: example.go, examplesearch.go, tactics.go, demorun.go
 package cluster

@@ -68,9 +68,7 @@ func (sys *system) termAt(s *server, i raft.Index) raft.Term {
 func (sys *system) termInMemory(s *server, i raft.Index) raft.Term {
 	logIsAtHand := len(s.status.Log) > 0
 	if !logIsAtHand && sys.savesMatchLogs() {
-		if term := sys.judge.TermAt(s.id, i); term != 0 {
-			return term
-		}
+		return sys.termAt(s, i)
 	}
 	if e := s.statusWithLog().Entry(i); e != nil {
 		return e.Term

@@ -148,15 +148,6 @@ func (t *tree) recomputePendingForks(heir *Future) {
 	}
 }
 
-// rename sets f's name, which must be either empty or valid and unique.
-func (t *tree) rename(f *Future, name string) error {
-	if err := t.checkName(f, name); err != nil {
-		return err
-	}
-	f.name = name
-	return nil
-}
-
 // checkName returns an error if name is invalid or belongs to a future other than f, which may be nil.
 func (t *tree) checkName(f *Future, name string) error {
 	if err := script.CheckName(name); err != nil {
