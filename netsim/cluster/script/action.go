@@ -75,7 +75,6 @@ var anyRun = limits{servers: FirstServers(MaxServers), clients: MaxClients, glob
 // targeted is implemented by actions that take a Target.
 type targeted interface {
 	action
-	describable
 	target() Target
 	// withTarget returns a copy of the action with a different target.
 	withTarget(at Target) action

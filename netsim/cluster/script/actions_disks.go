@@ -67,8 +67,6 @@ func (a SlowDisk) String() string {
 	return "disk " + a.Servers.String() + " " + durationString(a.Write)
 }
 
-func (a SlowDisk) clause() (string, string) { return lineClause(a) }
-
 func (a SlowDisk) check(run limits) *Error {
 	return cmp.Or(checkTarget(a.Servers, run), checkDuration(a.Write, 0))
 }
@@ -88,8 +86,6 @@ func (Tear) Verb() string { return "tear" }
 // String returns the action's line.
 func (a Tear) String() string { return "tear " + a.Servers.String() }
 
-func (a Tear) clause() (string, string) { return lineClause(a) }
-
 func (a Tear) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Tear) target() Target { return a.Servers }
@@ -105,8 +101,6 @@ func (Fill) Verb() string { return "fill" }
 // String returns the action's line.
 func (a Fill) String() string { return "fill " + a.Servers.String() }
 
-func (a Fill) clause() (string, string) { return lineClause(a) }
-
 func (a Fill) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Fill) target() Target { return a.Servers }
@@ -121,8 +115,6 @@ func (Free) Verb() string { return "free" }
 
 // String returns the action's line.
 func (a Free) String() string { return "free " + a.Servers.String() }
-
-func (a Free) clause() (string, string) { return lineClause(a) }
 
 func (a Free) check(run limits) *Error { return checkTarget(a.Servers, run) }
 

@@ -199,8 +199,6 @@ func (Clock) Verb() string { return "clock" }
 // String returns the action's line.
 func (a Clock) String() string { return "clock " + a.Servers.String() + " " + a.Drift.String() }
 
-func (a Clock) clause() (string, string) { return lineClause(a) }
-
 func (a Clock) check(run limits) *Error {
 	if a.Drift < netsim.MinDrift || a.Drift > netsim.MaxDrift {
 		return errorAt(a.Drift.String(), "a clock's drift must be from %v to %v", netsim.MinDrift, netsim.MaxDrift)

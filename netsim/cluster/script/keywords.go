@@ -8,37 +8,17 @@ import (
 // This file lists the values of the settings that take a name, such as "faults" and "reads". The scenario
 // parser, its errors, the help and the shell completion all read these lists, so they can't disagree.
 
-// faultKinds defines the kinds of random fault. docs/contributing/recipes.md explains how to add one.
-var faultKinds = []struct {
-	name  string
-	inLab bool // `raftarium lab` can inject it too
-}{
-	{name: "crash", inLab: true},
-	{name: "partition", inLab: true},
-	{name: "pause", inLab: true},
-	{name: "disk"},
-	{name: "clock"},
-}
-
 // The lists are in the order in which users see them. Don't modify them.
 var (
-	// FaultNames lists the kinds of random fault, and LabFaultNames those that `raftarium lab` supports.
-	FaultNames, LabFaultNames = faultNames()
+	// FaultNames lists the kinds of random fault. docs/contributing/recipes.md explains how to add one.
+	FaultNames = []string{"crash", "partition", "pause", "disk", "clock"}
+	// LabFaultNames lists the kinds that `raftarium lab` can inject too.
+	LabFaultNames = []string{"crash", "partition", "pause"}
 	// WorkloadNames lists the workloads of idle clients.
 	WorkloadNames = []string{"append", "mixed", "none"}
 	// ReadsNames lists the names of the [kv.Reads] modes.
 	ReadsNames = readModes()
 )
-
-func faultNames() (all, inLab []string) {
-	for _, kind := range faultKinds {
-		all = append(all, kind.name)
-		if kind.inLab {
-			inLab = append(inLab, kind.name)
-		}
-	}
-	return all, inLab
-}
 
 func readModes() (names []string) {
 	for mode := kv.Reads(0); ; mode++ {

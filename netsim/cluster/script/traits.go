@@ -68,10 +68,5 @@ func Clause(a Action) (subject, participle string) {
 	if a, ok := a.(describable); ok {
 		return a.clause()
 	}
-	return lineClause(a)
-}
-
-// lineClause is the fallback clause, which quotes a's line.
-func lineClause(a Action) (subject, participle string) {
 	return `"` + Concealed(a) + `"`, "happened"
 }

@@ -31,13 +31,7 @@ type VerbInfo struct {
 }
 
 // likeExamples formats the examples for an error message: like `cut s1 s2` or `cut s1 -> s2`.
-func (v *VerbInfo) likeExamples() string {
-	quoted := make([]string, len(v.Examples))
-	for i, ex := range v.Examples {
-		quoted[i] = "`" + ex + "`"
-	}
-	return "like " + words.Join(quoted, "or")
-}
+func (v *VerbInfo) likeExamples() string { return "like " + QuoteNames(v.Examples, "or") }
 
 // usageError returns the message for missing or invalid arguments.
 func (v *VerbInfo) usageError(what string) string {

@@ -19,7 +19,9 @@ func logWarnings(source Source, g Given, n int) []string {
 	if extras.hole != "" {
 		warnings = append(warnings, extras.hole+" The run moves the later entries up to fill the gap.")
 	}
-	warnings = append(warnings, conflictWarnings(extras.conflict)...)
+	if extras.conflict != "" {
+		warnings = append(warnings, extras.conflict+" The run ignores the commands, and uses only the entries' terms.")
+	}
 	search := originSearch{g, n}
 	if o := search.decideForCurrentTerms(); o.Impossible {
 		warnings = append(warnings, impossibleWarning(g, o.Reason, search.decideForAnyTerms()))
@@ -46,14 +48,6 @@ func termAdvice(g Given, term raft.Term) string {
 		return advice + ", and remove the terms that you stated before."
 	}
 	return advice + "."
-}
-
-// conflictWarnings returns the warning for commands that contradict Log Matching, or nil.
-func conflictWarnings(conflict string) []string {
-	if conflict == "" {
-		return nil
-	}
-	return []string{conflict + " The run ignores the commands, and uses only the entries' terms."}
 }
 
 // digitsHint returns a hint if a log like "112" may have been meant as "1 1 2", or "". An explicit current term of at
