@@ -39,9 +39,8 @@ func (store *committedStore) committedKeys(sys *system) []kv.KeyValue {
 		return store.keys
 	}
 	if store.cache.committed != sys.committed {
-		var st kv.ServerStatus
-		s := &sys.servers[store.server-1]
-		if !s.up || callMachine("Inspect", func() { s.kv.Inspect(&st) }) != "" {
+		st := sys.servers[store.server-1].serviceStatus()
+		if st == nil {
 			return store.keys
 		}
 		store.cache = storeCache{committed: sys.committed, keys: st.Keys}

@@ -224,9 +224,8 @@ func (w *World) finalViolations() []check.Violation {
 	judge := w.judge.Clone()
 	for i := range w.servers {
 		s := &w.servers[i]
-		var st kv.ServerStatus
-		if s.up && callMachine("Inspect", func() { s.kv.Inspect(&st) }) == "" {
-			judge.Store(s.id, &st)
+		if st := s.serviceStatus(); st != nil {
+			judge.Store(s.id, st)
 		}
 	}
 	return judge.FinalWith(w.ending()).Violations

@@ -23,8 +23,8 @@ func (m Moment) Before(o Moment) bool {
 	return m.At < o.At
 }
 
-// earlierInTime is like Before, but compares times first, so it can also order positions in different futures.
-func (m Moment) earlierInTime(o Moment) bool {
+// EarlierInTime is like Before, but compares times first, so it can also order positions in different futures.
+func (m Moment) EarlierInTime(o Moment) bool {
 	if m.At != o.At {
 		return m.At < o.At
 	}
@@ -46,7 +46,7 @@ func counterpart(m, forkPoint, end Moment) Moment {
 	if isShared := m.At <= forkPoint.At && m.Before(forkPoint); !isShared {
 		m = afterAllEventsAt(m.At)
 	}
-	if end.earlierInTime(m) {
+	if end.EarlierInTime(m) {
 		return end
 	}
 	return m
