@@ -31,13 +31,10 @@ func storesEntries(r *lab.T) {
 	} {
 		m := spy.Mismatch{Had: p.LogInWords(), Got: c.got}
 		out := p.DeliverAndWait(2, c.request)
-		if !p.HasLog(c.want...) {
-			m.Mistake = "a follower did not store each entry exactly once"
-			m.Expected = fmt.Sprintf("a log with %d entries", len(c.want))
-			m.Found = p.LogInWords()
-			m.Rule = "A follower must append the entries that it lacks, and skip those that it already has. A leader resends an entry until the follower acknowledges it."
-			spy.Fail(m)
-		}
+		m.Mistake = "a follower did not store each entry exactly once"
+		m.Rule = "A follower must append the entries that it lacks, and skip those that it already has. A leader resends an entry until the follower acknowledges it."
+		m.Require(p.HasLog(c.want...), fmt.Sprintf("a log with %d entries", len(c.want)), p.LogInWords())
+
 		last := raft.Index(len(c.want))
 		claimsTooMuch := out.Acknowledged(2, last+1)
 		if claimsTooMuch || !out.Acknowledged(2, last) {
@@ -57,16 +54,13 @@ func storesEntries(r *lab.T) {
 func learnsCommit(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1), Commit: 2})
-	if commit := p.Status().Commit; commit != 2 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not adopt the leader's commit index",
-			Had:      "an empty log",
-			Got:      "AppendEntries with entries 1 to 3, and Commit 2",
-			Expected: "commit index 2",
-			Found:    fmt.Sprintf("commit index %d", commit),
-			Rule:     "A follower doesn't know how many servers have an entry, so it must learn from the leader's Commit field which entries are committed.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a follower did not adopt the leader's commit index",
+		Had:     "an empty log",
+		Got:     "AppendEntries with entries 1 to 3, and Commit 2",
+		Rule:    "A follower doesn't know how many servers have an entry, so it must learn from the leader's Commit field which entries are committed.",
 	}
+	m.Compare("", spy.Is("commit index", p.Status().Commit, 2))
 
 	const rule = "A follower can commit and apply only entries that it has, so its commit index must not pass its last index."
 	p.Situation = "with entries 1 to 3"
@@ -109,33 +103,21 @@ func replacesConflicts(r *lab.T) {
 	m := spy.Mismatch{Had: p.LogInWords(), Got: "AppendEntries with PrevIndex 1, and entries 2 and 3 of term 2"}
 	leaderLog := spy.Log(1, 2, 2)
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: leaderLog[1:]})
-	if !p.HasLog(1, 2, 2) {
-		m.Mistake = "a follower did not replace entries that conflict with the leader's"
-		m.Expected = "a log with the terms 1 2 2"
-		m.Found = p.LogInWords()
-		m.Rule = "Two entries conflict if they have the same index but different terms. The follower must remove its own entry and all later ones, and then append the leader's entries."
-		spy.Fail(m)
-	}
+	m.Mistake = "a follower did not replace entries that conflict with the leader's"
+	m.Rule = "Two entries conflict if they have the same index but different terms. The follower must remove its own entry and all later ones, and then append the leader's entries."
+	m.Require(p.HasLog(1, 2, 2), "a log with the terms 1 2 2", p.LogInWords())
 
 	m = spy.Mismatch{Had: p.LogInWords(), Got: "a late AppendEntries with PrevIndex 1, and only entry 2 of term 2"}
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: leaderLog[1:2:2]})
-	if !p.HasLog(1, 2, 2) {
-		m.Mistake = "a late message changed a follower's log"
-		m.Expected = "a log with the terms 1 2 2"
-		m.Found = p.LogInWords()
-		m.Rule = "A follower may remove entries only when it finds a conflict. This follower has acknowledged entry 3, so the leader may have committed it."
-		spy.Fail(m)
-	}
+	m.Mistake = "a late message changed a follower's log"
+	m.Rule = "A follower may remove entries only when it finds a conflict. This follower has acknowledged entry 3, so the leader may have committed it."
+	m.Require(p.HasLog(1, 2, 2), "a log with the terms 1 2 2", p.LogInWords())
 
 	m = spy.Mismatch{Had: p.LogInWords(), Got: "AppendEntries with PrevIndex 2, and entry 3 of term 3"}
 	p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 2, PrevTerm: 2, Entries: spy.Log(1, 2, 3)[2:]})
-	if !p.HasLog(1, 2, 3) {
-		m.Mistake = "a follower did not replace its last entry"
-		m.Expected = "a log with the terms 1 2 3"
-		m.Found = p.LogInWords()
-		m.Rule = "A follower must check every entry for a conflict with the leader's, including the last one in its log."
-		spy.Fail(m)
-	}
+	m.Mistake = "a follower did not replace its last entry"
+	m.Rule = "A follower must check every entry for a conflict with the leader's, including the last one in its log."
+	m.Require(p.HasLog(1, 2, 3), "a log with the terms 1 2 3", p.LogInWords())
 }
 
 // clipsLog checks that overwriting entries doesn't corrupt messages that the server sent as leader.

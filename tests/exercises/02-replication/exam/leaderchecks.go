@@ -21,13 +21,10 @@ func firstEntry(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
 	m := spy.Mismatch{Had: "an empty log, as a candidate in term 1", Got: "the votes of a majority"}
-	if !p.HasLog(1) {
-		m.Mistake = "a new leader did not begin its term with exactly one entry"
-		m.Expected = "a log with one entry, of term 1"
-		m.Found = p.LogInWords()
-		m.Rule = "A new leader must first append an empty entry, the no-op. Inspect must report the log in st.Log, without a dummy entry at the start."
-		spy.Fail(m)
-	}
+	m.Mistake = "a new leader did not begin its term with exactly one entry"
+	m.Rule = "A new leader must first append an empty entry, the no-op. Inspect must report the log in st.Log, without a dummy entry at the start."
+	m.Require(p.HasLog(1), "a log with one entry, of term 1", p.LogInWords())
+
 	if e := p.Status().Log[0]; e.Index != 1 || e.Kind != raft.EntryNoOp {
 		m.Mistake = "a leader's first entry has the wrong Index or Kind"
 		m.Expected = fmt.Sprintf("Index 1 and Kind %q", raft.EntryNoOp)
@@ -117,13 +114,9 @@ func appliesAlone(r *lab.T) {
 			applied = append(applied, e.Index)
 		}
 	}
-	if !slices.Equal(applied, []raft.Index{1, 2}) {
-		m.Mistake = "a server did not apply each committed entry exactly once, in order"
-		m.Expected = "indices [1 2] in Applies"
-		m.Found = fmt.Sprintf("indices %v", applied)
-		m.Rule = "A server must pass each committed entry to its service exactly once and in order, including the no-op."
-		spy.Fail(m)
-	}
+	m.Mistake = "a server did not apply each committed entry exactly once, in order"
+	m.Rule = "A server must pass each committed entry to its service exactly once and in order, including the no-op."
+	m.Require(slices.Equal(applied, []raft.Index{1, 2}), "indices [1 2] in Applies", fmt.Sprintf("indices %v", applied))
 }
 
 // leaderWithCommand returns a term 1 leader with two entries, and the messages it has sent.
@@ -139,39 +132,27 @@ func sendsEntries(r *lab.T) {
 	p, sent := leaderWithCommand(r)
 	m := spy.Mismatch{Had: "two entries, as the leader of term 1", Got: "TimerFired for TimerHeartbeat several times, and S2's replies"}
 	hasSentAll := p.Replicate(2, 0, sent, spy.UpTo(2))
-	if !hasSentAll {
-		m.Mistake = "a leader did not send its entries"
-		m.Expected = "AppendEntries with entries 1 and 2"
-		m.Found = "that S2 never got both entries"
-		m.Rule = "A leader must send each follower the entries from that follower's nextIndex on. At first, nextIndex is the index of the leader's no-op."
-		spy.Fail(m)
-	}
+	m.Mistake = "a leader did not send its entries"
+	m.Rule = "A leader must send each follower the entries from that follower's nextIndex on. At first, nextIndex is the index of the leader's no-op."
+	m.Require(hasSentAll, "AppendEntries with entries 1 and 2", "that S2 never got both entries")
 }
 
 func countsCopies(r *lab.T) {
 	p, sent := leaderWithCommand(r)
-	if commit := p.Status().Commit; commit > 0 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader committed an entry that no other server has",
-			Had:      "two entries, as the leader of three servers",
-			Got:      "no reply",
-			Expected: "commit index 0",
-			Found:    fmt.Sprintf("commit index %d", commit),
-			Rule:     "A leader may commit an entry only when a majority of the servers has it.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a leader committed an entry that no other server has",
+		Had:     "two entries, as the leader of three servers",
+		Got:     "no reply",
+		Rule:    "A leader may commit an entry only when a majority of the servers has it.",
 	}
+	m.Compare("", spy.Is("commit index", p.Status().Commit, 0))
 
 	hasCommitted := func(*spy.Effects, raft.Index) bool { return p.Status().Commit == 2 }
-	if !p.Replicate(2, 0, sent, hasCommitted) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not commit entries that a majority has",
-			Had:      "two entries, as the leader of three servers",
-			Got:      "a reply from S2 with Success true and Index 2",
-			Expected: "commit index 2",
-			Found:    fmt.Sprintf("commit index %d", p.Status().Commit),
-			Rule:     "After a reply with Success true, a leader must raise matchIndex to the reply's Index. It must then count again how many servers have each entry, including itself.",
-		})
-	}
+	committed := p.Replicate(2, 0, sent, hasCommitted)
+	m.Mistake = "a leader did not commit entries that a majority has"
+	m.Got = "a reply from S2 with Success true and Index 2"
+	m.Rule = "After a reply with Success true, a leader must raise matchIndex to the reply's Index. It must then count again how many servers have each entry, including itself."
+	m.Require(committed, "commit index 2", fmt.Sprintf("commit index %d", p.Status().Commit))
 }
 
 // countsLongerLogs checks that acknowledging an entry also counts for earlier ones. With five servers, a commit needs
@@ -204,20 +185,13 @@ func sendsProgress(r *lab.T) {
 
 	m := spy.Mismatch{Had: "two committed entries, which S2 has acknowledged", Got: "TimerFired for TimerHeartbeat"}
 	for _, request := range spy.Sent[*raft.AppendEntries](p.Step(heartbeatTimeout), 2) {
-		switch {
-		case request.Commit != 2:
-			m.Mistake = "a leader did not send its commit index"
-			m.Expected = "AppendEntries with Commit 2"
-			m.Found = fmt.Sprintf("Commit %d", request.Commit)
-			m.Rule = "A leader must put its commit index in the Commit field, because that is how followers learn which entries they may apply."
-			spy.Fail(m)
-		case len(request.Entries) > 0:
-			m.Mistake = "a leader sent acknowledged entries again"
-			m.Expected = "AppendEntries without entries"
-			m.Found = fmt.Sprintf("the entries from index %d on", request.PrevIndex+1)
-			m.Rule = "After a reply with Success true, a leader must raise nextIndex to the reply's Index plus 1."
-			spy.Fail(m)
-		}
+		m.Mistake = "a leader did not send its commit index"
+		m.Rule = "A leader must put its commit index in the Commit field, because that is how followers learn which entries they may apply."
+		m.Compare("AppendEntries", spy.Is("Commit", request.Commit, 2))
+
+		m.Mistake = "a leader sent acknowledged entries again"
+		m.Rule = "After a reply with Success true, a leader must raise nextIndex to the reply's Index plus 1."
+		m.Require(len(request.Entries) == 0, "AppendEntries without entries", fmt.Sprintf("the entries from index %d on", request.PrevIndex+1))
 	}
 }
 
@@ -226,16 +200,13 @@ func onlyLeadersCount(r *lab.T) {
 	p, _ := leaderWithCommand(r)
 	p.Depose(3)
 	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
-	if commit := p.Status().Commit; commit > 0 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a former leader committed entries because of a late reply",
-			Had:      "led term 1 with two entries, and then become a follower in term 2",
-			Got:      "a late AppendEntriesReply from S2, with Success true and Index 2",
-			Expected: "commit index 0",
-			Found:    fmt.Sprintf("commit index %d", commit),
-			Rule:     "Only a leader may count an acknowledgement as a copy. A reply can arrive after the leader has stepped down, and a new leader may have changed the logs by then.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a former leader committed entries because of a late reply",
+		Had:     "led term 1 with two entries, and then become a follower in term 2",
+		Got:     "a late AppendEntriesReply from S2, with Success true and Index 2",
+		Rule:    "Only a leader may count an acknowledgement as a copy. A reply can arrive after the leader has stepped down, and a new leader may have changed the logs by then.",
 	}
+	m.Compare("", spy.Is("commit index", p.Status().Commit, 0))
 }
 
 // onlyLeadersRetry checks that a leader deposed by a refusal doesn't retry. A stale-term refusal has Index 0, which
@@ -381,14 +352,11 @@ func keepsPendingProposals(r *lab.T) {
 	}
 
 	p.Deliver(2, spy.Reply(requests[0], 0))
-	if out := p.Depose(3); !out.Answered(spy.Handle, raft.Lost) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader stepped down without answering Lost for a proposal that it had not applied",
-			Had:      "accepted a proposal at index 2, which no follower has",
-			Got:      "S2's reply to its first message, and then a heartbeat from the next term",
-			Expected: "the answer Lost",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader must keep a proposal in its list until it applies that proposal's own entry. If it steps down first, it must answer Lost.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a leader stepped down without answering Lost for a proposal that it had not applied",
+		Had:     "accepted a proposal at index 2, which no follower has",
+		Got:     "S2's reply to its first message, and then a heartbeat from the next term",
+		Rule:    "A leader must keep a proposal in its list until it applies that proposal's own entry. If it steps down first, it must answer Lost.",
 	}
+	p.Depose(3).ExpectOutcome(m, spy.Handle, raft.Lost)
 }

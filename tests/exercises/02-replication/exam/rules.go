@@ -25,51 +25,35 @@ func answersProposals(r *lab.T) {
 	propose := &raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle, Data: []byte("command")}}}
 
 	p := r.Tap.Copy(follower)
-	if out := p.Step(propose); !out.Answered(spy.Handle, raft.NotLeader) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not refuse a proposal",
-			Had:      "the role of a follower",
-			Got:      "Propose with one command",
-			Expected: "the answer NotLeader",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A server that isn't the leader must answer NotLeader at once.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a follower did not refuse a proposal",
+		Had:     "the role of a follower",
+		Got:     "Propose with one command",
+		Rule:    "A server that isn't the leader must answer NotLeader at once.",
 	}
+	p.Step(propose).ExpectOutcome(m, spy.Handle, raft.NotLeader)
 
 	p = r.Tap.Copy(leader)
 	index, term := p.Status().Last()+1, p.Status().Term
-	had := fmt.Sprintf("won term %d, with a log that ends at index %d", term, index-1)
+	m.Had = fmt.Sprintf("won term %d, with a log that ends at index %d", term, index-1)
 	out := p.Step(propose)
-	if !out.Answered(spy.Handle, raft.Accepted) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not accept a proposal",
-			Had:      had,
-			Got:      "Propose with one command",
-			Expected: "the answer Accepted",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader must answer Accepted at once.",
-		})
+	m.Mistake = "a leader did not accept a proposal"
+	m.Rule = "A leader must answer Accepted at once."
+	out.ExpectOutcome(m, spy.Handle, raft.Accepted)
+
+	a := out.Answer(spy.Handle)
+	m.Mistake = "a leader put the wrong index or term in its answer to a proposal"
+	m.Rule = "An Accepted answer must carry the new entry's index and term."
+	m.Require(a.Index == index && a.Term == term, fmt.Sprintf("Accepted with Index %d and Term %d", index, term), fmt.Sprintf("Index %d and Term %d", a.Index, a.Term))
+
+	m = spy.Mismatch{
+		Mistake: "a leader stepped down without answering Lost for a pending proposal",
+		Had:     fmt.Sprintf("accepted a proposal as the leader of term %d, but not yet applied it", term),
+		Got:     fmt.Sprintf("an AppendEntries with Term %d", term+1),
+		Rule:    "When a leader steps down, it must give each pending proposal a second answer, Lost. Otherwise the service could wait forever, because the next leader may overwrite the entry.",
 	}
-	if a := out.Answer(spy.Handle); a.Index != index || a.Term != term {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader put the wrong index or term in its answer to a proposal",
-			Had:      had,
-			Got:      "Propose with one command",
-			Expected: fmt.Sprintf("Accepted with Index %d and Term %d", index, term),
-			Found:    fmt.Sprintf("Index %d and Term %d", a.Index, a.Term),
-			Rule:     "An Accepted answer must carry the new entry's index and term.",
-		})
-	}
-	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader stepped down without answering Lost for a pending proposal",
-			Had:      fmt.Sprintf("accepted a proposal as the leader of term %d, but not yet applied it", term),
-			Got:      fmt.Sprintf("an AppendEntries with Term %d", term+1),
-			Expected: "the answer Lost",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "When a leader steps down, it must give each pending proposal a second answer, Lost. Otherwise the service could wait forever, because the next leader may overwrite the entry.",
-		})
-	}
+	p.Depose(follower).ExpectOutcome(m, spy.Handle, raft.Lost)
+
 	onlyLeadersAppend(r)
 }
 
@@ -228,7 +212,7 @@ func refusalRestartsTimer(r *lab.T) {
 // consistencyCheck checks that a follower accepts a request, even an empty one, only if PrevIndex and PrevTerm match,
 // and replies with the right Index.
 func consistencyCheck(r *lab.T) {
-	const had = "a log with the terms 1 1 1"
+	m := spy.Mismatch{Had: "a log with the terms 1 1 1"}
 	leaderLog := spy.Log(1, 1, 2, 2, 2)
 	for previous := 1; previous < len(leaderLog); previous++ {
 		for entries := range 2 {
@@ -236,31 +220,18 @@ func consistencyCheck(r *lab.T) {
 			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
 			p.Situation = "with the terms 1 1 1 in its log"
 			end := previous + entries
-			m := &raft.AppendEntries{Term: 2, PrevIndex: raft.Index(previous), PrevTerm: leaderLog[previous-1].Term, Entries: leaderLog[previous:end:end]}
-			request := fmt.Sprintf("AppendEntries: PrevIndex %d, PrevTerm %d, %s", m.PrevIndex, m.PrevTerm, []string{"no entries", "one entry"}[entries])
+			request := &raft.AppendEntries{Term: 2, PrevIndex: raft.Index(previous), PrevTerm: leaderLog[previous-1].Term, Entries: leaderLog[previous:end:end]}
+			m.Got = fmt.Sprintf("AppendEntries: PrevIndex %d, PrevTerm %d, %s", request.PrevIndex, request.PrevTerm, []string{"no entries", "one entry"}[entries])
 
-			want := spy.Reply(m, 2)
-			for _, got := range spy.Sent[*raft.AppendEntriesReply](p.Deliver(3, m), 3) {
-				if got.Success != want.Success {
-					spy.Fail(spy.Mismatch{
-						Mistake:  "a follower got the consistency check wrong",
-						Had:      had,
-						Got:      request,
-						Expected: spy.Reaction(want.Success),
-						Found:    spy.Reaction(got.Success),
-						Rule:     "A follower must accept its leader's AppendEntries if its own log has the term PrevTerm at PrevIndex, and refuse otherwise. This applies even if the message has no entries.",
-					})
-				}
-				if got.Index != want.Index {
-					spy.Fail(spy.Mismatch{
-						Mistake:  "a follower replied with the wrong Index",
-						Had:      had,
-						Got:      request,
-						Expected: fmt.Sprintf("%s, and Index %d", spy.Reaction(want.Success), want.Index),
-						Found:    fmt.Sprintf("Index %d", got.Index),
-						Rule:     "If Success is true, a reply's Index must be PrevIndex plus the number of entries. In a refusal, it must be PrevIndex.",
-					})
-				}
+			want := spy.Reply(request, 2)
+			for _, got := range spy.Sent[*raft.AppendEntriesReply](p.Deliver(3, request), 3) {
+				m.Mistake = "a follower got the consistency check wrong"
+				m.Rule = "A follower must accept its leader's AppendEntries if its own log has the term PrevTerm at PrevIndex, and refuse otherwise. This applies even if the message has no entries."
+				m.Require(got.Success == want.Success, spy.Reaction(want.Success), spy.Reaction(got.Success))
+
+				m.Mistake = "a follower replied with the wrong Index"
+				m.Rule = "If Success is true, a reply's Index must be PrevIndex plus the number of entries. In a refusal, it must be PrevIndex."
+				m.Require(got.Index == want.Index, fmt.Sprintf("%s, and Index %d", spy.Reaction(want.Success), want.Index), fmt.Sprintf("Index %d", got.Index))
 			}
 		}
 	}

@@ -22,13 +22,9 @@ func savesOwnAndGrantedVote(r *lab.T) {
 	expectSaved(granted, raft.HardState{Term: 2, Vote: 2}, m)
 
 	for i, s := range slices.Concat(own.Saves, granted.Saves) {
-		if want := raft.SaveSeq(i + 1); s.Seq != want {
-			m.Mistake = "a server gave a Save the wrong number"
-			m.Expected = fmt.Sprintf("Seq %d", want)
-			m.Found = fmt.Sprintf("Seq %d", s.Seq)
-			m.Rule = "After each Start, a server must number its saves 1, 2, 3 and so on."
-			spy.Fail(m)
-		}
+		m.Mistake = "a server gave a Save the wrong number"
+		m.Rule = "After each Start, a server must number its saves 1, 2, 3 and so on."
+		m.Compare("", spy.Is("Seq", s.Seq, raft.SaveSeq(i+1)))
 	}
 }
 
@@ -87,13 +83,9 @@ func savesLog(r *lab.T) {
 		for _, s := range p.Deliver(c.from, c.request).Saves {
 			disk = applySave(disk, s)
 		}
-		if !slices.Equal(disk, c.want) {
-			m.Mistake = "a follower did not save a change to its log correctly"
-			m.Expected = fmt.Sprintf("the terms %v on its disk", c.want)
-			m.Found = fmt.Sprintf("the terms %v on its disk", disk)
-			m.Rule = "A server must save every change to its log. In the Save, From is the first index that changed, and Entries is the log from that index on."
-			spy.Fail(m)
-		}
+		m.Mistake = "a follower did not save a change to its log correctly"
+		m.Rule = "A server must save every change to its log. In the Save, From is the first index that changed, and Entries is the log from that index on."
+		m.Require(slices.Equal(disk, c.want), fmt.Sprintf("the terms %v on its disk", c.want), fmt.Sprintf("the terms %v on its disk", disk))
 	}
 }
 

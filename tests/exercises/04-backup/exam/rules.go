@@ -51,45 +51,28 @@ func reportsConflict(r *lab.T) {
 	log := terms{1, 1, 2, 2, 2, 4, 4, 4}
 	for _, previous := range []raft.Index{7, 8, 6, 4, 2, 9, 12} {
 		p := newFollower(r, log)
-		m := &raft.AppendEntries{Term: 9, PrevIndex: previous, PrevTerm: 8}
-		had := fmt.Sprintf("a log with the terms %v", log)
-		request := fmt.Sprintf("AppendEntries: PrevIndex %d, PrevTerm %d", m.PrevIndex, m.PrevTerm)
-		replies := spy.Sent[*raft.AppendEntriesReply](p.Deliver(2, m), 2)
-		if len(replies) == 0 || replies[0].Success {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a follower did not refuse a message that does not match its log",
-				Had:      had,
-				Got:      request,
-				Expected: "a refusal",
-				Found:    "no such message",
-				Rule:     "A follower must refuse an AppendEntries unless its log has the term PrevTerm at PrevIndex.",
-			})
+		request := &raft.AppendEntries{Term: 9, PrevIndex: previous, PrevTerm: 8}
+		m := spy.Mismatch{
+			Had: fmt.Sprintf("a log with the terms %v", log),
+			Got: fmt.Sprintf("AppendEntries: PrevIndex %d, PrevTerm %d", request.PrevIndex, request.PrevTerm),
 		}
-		got, want := replies[0], log.reply(m)
-		rule := "In a refusal, ConflictTerm must be the term of the follower's entry at PrevIndex, and ConflictIndex must be the first index with that term in the follower's log."
+		replies := spy.Sent[*raft.AppendEntriesReply](p.Deliver(2, request), 2)
+		m.Mistake = "a follower did not refuse a message that does not match its log"
+		m.Rule = "A follower must refuse an AppendEntries unless its log has the term PrevTerm at PrevIndex."
+		m.Require(len(replies) > 0 && !replies[0].Success, "a refusal", "no such message")
+
+		got, want := replies[0], log.reply(request)
+		m.Rule = "In a refusal, ConflictTerm must be the term of the follower's entry at PrevIndex, and ConflictIndex must be the first index with that term in the follower's log."
 		if want.ConflictTerm == 0 {
-			rule = "If its log is too short, a follower must refuse with ConflictTerm 0, and with its last index plus 1 as ConflictIndex."
+			m.Rule = "If its log is too short, a follower must refuse with ConflictTerm 0, and with its last index plus 1 as ConflictIndex."
 		}
-		if got.ConflictTerm != want.ConflictTerm || got.ConflictIndex != want.ConflictIndex {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a follower's refusal has the wrong ConflictTerm or ConflictIndex",
-				Had:      had,
-				Got:      request,
-				Expected: fmt.Sprintf("ConflictTerm %d and ConflictIndex %d", want.ConflictTerm, want.ConflictIndex),
-				Found:    fmt.Sprintf("ConflictTerm %d and ConflictIndex %d", got.ConflictTerm, got.ConflictIndex),
-				Rule:     rule,
-			})
-		}
-		if got.Index != want.Index {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a follower refused with the wrong Index",
-				Had:      had,
-				Got:      request,
-				Expected: fmt.Sprintf("Index %d", want.Index),
-				Found:    fmt.Sprintf("Index %d", got.Index),
-				Rule:     "In a refusal, Index must repeat PrevIndex, so that the leader knows which AppendEntries was refused.",
-			})
-		}
+		m.Mistake = "a follower's refusal has the wrong ConflictTerm or ConflictIndex"
+		m.Require(got.ConflictTerm == want.ConflictTerm && got.ConflictIndex == want.ConflictIndex,
+			fmt.Sprintf("ConflictTerm %d and ConflictIndex %d", want.ConflictTerm, want.ConflictIndex),
+			fmt.Sprintf("ConflictTerm %d and ConflictIndex %d", got.ConflictTerm, got.ConflictIndex))
+		m.Mistake = "a follower refused with the wrong Index"
+		m.Rule = "In a refusal, Index must repeat PrevIndex, so that the leader knows which AppendEntries was refused."
+		m.Compare("", spy.Is("Index", got.Index, want.Index))
 	}
 	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Backup)
 }
@@ -143,40 +126,23 @@ func choosesNextIndex(r *lab.T) {
 	} {
 		p, first := newLeader(r)
 		refusal := c.log.reply(first)
-		had := fmt.Sprintf("a log with the terms %v", leaderLog)
-		got := fmt.Sprintf("a refusal of PrevIndex %d: ConflictTerm %d, ConflictIndex %d", refusal.Index, refusal.ConflictTerm, refusal.ConflictIndex)
-		expected := fmt.Sprintf("another attempt, from index %d on", c.next)
-		if refusal.Success {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a new leader started with a nextIndex that is too low",
-				Had:      had,
-				Got:      "all the votes",
-				Expected: fmt.Sprintf("a first attempt from index %d on", len(leaderLog)+1),
-				Found:    fmt.Sprintf("an attempt from index %d on", first.PrevIndex+1),
-				Rule:     "A new leader must set each follower's nextIndex to the leader's last index plus 1 (Figure 2).",
-			})
+		m := spy.Mismatch{
+			Mistake: "a new leader started with a nextIndex that is too low",
+			Had:     fmt.Sprintf("a log with the terms %v", leaderLog),
+			Got:     "all the votes",
+			Rule:    "A new leader must set each follower's nextIndex to the leader's last index plus 1 (Figure 2).",
 		}
+		m.Require(!refusal.Success, fmt.Sprintf("a first attempt from index %d on", len(leaderLog)+1), fmt.Sprintf("an attempt from index %d on", first.PrevIndex+1))
+
 		second := nextAttempt(p, p.Deliver(2, refusal))
-		if second == nil {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a leader did not try again after a refusal",
-				Had:      had,
-				Got:      got,
-				Expected: expected,
-				Found:    "no further attempt",
-				Rule:     c.rule,
-			})
-		}
-		if second.PrevIndex+1 != c.next {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a leader continued at the wrong index after a refusal",
-				Had:      had,
-				Got:      got,
-				Expected: expected,
-				Found:    fmt.Sprintf("an attempt from index %d on", second.PrevIndex+1),
-				Rule:     c.rule,
-			})
-		}
+		expected := fmt.Sprintf("another attempt, from index %d on", c.next)
+		m.Mistake = "a leader did not try again after a refusal"
+		m.Got = fmt.Sprintf("a refusal of PrevIndex %d: ConflictTerm %d, ConflictIndex %d", refusal.Index, refusal.ConflictTerm, refusal.ConflictIndex)
+		m.Rule = c.rule
+		m.Require(second != nil, expected, "no further attempt")
+
+		m.Mistake = "a leader continued at the wrong index after a refusal"
+		m.Require(second.PrevIndex+1 == c.next, expected, fmt.Sprintf("an attempt from index %d on", second.PrevIndex+1))
 	}
 }
 

@@ -59,13 +59,10 @@ func appliedSnapshot(out *spy.Effects) *raft.Snapshot {
 func compacts(r *lab.T) {
 	p, _ := compactedFollower(r)
 	m := atCompact
-	if !p.HasLog(2, 3) {
-		m.Mistake = "a server did not remove the entries that its snapshot covers"
-		m.Expected = "a log with the terms 2 3"
-		m.Found = p.LogInWords()
-		m.Rule = "A server must remove all entries up to and including the snapshot's index."
-		spy.Fail(m)
-	}
+	m.Mistake = "a server did not remove the entries that its snapshot covers"
+	m.Rule = "A server must remove all entries up to and including the snapshot's index."
+	m.Require(p.HasLog(2, 3), "a log with the terms 2 3", p.LogInWords())
+
 	m.Mistake = "a server did not report the right snapshot after a Compact"
 	m.Rule = "The snapshot must have the Compact's index and state, and the term of the entry at that index. Inspect must report it in st.Snapshot, and the next index in st.First."
 	expectCompacted(p, m)
@@ -144,14 +141,11 @@ func searchesStop(r *lab.T) {
 func savesSnapshot(r *lab.T) {
 	_, out := compactedFollower(r)
 	want := &raft.Snapshot{Index: 3, Term: 2, Data: []byte(serviceState)}
-	if got := savedSnapshot(out); !sameSnapshot(got, want) {
-		m := atCompact
-		m.Mistake = "a server did not save the right snapshot"
-		m.Expected = "a Save of " + describeSnapshot(want)
-		m.Found = describeSnapshot(got)
-		m.Rule = "After a Compact, a server must issue a Save with the Snapshot, or the disk keeps the old entries. The snapshot must have the term of its last entry, and the service's state."
-		spy.Fail(m)
-	}
+	got := savedSnapshot(out)
+	m := atCompact
+	m.Mistake = "a server did not save the right snapshot"
+	m.Rule = "After a Compact, a server must issue a Save with the Snapshot, or the disk keeps the old entries. The snapshot must have the term of its last entry, and the service's state."
+	m.Require(sameSnapshot(got, want), "a Save of "+describeSnapshot(want), describeSnapshot(got))
 }
 
 // restoresSnapshot checks that a restarted server applies its snapshot first and treats it as committed.

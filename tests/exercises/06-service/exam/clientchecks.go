@@ -158,30 +158,20 @@ func clientRetries(r *lab.T) {
 			if refused {
 				c.Reply(c.Requests[before-1], kv.NotLeader, "")
 			}
-			if len(c.Results) > 0 {
-				m.Mistake = "a client reported a result without getting an OK reply"
-				m.Expected = "another request"
-				m.Found = "an element in Done"
-				m.Rule = "A client may finish an operation only when it gets a reply with the Status OK."
-				spy.Fail(m)
-			}
-			if len(c.Requests) == before && !c.Wait() {
-				m.Mistake = "a client did not try again"
-				m.Expected = "another request when its timer fires"
-				m.Found = "no request, and no running timer"
-				m.Rule = "A request or its reply can get lost. So a client must set its timer with each request, and try again when the timer fires."
-				spy.Fail(m)
-			}
+			m.Mistake = "a client reported a result without getting an OK reply"
+			m.Rule = "A client may finish an operation only when it gets a reply with the Status OK."
+			m.Require(len(c.Results) == 0, "another request", "an element in Done")
+
+			retried := len(c.Requests) > before || c.Wait()
+			m.Mistake = "a client did not try again"
+			m.Rule = "A request or its reply can get lost. So a client must set its timer with each request, and try again when the timer fires."
+			m.Require(retried, "another request when its timer fires", "no request, and no running timer")
 			asked[c.Requests[len(c.Requests)-1].To] = true
 		}
 
-		if len(asked) < 3 {
-			m.Mistake = "a client did not try all servers"
-			m.Expected = "requests to all three servers"
-			m.Found = fmt.Sprintf("requests to only %d of them", len(asked))
-			m.Rule = "Any server can be the leader, so a client must try other servers after timeouts and refusals."
-			spy.Fail(m)
-		}
+		m.Mistake = "a client did not try all servers"
+		m.Rule = "Any server can be the leader, so a client must try other servers after timeouts and refusals."
+		m.Require(len(asked) >= 3, "requests to all three servers", fmt.Sprintf("requests to only %d of them", len(asked)))
 	}
 }
 

@@ -41,35 +41,23 @@ func similarEntry(r *lab.T) {
 	for _, other := range []kv.Command{{Client: 1, Seq: 1}, {Client: 2, Seq: 2}} {
 		s := spy.FreshService(r.Code.Server, 0)
 		proposed := s.Request(1, 2, kv.Op{Kind: kv.Put, Key: "x", Value: "a"})
-		const had = "a request with operation 2 from C1, waiting for its index"
-		got := fmt.Sprintf("Applied with operation %d from C%d at that index", other.Seq, other.Client)
 		s.NextTerm()
 		s.Apply(other.Client, other.Seq, kv.Op{Kind: kv.Get, Key: "x"})
-		for _, reply := range s.Replies {
-			if reply.Client == 1 && reply.Seq == 2 && reply.Status == kv.OK {
-				spy.Fail(spy.Mismatch{
-					Mistake:  "a server reported success for an operation that it never applied",
-					Had:      had,
-					Got:      got,
-					Expected: "no OK reply to the request",
-					Found:    "an OK reply",
-					Rule:     "Another leader may replace an entry. So a server may reply OK only if the applied entry holds the command that it proposed.",
-				})
-			}
+		m := spy.Mismatch{
+			Mistake: "a server reported success for an operation that it never applied",
+			Had:     "a request with operation 2 from C1, waiting for its index",
+			Got:     fmt.Sprintf("Applied with operation %d from C%d at that index", other.Seq, other.Client),
+			Rule:    "Another leader may replace an entry. So a server may reply OK only if the applied entry holds the command that it proposed.",
 		}
+		confirms := func(reply kv.Reply) bool { return reply.Client == 1 && reply.Seq == 2 && reply.Status == kv.OK }
+		m.Require(!slices.ContainsFunc(s.Replies, confirms), "no OK reply to the request", "an OK reply")
 
 		s.Lose()
+		m.Mistake = "a server did not refuse a request whose entry was replaced"
+		m.Got += ", and then the answer Lost"
+		m.Rule = "A server must reply with the Status Lost, so that the client knows to try again."
 		refuses := func(reply kv.Reply) bool { return reply.Client == 1 && reply.Status != kv.OK }
-		if proposed && !slices.ContainsFunc(s.Replies, refuses) {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a server did not refuse a request whose entry was replaced",
-				Had:      had,
-				Got:      got + ", and then the answer Lost",
-				Expected: "a refusal",
-				Found:    "no refusal",
-				Rule:     "A server must reply with the Status Lost, so that the client knows to try again.",
-			})
-		}
+		m.Require(!proposed || slices.ContainsFunc(s.Replies, refuses), "a refusal", "no refusal")
 	}
 }
 

@@ -30,20 +30,15 @@ func proposeCommand(s *spy.Service, command kv.Command) raft.Proposal {
 	proposals := s.Step(&kv.ServerDeliver{Req: &kv.Request{Command: command, Try: 1}}).Proposals
 
 	m := spy.Mismatch{Got: fmt.Sprintf(`a new request from C%d with the operation "%v"`, command.Client, command.Op)}
-	switch {
-	case len(proposals) == 0:
-		m.Mistake = "a server did not propose a request's command"
-		m.Expected = "one element in Proposals"
-		m.Found = "no proposal"
-		m.Rule = "A server must propose each command instead of performing it right away, so that all servers perform the commands in log order."
-		spy.Fail(m)
-	case !bytes.Equal(proposals[0].Data, command.AppendTo(nil)):
-		m.Mistake = "a server proposed Data that isn't the standard encoding of the request's command"
-		m.Expected = "Data equal to ev.Req.Command.AppendTo(nil)"
-		m.Found = fmt.Sprintf("the Data %q", proposals[0].Data)
-		m.Rule = "A server must use exactly this encoding, because the checkers and the visualizer read the log's commands with kv.DecodeCommand."
-		spy.Fail(m)
-	}
+	m.Mistake = "a server did not propose a request's command"
+	m.Rule = "A server must propose each command instead of performing it right away, so that all servers perform the commands in log order."
+	m.Require(len(proposals) > 0, "one element in Proposals", "no proposal")
+
+	data := proposals[0].Data
+	m.Mistake = "a server proposed Data that isn't the standard encoding of the request's command"
+	m.Rule = "A server must use exactly this encoding, because the checkers and the visualizer read the log's commands with kv.DecodeCommand."
+	m.Require(bytes.Equal(data, command.AppendTo(nil)), "Data equal to ev.Req.Command.AppendTo(nil)", fmt.Sprintf("the Data %q", data))
+
 	return proposals[0]
 }
 

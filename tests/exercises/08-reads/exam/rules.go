@@ -150,27 +150,18 @@ func oldRound(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Follow(2, &raft.AppendEntries{Term: 3})
 	replies := spy.Sent[*raft.AppendEntriesReply](p.DeliverAndWait(2, &raft.AppendEntries{Term: 1, Round: round}), 2)
-	if len(replies) == 0 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not reply to a request from an older term",
-			Had:      "term 3",
-			Got:      fmt.Sprintf("a late AppendEntries with Term 1 and Round %d", round),
-			Expected: "a refusal without that Round",
-			Found:    "no reply",
-			Rule:     "A server must refuse a request from an older term and change nothing. Its reply must carry its own, newer term.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a follower did not reply to a request from an older term",
+		Had:     "term 3",
+		Got:     fmt.Sprintf("a late AppendEntries with Term 1 and Round %d", round),
+		Rule:    "A server must refuse a request from an older term and change nothing. Its reply must carry its own, newer term.",
 	}
+	m.Require(len(replies) > 0, "a refusal without that Round", "no reply")
+
 	for _, reply := range replies {
-		if reply.Round == round {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a follower copied the Round of a request from an older term",
-				Had:      "term 3",
-				Got:      fmt.Sprintf("a late AppendEntries with Term 1 and Round %d", round),
-				Expected: "a refusal without that Round",
-				Found:    fmt.Sprintf("a refusal with Round %d", round),
-				Rule:     "The sender is now the leader of term 3. If its round counter was reset, for example by a restart, the sender could mistake the old Round for a confirmation of a new read. So this refusal must not copy Round.",
-			})
-		}
+		m.Mistake = "a follower copied the Round of a request from an older term"
+		m.Rule = "The sender is now the leader of term 3. If its round counter was reset, for example by a restart, the sender could mistake the old Round for a confirmation of a new read. So this refusal must not copy Round."
+		m.Require(reply.Round != round, "a refusal without that Round", fmt.Sprintf("a refusal with Round %d", round))
 	}
 	inventsNoRound(r)
 }
@@ -182,16 +173,13 @@ func refusesUnlessLeader(r *lab.T) {
 	read := &raft.Read{Handle: spy.Handle}
 
 	p := r.Tap.Copy(follower)
-	if out := p.Step(read); !out.Answered(spy.Handle, raft.NotLeader, raft.Lost) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not refuse a read",
-			Had:      "been a follower",
-			Got:      "a Read",
-			Expected: "the answer NotLeader",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A server that isn't the leader must answer NotLeader.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a follower did not refuse a read",
+		Had:     "been a follower",
+		Got:     "a Read",
+		Rule:    "A server that isn't the leader must answer NotLeader.",
 	}
+	p.Step(read).ExpectOutcome(m, spy.Handle, raft.NotLeader, raft.Lost)
 
 	givesUpRead(r, leader)
 }
@@ -209,16 +197,13 @@ func givesUpRead(r *lab.T, leader raft.ID) {
 			Rule:     "Another server may have become leader. So before it answers a read, a leader must confirm with a majority that it is still the leader.",
 		})
 	}
-	if out := p.Depose(r.Others(leader)[0]); !out.Answered(spy.Handle, raft.Lost, raft.NotLeader) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader stepped down without refusing its pending read",
-			Had:      "been the leader, with a read that no follower had confirmed",
-			Got:      "an AppendEntries from the next term",
-			Expected: "the answer Lost",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A former leader can no longer get the read confirmed, so it must answer Lost.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a leader stepped down without refusing its pending read",
+		Had:     "been the leader, with a read that no follower had confirmed",
+		Got:     "an AppendEntries from the next term",
+		Rule:    "A former leader can no longer get the read confirmed, so it must answer Lost.",
 	}
+	p.Depose(r.Others(leader)[0]).ExpectOutcome(m, spy.Handle, raft.Lost, raft.NotLeader)
 }
 
 // answersWhenConfirmed checks that confirmation alone releases a read. The leader is idle, so no commit can.

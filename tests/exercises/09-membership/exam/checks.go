@@ -21,14 +21,10 @@ func describeConfig(c raft.Config, index raft.Index) string {
 // expectConfig checks the configuration and index that the server reports.
 func expectConfig(p *spy.Probe, want raft.Config, index raft.Index, m spy.Mismatch) {
 	st := p.Status()
-	if st.Config.Equal(&want) && st.ConfigIndex == index {
-		return
-	}
+	isWanted := st.Config.Equal(&want) && st.ConfigIndex == index
 	m.Mistake = "a server did not report the configuration that it should be using"
-	m.Expected = describeConfig(want, index)
-	m.Found = describeConfig(st.Config, st.ConfigIndex)
 	m.Rule = "A server must use the latest configuration in its log, committed or not, and stop using it if that entry is removed. If the log has no configuration, the server must use its snapshot's configuration (from step 10 on). Without a snapshot, the voters are the original servers. Inspect must report the result in st.Config and st.ConfigIndex."
-	spy.Fail(m)
+	m.Require(isWanted, describeConfig(want, index), describeConfig(st.Config, st.ConfigIndex))
 }
 
 // readsConfig checks that a configuration applies once appended, and is reverted if overwritten.
@@ -82,13 +78,9 @@ func appendsChange(r *lab.T) {
 	m.Compare("an Answer", spy.Is("Index", answer.Index, 2), spy.Is("Term", answer.Term, 1))
 
 	p.Situation = "as a leader that has just added the learner S4"
-	if !p.Replicate(4, 0, sent, spy.UpTo(2)) {
-		m.Mistake = "a leader did not send its log to a new server"
-		m.Expected = "AppendEntries messages that give S4 both entries"
-		m.Found = "no such messages"
-		m.Rule = "A leader must send its log to every member of its configuration, including learners. So it needs a nextIndex for each new member."
-		spy.Fail(m)
-	}
+	m.Mistake = "a leader did not send its log to a new server"
+	m.Rule = "A leader must send its log to every member of its configuration, including learners. So it needs a nextIndex for each new member."
+	m.Require(p.Replicate(4, 0, sent, spy.UpTo(2)), "AppendEntries messages that give S4 both entries", "no such messages")
 }
 
 // refusesChange checks that non-leaders refuse changes as they do proposals.
@@ -181,23 +173,17 @@ func secondAnswer(r *lab.T) {
 	m := spy.Mismatch{Mistake: "a leader did not give an accepted change the right second answer", Had: "accepted a change that adds the learner S4"}
 
 	p := committedLeader(r)
-	if out := acknowledgeChange(p, requestChange(p, withS4)); !out.Answered(spy.Handle, raft.Done) {
-		m.Got = "acknowledgements from S2 and S3"
-		m.Expected = "an Answer with the request's Handle and the Outcome Done"
-		m.Found = out.Outcome(spy.Handle)
-		m.Rule = "The operator is waiting for the result. So the leader must answer Done when the change is committed."
-		spy.Fail(m)
-	}
+	out := acknowledgeChange(p, requestChange(p, withS4))
+	m.Got = "acknowledgements from S2 and S3"
+	m.Rule = "The operator is waiting for the result. So the leader must answer Done when the change is committed."
+	m.Require(out.Answered(spy.Handle, raft.Done), "an Answer with the request's Handle and the Outcome Done", out.Outcome(spy.Handle))
 
 	p = committedLeader(r)
 	requestChange(p, withS4)
-	if out := p.Depose(2); !out.Answered(spy.Handle, raft.Lost) {
-		m.Got = "a heartbeat from the leader of the next term"
-		m.Expected = "an Answer with the request's Handle and the Outcome Lost"
-		m.Found = out.Outcome(spy.Handle)
-		m.Rule = "A leader that steps down can't tell whether the change will be committed. So it must answer Lost, and the operator will ask again."
-		spy.Fail(m)
-	}
+	out = p.Depose(2)
+	m.Got = "a heartbeat from the leader of the next term"
+	m.Rule = "A leader that steps down can't tell whether the change will be committed. So it must answer Lost, and the operator will ask again."
+	m.Require(out.Answered(spy.Handle, raft.Lost), "an Answer with the request's Handle and the Outcome Lost", out.Outcome(spy.Handle))
 }
 
 // removedLeaderStepsDown checks that a leader answers Done and steps down once its removal commits.

@@ -52,16 +52,13 @@ func rejectsTwoVoterChanges(r *lab.T) {
 		{"remove one voter and promote a learner", changeRequest(ids(leader, other, 4), ids(5))},
 	} {
 		p := r.Tap.Copy(leader)
-		if out := p.Step(c.request); !out.Answered(spy.Handle, raft.Invalid) {
-			spy.Fail(spy.Mismatch{
-				Mistake:  "a leader did not refuse a change of several voters",
-				Had:      "been the leader of three voters and the learners S4 and S5",
-				Got:      fmt.Sprintf("a request to %s at once", c.what),
-				Expected: "the answer Invalid",
-				Found:    out.Outcome(spy.Handle),
-				Rule:     "A majority of the old voters and a majority of the new voters might have no server in common. So a leader must answer Invalid if a request changes more than one voter.",
-			})
+		m := spy.Mismatch{
+			Mistake: "a leader did not refuse a change of several voters",
+			Had:     "been the leader of three voters and the learners S4 and S5",
+			Got:     fmt.Sprintf("a request to %s at once", c.what),
+			Rule:    "A majority of the old voters and a majority of the new voters might have no server in common. So a leader must answer Invalid if a request changes more than one voter.",
 		}
+		p.Step(c.request).ExpectOutcome(m, spy.Handle, raft.Invalid)
 	}
 }
 
@@ -74,16 +71,14 @@ func newVoter(r *lab.T) {
 	r.Wait(lab.Millis(100))
 	leader := r.Elected(waitLimit)
 	p := r.Tap.Copy(leader)
-	if out := p.Step(changeRequest(ids(1, 2, 3, 4), nil)); !out.Answered(spy.Handle, raft.Busy) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not postpone the promotion of a learner that is behind",
-			Had:      "been the leader, with over 20 entries that the learner S4 lacks",
-			Got:      "a request to promote S4",
-			Expected: "the answer Busy",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     rule + " Until then, the leader must answer Busy, so that the operator asks again.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a leader did not postpone the promotion of a learner that is behind",
+		Had:     "been the leader, with over 20 entries that the learner S4 lacks",
+		Got:     "a request to promote S4",
+		Rule:    rule + " Until then, the leader must answer Busy, so that the operator asks again.",
 	}
+	p.Step(changeRequest(ids(1, 2, 3, 4), nil)).ExpectOutcome(m, spy.Handle, raft.Busy)
+
 	p = r.Tap.Copy(leader)
 	if accepted(p.Step(changeRequest(ids(1, 2, 3, 5), ids(4)))) {
 		spy.Fail(spy.Mismatch{
@@ -169,94 +164,71 @@ func answersChanges(r *lab.T) {
 	promotion := changeRequest(ids(1, 2, 3, 4), nil)
 
 	p := r.Tap.Copy(follower)
-	if out := p.Step(promotion); !out.Answered(spy.Handle, raft.NotLeader) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not refuse a change",
-			Had:      "been a follower",
-			Got:      "ChangeMembership",
-			Expected: "the answer NotLeader",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A server that isn't the leader must answer NotLeader.",
-		})
+	m := spy.Mismatch{
+		Mistake: "a follower did not refuse a change",
+		Had:     "been a follower",
+		Got:     "ChangeMembership",
+		Rule:    "A server that isn't the leader must answer NotLeader.",
 	}
+	p.Step(promotion).ExpectOutcome(m, spy.Handle, raft.NotLeader)
+
 	p.Elect()
-	if out := p.Step(changeRequest(ids(1, 2, 3), nil)); !out.Answered(spy.Handle, raft.Busy) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a new leader did not postpone a change",
-			Had:      "just become leader, and had committed no entry from its term yet",
-			Got:      "ChangeMembership",
-			Expected: "the answer Busy",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A leader must answer Busy until it has committed an entry from its own term.",
-		})
+	m = spy.Mismatch{
+		Mistake: "a new leader did not postpone a change",
+		Had:     "just become leader, and had committed no entry from its term yet",
+		Got:     "ChangeMembership",
+		Rule:    "A leader must answer Busy until it has committed an entry from its own term.",
 	}
+	p.Step(changeRequest(ids(1, 2, 3), nil)).ExpectOutcome(m, spy.Handle, raft.Busy)
 
 	p = r.Tap.Copy(leader)
-	if out := p.Step(promotion); !out.Answered(spy.Handle, raft.Accepted) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader gave the wrong first answer to a change",
-			Had:      "been the leader, with a learner S4 that had caught up",
-			Got:      "a request to promote S4, and no reply from a follower yet",
-			Expected: "the answer Accepted",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "If a change is valid and there is no reason to answer Busy, a leader must append its entry and answer Accepted at once.",
-		})
+	m = spy.Mismatch{
+		Mistake: "a leader gave the wrong first answer to a change",
+		Had:     "been the leader, with a learner S4 that had caught up",
+		Got:     "a request to promote S4, and no reply from a follower yet",
+		Rule:    "If a change is valid and there is no reason to answer Busy, a leader must append its entry and answer Accepted at once.",
 	}
+	p.Step(promotion).ExpectOutcome(m, spy.Handle, raft.Accepted)
+
 	second := changeRequest(ids(1, 2, 3, 4), ids(5))
 	second.Handle++
-	if out := p.Step(second); !out.Answered(second.Handle, raft.Busy) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not postpone a second change",
-			Had:      "been the leader, with an uncommitted change",
-			Got:      "a request for another change",
-			Expected: "the answer Busy",
-			Found:    out.Outcome(second.Handle),
-			Rule:     "A leader must answer Busy until the previous change is committed.",
-		})
+	m = spy.Mismatch{
+		Mistake: "a leader did not postpone a second change",
+		Had:     "been the leader, with an uncommitted change",
+		Got:     "a request for another change",
+		Rule:    "A leader must answer Busy until the previous change is committed.",
 	}
-	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader stepped down without answering its pending change with Lost",
-			Had:      "been the leader, with an accepted but uncommitted change",
-			Got:      "an AppendEntries from the next term",
-			Expected: "the answer Lost",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "The operator is waiting for the result, and the next leader may replace the entry. So a leader that steps down must give the change a second answer, Lost.",
-		})
+	p.Step(second).ExpectOutcome(m, second.Handle, raft.Busy)
+
+	m = spy.Mismatch{
+		Mistake: "a leader stepped down without answering its pending change with Lost",
+		Had:     "been the leader, with an accepted but uncommitted change",
+		Got:     "an AppendEntries from the next term",
+		Rule:    "The operator is waiting for the result, and the next leader may replace the entry. So a leader that steps down must give the change a second answer, Lost.",
 	}
+	p.Depose(follower).ExpectOutcome(m, spy.Handle, raft.Lost)
+
 	waitsForChange(r)
 	waitsInEachTerm(r)
 }
 
 // appendPromotion has a cloned leader append S4's promotion without replicating it.
 func appendPromotion(p *spy.Probe) {
-	had := "been the leader, with a learner S4 that had caught up"
+	m := spy.Mismatch{
+		Mistake: "a leader did not accept a valid change",
+		Had:     "been the leader, with a learner S4 that had caught up",
+		Got:     "a request to promote S4",
+		Rule:    "If a change is valid and there is no reason to answer Busy, a leader must append its entry and answer Accepted at once.",
+	}
 	if p.Situation != "" {
-		had += ", " + p.Situation
+		m.Had += ", " + p.Situation
 	}
-	const got = "a request to promote S4"
+	p.Step(changeRequest(ids(1, 2, 3, 4), ids(5))).ExpectOutcome(m, spy.Handle, raft.Accepted, raft.Done)
 
-	out := p.Step(changeRequest(ids(1, 2, 3, 4), ids(5)))
-	if !accepted(out) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not accept a valid change",
-			Had:      had,
-			Got:      got,
-			Expected: "the answer Accepted",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "If a change is valid and there is no reason to answer Busy, a leader must append its entry and answer Accepted at once.",
-		})
-	}
-	if c := p.Status().Config; !slices.Equal(c.Voters, ids(1, 2, 3, 4)) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a leader did not use the configuration that it had just appended",
-			Had:      had,
-			Got:      got,
-			Expected: "the voters [s1 s2 s3 s4]",
-			Found:    fmt.Sprintf("the voters %v", c.Voters),
-			Rule:     "A server must use the latest configuration in its log, even if that entry isn't committed.",
-		})
-	}
+	voters := p.Status().Config.Voters
+	m.Mistake = "a leader did not use the configuration that it had just appended"
+	m.Rule = "A server must use the latest configuration in its log, even if that entry isn't committed."
+	m.Require(slices.Equal(voters, ids(1, 2, 3, 4)), "the voters [s1 s2 s3 s4]", fmt.Sprintf("the voters %v", voters))
 }
 
 // revertsConfig checks that a server drops a configuration that the next leader overwrites.

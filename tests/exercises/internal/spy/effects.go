@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/conformance/describe"
 	"raftarium/raft"
 )
 
@@ -58,6 +59,11 @@ func (e *Effects) Outcome(h raft.Handle) string {
 func (e *Effects) Answered(h raft.Handle, outcomes ...raft.Outcome) bool {
 	a := e.Answer(h)
 	return a != nil && slices.Contains(outcomes, a.Outcome)
+}
+
+// ExpectOutcome checks that the last answer to request h has one of the given outcomes. A report names only the first.
+func (e *Effects) ExpectOutcome(m Mismatch, h raft.Handle, outcomes ...raft.Outcome) {
+	m.Require(e.Answered(h, outcomes...), "the answer "+describe.GoName(outcomes[0]), e.Outcome(h))
 }
 
 // ReplyInWords describes the first AppendEntriesReply to leader, as in "a reply with Success true and Index 2".

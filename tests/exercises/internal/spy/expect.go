@@ -173,22 +173,17 @@ func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
 // ExpectLogEnd checks that the node uses its last log entry in elections, both as candidate and as voter (§5.4.1).
 // index and term identify that entry, and must be at least 2. rule is a full sentence for the report.
 func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
-	had := fmt.Sprintf("a log that ends with index %d of term %d", index, term)
+	m := Mismatch{Had: fmt.Sprintf("a log that ends with index %d of term %d", index, term), Rule: rule}
 	if p.Situation != "" {
-		had += ", " + p.Situation
+		m.Had += ", " + p.Situation
 	}
 
-	for _, m := range Sent[*raft.RequestVote](p.Silence(), 2) {
-		if m.LastIndex != index || m.LastTerm != term {
-			Fail(Mismatch{
-				Mistake:  "a candidate's RequestVote did not match the end of its log",
-				Had:      had,
-				Got:      "TimerFired for TimerElection",
-				Expected: fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", index, term),
-				Found:    fmt.Sprintf("LastIndex %d and LastTerm %d", m.LastIndex, m.LastTerm),
-				Rule:     rule,
-			})
-		}
+	m.Mistake = "a candidate's RequestVote did not match the end of its log"
+	m.Got = "TimerFired for TimerElection"
+	for _, request := range Sent[*raft.RequestVote](p.Silence(), 2) {
+		m.Require(request.LastIndex == index && request.LastTerm == term,
+			fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", index, term),
+			fmt.Sprintf("LastIndex %d and LastTerm %d", request.LastIndex, request.LastTerm))
 	}
 
 	for _, c := range []struct {
@@ -202,26 +197,14 @@ func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
 		{index - 1, term + 1, true},
 		{index + 1, term - 1, false},
 	} {
-		got := fmt.Sprintf("a RequestVote for a newer term, with LastIndex %d and LastTerm %d", c.index, c.term)
-		switch granted := p.Grants(3, c.index, c.term); {
-		case granted && !c.upToDate:
-			Fail(Mismatch{
-				Mistake:  "a server voted for a candidate whose log is less up to date",
-				Had:      had,
-				Got:      got,
-				Expected: "no vote",
-				Found:    "a granted vote",
-				Rule:     rule,
-			})
-		case !granted && c.upToDate:
-			Fail(Mismatch{
-				Mistake:  "a server did not vote for a candidate whose log is up to date",
-				Had:      had,
-				Got:      got,
-				Expected: "a granted vote",
-				Found:    "no vote",
-				Rule:     rule,
-			})
+		m.Got = fmt.Sprintf("a RequestVote for a newer term, with LastIndex %d and LastTerm %d", c.index, c.term)
+		granted := p.Grants(3, c.index, c.term)
+		if c.upToDate {
+			m.Mistake = "a server did not vote for a candidate whose log is up to date"
+			m.Require(granted, "a granted vote", "no vote")
+		} else {
+			m.Mistake = "a server voted for a candidate whose log is less up to date"
+			m.Require(!granted, "no vote", "a granted vote")
 		}
 	}
 }
