@@ -77,8 +77,7 @@ func resetsTimerOnVote(r *lab.T) {
 // candidates could keep delaying the only server that can win.
 func keepsTimer(r *lab.T) {
 	const rule = "A follower may restart its election timer only when it grants a vote or hears from the leader of its current term."
-	p := spy.FreshOfFive(r.Code.Raft)
-	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	p := newCandidate(r, 5)
 	p.Deliver(2, &raft.AppendEntries{Term: 1})
 	if p.Status().Role != raft.Follower {
 		return // yieldsToLeader reports this
@@ -137,8 +136,7 @@ func votesOnce(r *lab.T) {
 	if !voter.Deliver(2, &raft.RequestVote{Term: 1}).Granted(2) {
 		return // a server may ignore candidates right after starting
 	}
-	candidate := spy.FreshOfFive(r.Code.Raft) // with three servers, S2 couldn't beat two other candidates
-	candidate.Step(&raft.TimerFired{Key: raft.TimerElection})
+	candidate := newCandidate(r, 5) // with three servers, S2 couldn't beat two other candidates
 
 	expectRefusal := func(p *spy.Probe, had string) {
 		if p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3) {
@@ -169,8 +167,7 @@ func votesOnce(r *lab.T) {
 
 // countsOwnTerm gives a candidate one vote in each of two elections, followed by replies that must not count.
 func countsOwnTerm(r *lab.T) {
-	p := spy.FreshOfFive(r.Code.Raft)
-	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	p := newCandidate(r, 5)
 	p.Deliver(2, &raft.RequestVoteReply{Term: 1, Granted: true})
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	for _, c := range []struct {
@@ -232,8 +229,7 @@ func knowsLeader(r *lab.T) {
 
 // yieldsToLeader checks that a candidate becomes a follower on the winner's heartbeat.
 func yieldsToLeader(r *lab.T) {
-	p := spy.Fresh(r.Code.Raft)
-	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	p := newCandidate(r, 3)
 	p.Deliver(2, &raft.AppendEntries{Term: 1})
 	if role := p.Status().Role; role != raft.Follower {
 		spy.Fail(spy.Mismatch{

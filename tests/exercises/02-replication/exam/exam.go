@@ -14,6 +14,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	election "raftarium/tests/exercises/01-election/exam"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -23,7 +24,7 @@ const waitLimit = 2 * time.Second
 // Exercise returns exercise 2: log replication.
 func Exercise() lab.Exercise {
 	return lab.Listed("02-replication", lab.Exercise{
-		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: election.Exercise,
 
 		Judged: lab.Logs, Partly: true,
 		Tests: []lab.Test{

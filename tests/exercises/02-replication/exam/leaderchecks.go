@@ -37,7 +37,7 @@ func firstEntry(r *lab.T) {
 // acceptsCommands checks that a follower refuses proposals, while a leader appends and accepts each one.
 func acceptsCommands(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
-	p.Step(proposal(spy.Handle))
+	p.Step(spy.Commands(spy.Handle))
 	p.ExpectAnswers(spy.Mismatch{
 		Mistake: "a follower did not answer a command with exactly one NotLeader",
 		Had:     "the role of a follower",
@@ -90,7 +90,7 @@ func acceptsCommands(r *lab.T) {
 func appliesAlone(r *lab.T) {
 	p := spy.Alone(r.Code.Raft)
 	out := p.Step(electionTimeout)
-	out.Add(p.Step(proposal(spy.Handle)))
+	out.Add(p.Step(spy.Commands(spy.Handle)))
 	for range 3 {
 		out.Add(p.Step(heartbeatTimeout))
 	}
@@ -123,7 +123,7 @@ func appliesAlone(r *lab.T) {
 func leaderWithCommand(r *lab.T) (*spy.Probe, *spy.Effects) {
 	p := spy.Fresh(r.Code.Raft)
 	sent := p.Elect()
-	sent.Add(p.Step(proposal(spy.Handle)))
+	sent.Add(p.Step(spy.Commands(spy.Handle)))
 	return p, sent
 }
 
@@ -160,7 +160,7 @@ func countsCopies(r *lab.T) {
 func countsLongerLogs(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	hasFirst := p.Replicate(3, 0, p.Elect(), spy.UpTo(1))
-	hasSecond := p.Replicate(2, 0, p.Step(proposal(spy.Handle)), spy.UpTo(2))
+	hasSecond := p.Replicate(2, 0, p.Step(spy.Commands(spy.Handle)), spy.UpTo(2))
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 	if commit := p.Status().Commit; hasFirst && hasSecond && commit != 1 {
 		spy.Fail(spy.Mismatch{
@@ -235,7 +235,7 @@ func clonesProgress(r *lab.T) {
 	sent := p.Elect()
 	for i := range raft.Handle(3) {
 		other := &raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle - 1, Data: []byte("other")}}}
-		sent.Add(p.Fork(had, "a command, while the clone got a different command", proposal(spy.Handle+i), other))
+		sent.Add(p.Fork(had, "a command, while the clone got a different command", spy.Commands(spy.Handle+i), other))
 	}
 
 	for _, request := range spy.Sent[*raft.AppendEntries](sent, 2) {
@@ -248,7 +248,7 @@ func clonesProgress(r *lab.T) {
 // entries itself, so no follower code is needed.
 func leaderWithOldEntries(r *lab.T) (*spy.Probe, *spy.Effects) {
 	p, _ := leaderWithCommand(r)
-	p.Step(proposal(spy.Handle + 1))
+	p.Step(spy.Commands(spy.Handle + 1))
 	p.Depose(3)
 	return p, p.Elect()
 }
@@ -345,7 +345,7 @@ func stopsAtStart(r *lab.T) {
 func keepsPendingProposals(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	sent := p.Elect()
-	p.Step(proposal(spy.Handle))
+	p.Step(spy.Commands(spy.Handle))
 	requests := spy.Sent[*raft.AppendEntries](sent, 2)
 	if len(requests) == 0 {
 		return // the leader is waiting for its heartbeat timer

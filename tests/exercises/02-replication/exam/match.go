@@ -8,15 +8,11 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-func proposal(h raft.Handle) *raft.Propose {
-	return &raft.Propose{Proposals: []raft.Proposal{{Handle: h, Data: []byte("command")}}}
-}
-
 // expectNoCommitOnReplay replays the followers' last replies after an idle leader's log has grown.
 func expectNoCommitOnReplay(p *spy.Probe, followers []raft.ID) {
 	term := p.Status().Term
 	acknowledged := p.Status().Last()
-	p.Step(proposal(spy.Handle))
+	p.Step(spy.Commands(spy.Handle))
 	for _, id := range followers {
 		p.Deliver(id, &raft.AppendEntriesReply{Term: term, Success: true, Index: acknowledged})
 	}
@@ -38,7 +34,7 @@ func repairsAfterReelection(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	sent := p.Elect()
 	for i := range raft.Handle(3) {
-		sent.Add(p.Step(proposal(spy.Handle + i)))
+		sent.Add(p.Step(spy.Commands(spy.Handle + i)))
 	}
 	if !repairsFollower(p, sent, 0) {
 		p.Fatalf("the test could not finish its setup: a server got all the votes and three proposals, but did not send all its entries to S2")

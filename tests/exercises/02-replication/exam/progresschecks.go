@@ -43,7 +43,7 @@ func commitsNoOp(r *lab.T) {
 // itself, so no follower code is needed.
 func fillsRequests(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
-	for _, events := range [][]raft.Event{{proposal(spy.Handle), heartbeatTimeout}, {heartbeatTimeout}, {proposal(spy.Handle + 1), heartbeatTimeout}} {
+	for _, events := range [][]raft.Event{{spy.Commands(spy.Handle), heartbeatTimeout}, {heartbeatTimeout}, {spy.Commands(spy.Handle + 1), heartbeatTimeout}} {
 		m := spy.Mismatch{Had: p.LogInWords(), Got: "the votes of a majority"}
 		p.ExpectTrueRequests(m, p.Elect())
 
@@ -59,7 +59,7 @@ func fillsRequests(r *lab.T) {
 func countsRepliesOnce(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
-	p.Step(proposal(spy.Handle))
+	p.Step(spy.Commands(spy.Handle))
 	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	p.Step(heartbeatTimeout) // some leaders only count copies on a heartbeat
 

@@ -22,7 +22,7 @@ func idleLeader(r *lab.T) raft.ID {
 func answersProposals(r *lab.T) {
 	leader := idleLeader(r)
 	follower := r.Others(leader)[0]
-	propose := &raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle, Data: []byte("command")}}}
+	propose := spy.Commands(spy.Handle)
 
 	p := r.Tap.Copy(follower)
 	m := spy.Mismatch{

@@ -24,7 +24,7 @@ func needsMajority(r *lab.T) {
 func onlyLeadersAppend(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(electionTimeout)
-	p.Step(proposal(spy.Handle))
+	p.Step(spy.Commands(spy.Handle))
 	m := spy.Mismatch{
 		Mistake: "a candidate added an entry to its log",
 		Had:     "the role of a candidate",
@@ -41,7 +41,7 @@ func matchFromReply(r *lab.T) {
 	if request == nil {
 		return // other tests catch missing heartbeats
 	}
-	p.Step(proposal(spy.Handle))
+	p.Step(spy.Commands(spy.Handle))
 	reply := spy.Reply(request, 0)
 	m := spy.Mismatch{
 		Mistake: "a leader committed an entry that no follower has",

@@ -3,13 +3,10 @@ package exam
 import (
 	"fmt"
 
-	election "raftarium/tests/exercises/01-election/exam"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
-
-func earlier() lab.Exercise { return election.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{

@@ -119,7 +119,7 @@ func restoresLog(r *lab.T) {
 func appliesWhenDurable(r *lab.T) {
 	p := spy.Alone(r.Code.Raft)
 	lastSave := raft.SaveSeq(len(p.Step(electionTimeout).Saves))
-	out := p.StepWithoutDisk(&raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle, Data: []byte("command")}}})
+	out := p.StepWithoutDisk(spy.Commands(spy.Handle))
 
 	isCommand := func(e raft.Entry) bool { return e.Kind == raft.EntryCommand }
 	for _, a := range out.Applies {

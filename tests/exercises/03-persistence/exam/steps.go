@@ -1,12 +1,9 @@
 package exam
 
 import (
-	replication "raftarium/tests/exercises/02-replication/exam"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 )
-
-func earlier() lab.Exercise { return replication.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{

@@ -14,6 +14,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	persistence "raftarium/tests/exercises/03-persistence/exam"
 	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
 )
@@ -24,7 +25,7 @@ const waitLimit = 2 * time.Second
 // Exercise returns exercise 4: quickly finding where two logs diverge.
 func Exercise() lab.Exercise {
 	return lab.Listed("04-backup", lab.Exercise{
-		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: persistence.Exercise,
 
 		Judged: lab.Raft,
 		Tests: []lab.Test{

@@ -1,12 +1,9 @@
 package exam
 
 import (
-	persistence "raftarium/tests/exercises/03-persistence/exam"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 )
-
-func earlier() lab.Exercise { return persistence.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{

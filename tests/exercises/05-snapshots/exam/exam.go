@@ -14,6 +14,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	backup "raftarium/tests/exercises/04-backup/exam"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -26,7 +27,7 @@ const logLimit = 500
 // Exercise returns exercise 5: snapshots.
 func Exercise() lab.Exercise {
 	return lab.Listed("05-snapshots", lab.Exercise{
-		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: backup.Exercise,
 
 		Judged: lab.Raft,
 		Tests: []lab.Test{

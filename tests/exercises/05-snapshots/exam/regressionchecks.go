@@ -15,9 +15,7 @@ func sampleSnapshot() *raft.Snapshot {
 
 func sendSampleSnapshot(p *spy.Probe) {
 	s := sampleSnapshot()
-	p.DeliverAndWait(2, &raft.InstallSnapshot{
-		Term: spy.SampleTerm, LastIndex: s.Index, LastTerm: s.Term, Config: s.Config, Data: s.Data, Size: uint64(len(s.Data)),
-	})
+	p.DeliverAndWait(2, spy.Snapshot(spy.SampleTerm, raft.Entry{Index: s.Index, Term: s.Term}, s.Config))
 }
 
 func compactedOrigin(r *lab.T) spy.Origin { return afterCompaction(spy.WithoutSnapshot(r.Code.Raft)) }

@@ -1,12 +1,9 @@
 package exam
 
 import (
-	backup "raftarium/tests/exercises/04-backup/exam"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 )
-
-func earlier() lab.Exercise { return backup.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{

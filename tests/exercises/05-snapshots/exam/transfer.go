@@ -70,18 +70,10 @@ func restartAndInstall(r *lab.T, follower raft.ID) (sender raft.ID) {
 	return t.sender
 }
 
-// hasSnapshot reports whether some server has a snapshot.
-func hasSnapshot(r *lab.T) bool {
-	return slices.ContainsFunc(r.Others(), func(id raft.ID) bool {
-		st := &r.Server(id).Raft
-		return st.Snapshot.Index > 0 || st.FirstIndex() > 1
-	})
-}
-
 func awaitCompaction(r *lab.T) {
 	what := fmt.Sprintf("after %d operations, a server should have replaced the beginning of its log with a snapshot", manyPuts)
 	r.Wants(waitLimit, what, func() string {
-		if hasSnapshot(r) {
+		if subject.HasSnapshot(r) {
 			return ""
 		}
 		return "no server has a snapshot"
@@ -102,7 +94,7 @@ func withSnapshot(test lab.Test) lab.Test {
 }
 
 func forceSnapshot(r *lab.T) {
-	if hasSnapshot(r) {
+	if subject.HasSnapshot(r) {
 		return
 	}
 	r.Settle(lab.CatchUp)

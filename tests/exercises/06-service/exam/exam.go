@@ -16,6 +16,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	compaction "raftarium/tests/exercises/05-snapshots/exam"
 	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/internal/driver"
@@ -27,7 +28,7 @@ const waitLimit = 2 * time.Second
 // Exercise returns exercise 6: the key-value service.
 func Exercise() lab.Exercise {
 	return lab.Listed("06-service", lab.Exercise{
-		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: compaction.Exercise,
 
 		// The first two are only checked until a write is repeated; see check.Judge.AtLeastOnce.
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},

@@ -1,13 +1,10 @@
 package exam
 
 import (
-	compaction "raftarium/tests/exercises/05-snapshots/exam"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/lab"
 )
-
-func earlier() lab.Exercise { return compaction.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{

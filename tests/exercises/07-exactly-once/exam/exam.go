@@ -17,6 +17,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	service "raftarium/tests/exercises/06-service/exam"
 	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/lab"
 )
@@ -27,7 +28,7 @@ const waitLimit = 2 * time.Second
 // Exercise returns exercise 7: exactly once.
 func Exercise() lab.Exercise {
 	return lab.Listed("07-exactly-once", lab.Exercise{
-		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: service.Exercise,
 
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{

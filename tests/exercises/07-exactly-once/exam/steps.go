@@ -1,13 +1,10 @@
 package exam
 
 import (
-	service "raftarium/tests/exercises/06-service/exam"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/lab"
 )
-
-func earlier() lab.Exercise { return service.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{

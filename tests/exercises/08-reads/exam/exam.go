@@ -15,6 +15,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	snapshots "raftarium/tests/exercises/05-snapshots/exam"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -25,7 +26,7 @@ const waitLimit = 2 * time.Second
 func Exercise() lab.Exercise {
 	judged := append([]check.Property{check.Linearizability}, lab.Raft...)
 	return lab.Listed("08-reads", lab.Exercise{
-		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: snapshots.Exercise,
 
 		Judged: judged,
 		Tests: []lab.Test{

@@ -1,12 +1,9 @@
 package exam
 
 import (
-	snapshots "raftarium/tests/exercises/05-snapshots/exam"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 )
-
-func earlier() lab.Exercise { return snapshots.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{

@@ -15,6 +15,7 @@ import (
 	"raftarium/internal/conformance/promise"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	reads "raftarium/tests/exercises/08-reads/exam"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
@@ -26,7 +27,7 @@ const waitLimit = 2 * time.Second
 // Exercise returns exercise 9: membership changes, one server at a time.
 func Exercise() lab.Exercise {
 	return lab.Listed("09-membership", lab.Exercise{
-		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: earlier,
+		Steps: steps(), Checks: checks(), CreditsSteps: true, Earlier: reads.Exercise,
 
 		Judged: lab.Raft,
 		Tests: []lab.Test{

@@ -113,13 +113,7 @@ func learnersCannotElect(r *lab.T) {
 // votesAnyway checks that a server votes regardless of its configuration, which may be outdated.
 func votesAnyway(r *lab.T) {
 	const rule = "A server must answer a RequestVote without checking its own configuration, because the candidate may have a newer one."
-	withLearner := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4)}
-	log := spy.Log(1, 1)
-	log[1].Kind = raft.EntryConfig
-	log[1].Data = withLearner.AppendTo(nil)
-
-	learner := spy.Joining(r.Code.Raft)
-	learner.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: 2})
+	learner := newLearner(r, 2)
 	if !learner.Grants(3, 3, 1) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a learner did not vote, although it may be a voter in the candidate's configuration",
@@ -132,7 +126,7 @@ func votesAnyway(r *lab.T) {
 	}
 
 	voter := spy.Fresh(r.Code.Raft)
-	voter.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log[:1:1], Commit: 1})
+	voter.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1), Commit: 1})
 	if !voter.Grants(4, 3, 1) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a voter did not vote for an unknown candidate, which may have joined in a newer configuration",

@@ -1,12 +1,9 @@
 package exam
 
 import (
-	reads "raftarium/tests/exercises/08-reads/exam"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 )
-
-func earlier() lab.Exercise { return reads.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{

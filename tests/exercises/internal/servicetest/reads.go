@@ -14,8 +14,6 @@ import (
 // reader is the client whose Get is under test. Any server may have answered its earlier operations.
 const reader kv.ClientID = 1
 
-var getX = kv.Op{Kind: kv.Get, Key: "x"}
-
 // ExpectFreshGets checks for stale reads. It sends a Get after each series of other requests, and then delivers only
 // results that may predate the Get. The server must not reply OK, because a new leader may have completed a write in
 // between.
@@ -33,7 +31,7 @@ func ExpectFreshGets(r *lab.T) {
 func requestSeries() [][]kv.Command {
 	choices := func(seq uint64) (commands []kv.Command) {
 		for _, client := range []kv.ClientID{reader + kv.ClientID(seq), reader} {
-			for _, op := range []kv.Op{getX, {Kind: kv.Get, Key: "y"}, {Kind: kv.Put, Key: "x", Value: "a"}, {Kind: kv.Append, Key: "x", Value: "b"}} {
+			for _, op := range []kv.Op{getOfX, {Kind: kv.Get, Key: "y"}, {Kind: kv.Put, Key: "x", Value: "a"}, {Kind: kv.Append, Key: "x", Value: "b"}} {
 				commands = append(commands, kv.Command{Client: client, Seq: seq, Op: op})
 			}
 		}
@@ -50,7 +48,7 @@ func requestSeries() [][]kv.Command {
 
 	var crowd []kv.Command
 	for i := range kv.ClientID(20) {
-		crowd = append(crowd, kv.Command{Client: reader + 1 + i, Seq: 1, Op: getX})
+		crowd = append(crowd, kv.Command{Client: reader + 1 + i, Seq: 1, Op: getOfX})
 	}
 	return append(series, crowd)
 }
@@ -97,7 +95,7 @@ var staleUpdates = []staleUpdate{
 	}},
 	{"the earlier entries and the next leader's no-op", func(g pendingGet) { g.applyOlder(raft.Entry{Kind: raft.EntryNoOp}) }},
 	{"the earlier entries, and an entry from the next leader with another client's Get", func(g pendingGet) {
-		other := kv.Command{Client: 30, Seq: 1, Op: getX}
+		other := kv.Command{Client: 30, Seq: 1, Op: getOfX}
 		g.applyOlder(raft.Entry{Kind: raft.EntryCommand, Data: other.AppendTo(nil)})
 	}},
 	{"the earlier entries, and entries from the next leader with retries of the earlier requests", func(g pendingGet) {
@@ -114,7 +112,7 @@ var staleUpdates = []staleUpdate{
 // arrives.
 func expectFreshGet(code kv.ServerImplementation, earlier []kv.Command, applied int, update staleUpdate) {
 	l := &fakeLeader{Service: spy.FreshService(code, 0), term: 1}
-	get := kv.Command{Client: reader, Seq: 1, Op: getX}
+	get := kv.Command{Client: reader, Seq: 1, Op: getOfX}
 	for _, command := range earlier {
 		l.request(command, 1)
 		if command.Client == reader {

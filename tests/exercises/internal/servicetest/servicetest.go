@@ -14,6 +14,7 @@ import (
 	"raftarium/kv"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -82,12 +83,8 @@ func CountOffers(r *lab.T) *Offers {
 // ExpectSnapshot checks that some server has a snapshot. That takes both the service and Raft, so the failure message
 // says which is at fault, and quotes the given operation count.
 func (o *Offers) ExpectSnapshot(r *lab.T, operations int) {
-	hasSnapshot := func(id raft.ID) bool {
-		st := &r.Server(id).Raft
-		return st.Snapshot.Index > 0 || st.FirstIndex() > 1
-	}
 	switch {
-	case slices.ContainsFunc(r.Others(), hasSnapshot):
+	case subject.HasSnapshot(r):
 	case o.count == 0:
 		r.Fatalf("no server offered its state in Compacts during %d operations. A server must offer its state once the applied entries reach ServerStart.LogLimit, which is %d bytes here", operations, r.Config().Snapshot)
 	default:

@@ -52,9 +52,7 @@ func FreshOf(code raft.Implementation, size raft.ID) *Probe {
 	for id := range size {
 		servers = append(servers, id+1)
 	}
-	p := &Probe{id: 1, machine: code.New()}
-	p.Step(&raft.Start{ID: 1, Servers: servers, Timing: raft.DefaultTiming})
-	return p
+	return Started(code, raft.Start{ID: 1, Servers: servers})
 }
 
 // Alone returns a probe for a single-server cluster. It suits early steps, when a node can't yet work with others.
@@ -62,16 +60,12 @@ func Alone(code raft.Implementation) *Probe { return FreshOf(code, 1) }
 
 // Joining returns a probe for S4, a new node outside the initial cluster of three.
 func Joining(code raft.Implementation) *Probe {
-	p := &Probe{id: 4, machine: code.New()}
-	p.Step(&raft.Start{ID: 4, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming})
-	return p
+	return Started(code, raft.Start{ID: 4, Servers: []raft.ID{1, 2, 3}})
 }
 
 // Restarted is like [Fresh], but the disk holds the given state and snapshot.
 func Restarted(code raft.Implementation, state raft.HardState, snapshot *raft.Snapshot) *Probe {
-	p := &Probe{id: 1, machine: code.New(), term: state.Term}
-	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: state, Snapshot: snapshot})
-	return p
+	return Started(code, raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, State: state, Snapshot: snapshot})
 }
 
 // Started returns a probe for a new node that has received start, with default timing.

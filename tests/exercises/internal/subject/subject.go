@@ -66,3 +66,11 @@ func AwaitElection(r *lab.T, id raft.ID, after raft.Term) {
 		return r.Server(id).Raft.Term > after || preVote.Happened()
 	})
 }
+
+// HasSnapshot reports whether some server has a snapshot.
+func HasSnapshot(r *lab.T) bool {
+	return slices.ContainsFunc(r.Others(), func(id raft.ID) bool {
+		st := &r.Server(id).Raft
+		return st.Snapshot.Index > 0 || st.FirstIndex() > 1
+	})
+}
