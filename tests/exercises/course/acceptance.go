@@ -5,7 +5,6 @@ package course
 import (
 	"cmp"
 	"fmt"
-	"go/ast"
 	"go/parser"
 	"go/token"
 	"io"
@@ -49,31 +48,12 @@ func checkMainFile(dir string) string {
 		harmless = append(harmless, "answer", "given")
 	}
 
-	for _, name := range declaredNames(file) {
-		if !slices.Contains(harmless, name) {
-			return fmt.Sprintf("main.go declares %s, but the grader replaces main.go: move your code into another file", name)
+	for _, id := range declaredNames(file) {
+		if !slices.Contains(harmless, id.Name) {
+			return fmt.Sprintf("main.go declares %s, but the grader replaces main.go: move your code into another file", id.Name)
 		}
 	}
 	return ""
-}
-
-func declaredNames(file *ast.File) (names []string) {
-	ast.Inspect(file, func(node ast.Node) bool {
-		switch node := node.(type) {
-		case *ast.FuncDecl:
-			names = append(names, node.Name.Name)
-		case *ast.TypeSpec:
-			names = append(names, node.Name.Name)
-		case *ast.ValueSpec:
-			for _, name := range node.Names {
-				names = append(names, name.Name)
-			}
-		default:
-			return true
-		}
-		return false
-	})
-	return names
 }
 
 // editedGivenFiles returns the course files covered by [lab.Checksums] that the student has changed or added. The

@@ -35,12 +35,20 @@ func declares(files map[string][]byte, name string) bool {
 
 // topLevelNames returns the names of a file's functions, types, constants and variables, but not its methods.
 func topLevelNames(file *ast.File) (names []*ast.Ident) {
-	ast.Inspect(file, func(node ast.Node) bool {
+	for _, declaration := range file.Decls {
+		if function, ok := declaration.(*ast.FuncDecl); !ok || function.Recv == nil {
+			names = append(names, declaredNames(declaration)...)
+		}
+	}
+	return names
+}
+
+// declaredNames is like topLevelNames, but includes methods. code is a file or one of its declarations.
+func declaredNames(code ast.Node) (names []*ast.Ident) {
+	ast.Inspect(code, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncDecl:
-			if node.Recv == nil {
-				names = append(names, node.Name)
-			}
+			names = append(names, node.Name)
 		case *ast.TypeSpec:
 			names = append(names, node.Name)
 		case *ast.ValueSpec:

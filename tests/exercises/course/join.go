@@ -35,12 +35,7 @@ service, start chooses the other part as usual. --from reference copies the
 solutions that your course provides.
 
 start replaces its earlier copies only with --force.`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) > 0 {
-				return bare.Misuse(fmt.Errorf("found %q, but start takes no arguments", args[0]))
-			}
-			return nil
-		},
+		Args:              checkStartArguments,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			dir := lab.Folder(finaleFolder)

@@ -48,12 +48,7 @@ func startCommand(e *lab.Exercise) *cobra.Command {
 Use --from to copy from another folder.` + orReference + `
 
 start overwrites your own work only with --force.`,
-		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) > 0 {
-				return bare.Misuse(fmt.Errorf("found %q, but start takes no arguments", args[0]))
-			}
-			return nil
-		},
+		Args:              checkStartArguments,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if err := start(e, o, cmd.OutOrStdout()); err != nil {
@@ -75,6 +70,13 @@ also declares, it lists the clashes and changes nothing.`, entry.Below)
 	cmd.Flags().StringVar(&o.from, "from", "", from+"; the default is your previous exercise")
 	cmd.Flags().BoolVar(&o.force, "force", false, "replace files that you have written")
 	return cmd
+}
+
+func checkStartArguments(_ *cobra.Command, args []string) error {
+	if len(args) > 0 {
+		return bare.Misuse(fmt.Errorf("found %q, but start takes no arguments", args[0]))
+	}
+	return nil
 }
 
 func start(e *lab.Exercise, o startOptions, w io.Writer) error {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/conformance/repeat"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -193,14 +194,14 @@ func (n *node) f() {
 	if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
 		t.Fatalf("writing the student's file: %v", err)
 	}
-	got := lab.Suspects([]string{file}, lab.RunsPart)
+	got := lab.Suspects([]string{file}, repeat.RunsPart)
 	expect.Contains(t, "the suspected sources of nondeterminism", got,
 		"node.go:4 imports math/rand", "node.go:8 declares a package variable", "node.go:13 ranges over a map",
 		"node.go:15 starts a goroutine", "node.go:16 uses time.Now")
 	if strings.Contains(got, "node.go:19") {
 		t.Errorf("the suspects are %q, want no node.go:19, which ranges over a slice", got)
 	}
-	if got := lab.Suspects([]string{filepath.Join(t.TempDir(), "none.go")}, lab.RunsPart); got != "" {
+	if got := lab.Suspects([]string{filepath.Join(t.TempDir(), "none.go")}, repeat.RunsPart); got != "" {
 		t.Errorf("the suspects in a missing file are %q, want none", got)
 	}
 }

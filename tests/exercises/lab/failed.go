@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/conformance/repeat"
 	"raftarium/internal/failure"
 	"raftarium/internal/format/failedtest"
 	"raftarium/internal/format/link"
@@ -34,7 +35,7 @@ type failedTest struct {
 	violation *violation
 	timeout   *timeoutError
 	timed     *timedError
-	unsound   *Unsound
+	unsound   *repeat.Fault
 	finding   *Finding
 	probe     *spy.Failure
 
@@ -58,7 +59,7 @@ func newFailedTest(e *Exercise, end *outcome) *failedTest {
 	f.violation = violationOf(err)
 	f.timeout, _ = errors.AsType[*timeoutError](err)
 	f.timed, _ = errors.AsType[*timedError](err)
-	f.unsound, _ = errors.AsType[*Unsound](err)
+	f.unsound, _ = errors.AsType[*repeat.Fault](err)
 	f.finding, _ = errors.AsType[*Finding](err)
 	f.probe, _ = errors.AsType[*spy.Failure](err)
 
@@ -89,7 +90,7 @@ func (f *failedTest) property() check.Property {
 // diagnose sets the cause and advice by searching the student's files and replaying the run.
 func (f *failedTest) diagnose(sources []string) {
 	if f.unsound != nil {
-		f.advice = Suspects(sources, f.unsound.symptom)
+		f.advice = Suspects(sources, f.unsound.Symptom)
 	} else {
 		f.advice = Forbidden(sources)
 	}

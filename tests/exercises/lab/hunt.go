@@ -46,7 +46,7 @@ func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 			code.Judged = r.monitor.rules.judged
 			trial, err := hunt.Try(code, huntOptions(r.exercise, code), r.Config().Seed)
 			if err != nil {
-				return unsound(&repeat.Fault{Symptom: repeat.RunsPart, Finding: err.Error()})
+				return &repeat.Fault{Symptom: repeat.RunsPart, Finding: err.Error()}
 			}
 			if !trial.Failed() {
 				return nil

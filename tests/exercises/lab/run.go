@@ -327,16 +327,7 @@ func (r *Run) NoEntryOfItsOwn() string {
 }
 
 // Names formats servers for an action: "s1 s2".
-func Names(ids ...raft.ID) string {
-	s := ""
-	for i, id := range ids {
-		if i > 0 {
-			s += " "
-		}
-		s += id.String()
-	}
-	return s
-}
+func Names(ids ...raft.ID) string { return strings.Trim(fmt.Sprint(ids), "[]") }
 
 // Numbers returns the value of x after the first n [Run.Appends], such as "0.1.2.".
 func Numbers(n int) string {

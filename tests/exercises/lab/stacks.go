@@ -182,9 +182,9 @@ func repeatedFrames(stack []frame) (repeated []frame) {
 	return repeated[:min(len(repeated), maxCalls)]
 }
 
-// innermostPlace returns the source location of the innermost machine frame in trace, or "".
-func innermostPlace(trace string) string {
-	frames := machineFrames(trace)
+// crashPlace returns the source location in a machine where the worker crashed, or "".
+func crashPlace(output string) string {
+	frames := machineFrames(firstTrace(output))
 	if len(frames) == 0 {
 		return ""
 	}

@@ -7,9 +7,9 @@ import (
 	"go/token"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
+	"raftarium/internal/conformance/repeat"
 	"raftarium/tests/exercises/internal/prints"
 )
 
@@ -18,14 +18,14 @@ const maxSuspects = 6
 
 // Suspects searches Go files for possible causes of a symptom, and returns a sentence listing their locations, or "".
 // It only matches names, so false positives are possible.
-func Suspects(files []string, kind Symptom) string {
+func Suspects(files []string, kind repeat.Symptom) string {
 	set, parsed := parseFiles(files)
-	s := search{set: set, packageVariables: kind != StateHides}
-	if kind == RunsPart {
+	s := search{set: set, packageVariables: kind != repeat.StateHides}
+	if kind == repeat.RunsPart {
 		s.mapOrder = true
 		s.maps = mapNames(parsed)
 	} else {
-		s.found = fieldSuspects(set, parsed, kind == StateHides)
+		s.found = fieldSuspects(set, parsed, kind == repeat.StateHides)
 	}
 
 	if found := s.scan(parsed); found != "" {
@@ -95,8 +95,7 @@ func (s *search) scan(files []*ast.File) string {
 
 func (s *search) checkImports(f *ast.File) {
 	for _, spec := range f.Imports {
-		path, _ := strconv.Unquote(spec.Path.Value)
-		if slices.Contains(forbiddenImports, path) {
+		if path := importPath(spec); slices.Contains(forbiddenImports, path) {
 			s.add(spec, "imports "+path)
 		}
 	}

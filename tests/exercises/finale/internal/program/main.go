@@ -5,6 +5,7 @@ package program
 import (
 	"fmt"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -68,10 +69,7 @@ func takesArguments(example ...string) cobra.PositionalArgs {
 		if len(example) == 0 {
 			return bare.Misuse(fmt.Errorf("found %q, but %s takes no arguments", args[0], cmd.Name()))
 		}
-		typical := cmd.CommandPath()
-		for _, word := range example {
-			typical += " " + word
-		}
+		typical := cmd.CommandPath() + " " + strings.Join(example, " ")
 		return bare.Misuse(fmt.Errorf("found the arguments %q, but expected %s, as in: %s", args, cmd.Use, typical))
 	}
 }
