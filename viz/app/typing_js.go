@@ -25,15 +25,8 @@ func (h *pageHost) sendField(g *game) {
 	message := ""
 	if t, ok := g.shell.Typing(); ok {
 		scale := float32(g.scale)
-		text := t.Before + t.After
-		caret := len(t.Before)
-		// from and to are the selection's byte offsets. Extent is negative if it's before the caret.
-		from, to := min(caret, caret+t.Extent), max(caret, caret+t.Extent)
-		if t.Selected { // the whole text is selected
-			from, to = 0, len(text)
-		}
 		b, err := json.Marshal(map[string]any{
-			"label": t.Label, "mode": t.Mode, "before": text[:from], "selection": text[from:to], "after": text[to:],
+			"label": t.Label, "mode": t.Mode, "before": t.Before, "selection": t.Selection, "after": t.After,
 			"onButton": t.OnButton, "keysOnly": t.KeysOnly,
 			"rect": [4]float32{t.Rect.X * scale, t.Rect.Y * scale, t.Rect.W * scale, t.Rect.H * scale},
 		})

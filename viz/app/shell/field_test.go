@@ -30,7 +30,7 @@ func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	expect.Equal(t, "after a tap on the seed: a field is open", ok, true)
 	expect.Equal(t, "the seed field's mode", f.Mode, "numeric")
 	expect.Equal(t, "the seed field's label", f.Label, "Seed")
-	if f.Before == "" {
+	if f.Selection == "" {
 		t.Error("the field is empty, want the current seed")
 	}
 	expect.Equal(t, "the text after the caret", f.After, "")

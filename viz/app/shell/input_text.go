@@ -28,14 +28,9 @@ type Typing struct {
 	Label string
 	// Mode selects the on-screen keyboard. It's an HTML inputmode value.
 	Mode string
-	// Before and After are the text before and after the caret.
-	Before, After string
-	Rect          draw.Rect
-	// Selected is true if all of the text is selected.
-	Selected bool
-	// Extent is the length in bytes of a partial selection, which covers the start of After or, if negative, the end of
-	// Before.
-	Extent int
+	// Before, Selection and After make up the text. If Selection is empty, the caret is between the other two.
+	Before, Selection, After string
+	Rect                     draw.Rect
 	// OnButton is true if the user has tabbed from the field to one of the dialog's buttons.
 	OnButton bool
 	// KeysOnly is true if there's no text to edit, because the log editor's grid treats each character as a key press.
@@ -74,9 +69,8 @@ func (s *Shell) Typing() (t Typing, ok bool) {
 		return t, false
 	}
 
-	at := f.Caret()
-	t = Typing{Label: n.Label, Mode: m.fieldMode(), Before: f.Text[:at], After: f.Text[at:], Rect: n.Rect, Selected: f.Selected}
-	t.Extent = f.View(n.ID).Extent
+	from, to := f.Selection()
+	t = Typing{Label: n.Label, Mode: m.fieldMode(), Before: f.Text[:from], Selection: f.Text[from:to], After: f.Text[to:], Rect: n.Rect}
 	t.OnButton = s.onDialogButton()
 	return t, true
 }

@@ -32,7 +32,8 @@ func (f *Field) Caret() int { return max(len(f.Text)-f.afterCaret, 0) }
 
 // View returns an unlabelled widget that displays the field.
 func (f *Field) View(id string) ui.TextField {
-	return ui.TextField{ID: id, Text: f.Text, Caret: f.Caret(), Error: f.Error, Selected: f.Selected, Extent: f.extent, Scroll: f.scroll}
+	from, to := f.Selection()
+	return ui.TextField{ID: id, Text: f.Text, Caret: f.Caret(), Error: f.Error, SelectedFrom: from, SelectedTo: to, Scroll: f.scroll}
 }
 
 // SelectAll selects the whole text.
@@ -67,7 +68,7 @@ func (f *Field) Insert(text string) {
 
 // Key handles the keys that delete text or move the caret, and ignores all others.
 func (f *Field) Key(name string) {
-	from, to := f.selection()
+	from, to := f.Selection()
 	switch {
 	case name == "Backspace" && from == to:
 		f.Set(f.Text[:f.destination("ArrowLeft")], f.Text[to:])
@@ -125,7 +126,7 @@ func (f *Field) SelectWord() {
 
 // SelectedText returns the selected text, or "" if there is none.
 func (f *Field) SelectedText() string {
-	from, to := f.selection()
+	from, to := f.Selection()
 	return f.Text[from:to]
 }
 
@@ -180,8 +181,8 @@ func (f *Field) anchor() int {
 	return min(max(f.Caret()+f.extent, 0), len(f.Text))
 }
 
-// selection returns the selected byte range, or an empty range at the caret.
-func (f *Field) selection() (from, to int) {
+// Selection returns the selected byte range, or an empty range at the caret.
+func (f *Field) Selection() (from, to int) {
 	if f.Selected {
 		return 0, len(f.Text)
 	}
@@ -190,7 +191,7 @@ func (f *Field) selection() (from, to int) {
 
 // unselected returns the text on either side of the selection or caret.
 func (f *Field) unselected() (before, after string) {
-	from, to := f.selection()
+	from, to := f.Selection()
 	return f.Text[:from], f.Text[to:]
 }
 
