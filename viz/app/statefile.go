@@ -26,16 +26,13 @@ func (f *stateFile) write(g *game) {
 	}
 	f.next = g.tick - g.tick%stateInterval + stateInterval
 
-	text, err := json.Marshal(struct {
+	text, _ := json.Marshal(struct { // every field can be encoded
 		shell.State
 		Screen json.RawMessage `json:"screen"`
 		// Tick counts how often the input devices have been read, so that a test can tell when each part of a gesture
 		// has been seen.
 		Tick uint64 `json:"tick"`
 	}{g.shell.State(), json.RawMessage(g.shell.Mirror(g.scale)), g.tick})
-	if err != nil {
-		return // cannot happen: every field can be encoded
-	}
 	if fileutil.Replace(f.name, text) != nil {
 		g.sayError("The state cannot be written to " + f.name + ".")
 		f.name = ""

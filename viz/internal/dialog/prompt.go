@@ -75,7 +75,6 @@ func (p *Prompt) feedbackHeight(c widget.Surface, width float32, field *widget.F
 }
 
 func drawError(c widget.Surface, r draw.Rect, text string) {
-	r.H = 0
 	r.H = c.Paragraph(r, text, draw.Sans, ui.SizeBody, c.Theme.Danger)
 	c.Add(ui.Node{ID: "dialog/error", Role: ui.RoleStatus, Label: text, Rect: r})
 }

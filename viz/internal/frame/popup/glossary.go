@@ -23,10 +23,7 @@ type Word struct {
 // Define looks up a word, or one of its other forms, in the glossary. It leaves Rect empty, and returns the zero Word
 // if there is no entry.
 func Define(name string) Word {
-	entry, found := glossary.Find(name)
-	if !found {
-		return Word{}
-	}
+	entry, _ := glossary.Find(name)
 	return Word{Name: entry.Word, Definition: entry.Definition}
 }
 

@@ -3,7 +3,6 @@ package tips
 import (
 	"slices"
 
-	"raftarium/internal/rulename"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -48,8 +47,7 @@ func (in In) ignoredTimeoutTip(a script.Timeout) Tip {
 	t.Reason = "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2."
 
 	// Find the switchable rules beyond Figure 2 that are still on.
-	on := rule.Switchable(in.Rules, rulename.PreVote, rulename.LeaderStickiness, rulename.CheckQuorum, rulename.LeaderNoop)
-	on = slices.DeleteFunc(on, func(name string) bool { return rule.IsOff(in.View, name) })
+	on := rule.Except(rule.BeyondFigure2(in.Rules), in.View.Without)
 	if len(on) > 0 {
 		t.Next = widget.Item{Label: "Try it with " + rule.Basic, Intent: TimeOutWithout{Rules: on, Timeout: a}}
 	}

@@ -56,10 +56,7 @@ func Load(store widget.Store) Settings { return Parse(store.Load(Key)) }
 func (s Settings) Encode() string {
 	file := stored{Settings: s, Fixed: s.Speed == playback.InitialSpeed}
 	file.Speed = s.Speed.Fixed()
-	text, err := json.Marshal(file)
-	if err != nil {
-		return "" // cannot happen: strings, numbers and booleans only
-	}
+	text, _ := json.Marshal(file) // strings, numbers and booleans can't fail
 	return string(text)
 }
 
