@@ -175,12 +175,6 @@ func (m *model) showEditor() {
 	showDialog{onscreen.DialogLogs}.apply(m)
 }
 
-// clearLogs empties the draft.
-func (m *model) clearLogs() {
-	m.editor.Empty()
-	m.dialogFrame.ScrollY = 0
-}
-
 // startFromLogs starts a paused run from the draft.
 func (m *model) startFromLogs() {
 	if !m.editor.Valid() {
@@ -284,7 +278,7 @@ const bugTraceEvents = 1 << 16
 func (m *model) opensPaused() bool { return m.hasOnlyLogs() || m.showsBugReport }
 
 // closeBugReport closes the bug report card.
-type closeBugReport struct{}
+func (m *model) closeBugReport() { m.showsBugReport = false }
 
 func (m *model) showBugList() {
 	if len(m.code.Bugs) == 0 {
@@ -313,14 +307,13 @@ func (m *model) goToBugViolation() {
 	m.player.JumpToEvent(1, playback.Arrival{Arrived: func() { end.apply(m) }})
 }
 
-func (closeBugReport) apply(m *model) { m.showsBugReport = false }
-
 // openBugAnswer opens the answer dialog, preserving any earlier input.
 func (m *model) openBugAnswer() {
-	if _, ok := m.code.Bug(m.view.Bug); !ok {
+	b, ok := m.code.Bug(m.view.Bug)
+	if !ok {
 		m.sayProblem("This run has no seeded bug.")
 		return
 	}
 	showDialog{onscreen.DialogBugAnswer}.apply(m)
-	m.bugAnswer.Begin(&m.code, m.view.Bug)
+	m.bugAnswer.Begin(&m.code, b)
 }

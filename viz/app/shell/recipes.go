@@ -7,7 +7,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/voice"
-	"raftarium/viz/internal/dialog/rulelist"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/rule"
@@ -80,7 +79,7 @@ func appendProposedLink(list []ui.Button, c widget.Surface, m *model, caption *v
 	case m.captionCover() != noCover:
 		return list
 	case caption.Next == voice.WatchRule:
-		id := c.On(watchRuleID, rulelist.Watch{Rule: testedRule(m)})
+		id := c.On(watchRuleID, widget.WatchRule{Rule: testedRule(m)})
 		c.SetTooltip(id, "Opens a short run that shows what goes wrong without this rule.")
 		return append(list, ui.Button{ID: id, Label: "Watch it break", Kind: ui.Link})
 	case caption.Next == voice.PressButton && m.screen.Tab() != onscreen.TabCluster:

@@ -13,6 +13,7 @@ import (
 	"raftarium/internal/format/state"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
@@ -98,7 +99,7 @@ func (s *Shell) Seek(text string) error {
 	if n, err := strconv.Atoi(text); err == nil && n > 0 {
 		return fmt.Errorf(`%q has two meanings: write seek("%[2]ds") for a time, or seek(%[2]d) for an event`, text, n)
 	}
-	to, err := parsePosition(text)
+	to, err := dialog.ParsePosition(text)
 	if err != nil {
 		return err
 	}

@@ -9,16 +9,11 @@ import (
 	"raftarium/internal/format/link"
 	"raftarium/netsim"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
 )
 
 // This file parses the input to the "Go to a time" dialog. It accepts the usual time formats, including a decimal
 // comma, and rejects ambiguous input.
-
-// Position identifies a place in a run by event number, or by time if Event is 0.
-type Position struct {
-	Event netsim.EventID
-	At    netsim.Time
-}
 
 const digits = "0123456789"
 
@@ -26,27 +21,27 @@ const digits = "0123456789"
 const eventBits = 53
 
 // ParsePosition parses a duration ("2.1s"), a number of seconds ("2.1"), a clock time ("1:30.5") or an event number
-// ("#1820", "event 1820").
-func ParsePosition(text string) (Position, error) {
+// ("#1820", "event 1820"), and returns an intent to go there.
+func ParsePosition(text string) (widget.Visit, error) {
 	compact := strings.ToLower(strings.Join(strings.Fields(text), ""))
 	invalid := fmt.Errorf("%s is not a time or an event: write a time such as 2.1s or 1:30.5, or an event such as #1820", names.QuoteShort(text))
 
 	if number := strings.TrimPrefix(strings.TrimPrefix(compact, "event"), "#"); number != compact {
 		n, err := strconv.ParseUint(number, 10, eventBits)
 		if err != nil {
-			return Position{}, invalid
+			return widget.Visit{}, invalid
 		}
-		return Position{Event: netsim.EventID(max(n, 1))}, nil // events start at 1; Event 0 would mean a time
+		return widget.Visit{Event: netsim.EventID(max(n, 1))}, nil // events start at 1; Event 0 would mean a time
 	}
 
 	d, err := time.ParseDuration(asDuration(compact))
 	if err != nil || d < 0 || hasAmbiguousComma(compact) {
-		return Position{}, invalid
+		return widget.Visit{}, invalid
 	}
 	if d > link.MaxAt {
-		return Position{}, fmt.Errorf("%s is too late: the limit is %v", names.QuoteShort(text), link.MaxAt)
+		return widget.Visit{}, fmt.Errorf("%s is too late: the limit is %v", names.QuoteShort(text), link.MaxAt)
 	}
-	return Position{At: netsim.Time(d)}, nil
+	return widget.Visit{At: netsim.Time(d)}, nil
 }
 
 // hasAmbiguousComma reports whether text's first comma could be either a thousands or a decimal separator, as in 1,500.

@@ -20,7 +20,10 @@ type Intent = any
 // Intents shared by several panels.
 type (
 	// Say shows a short message, such as why an action isn't possible right now.
-	Say struct{ Text string }
+	Say struct {
+		Text string
+		Bad  bool // Text reports an error
+	}
 	// Actions performs several actions as a single undo step.
 	Actions []script.Action
 	// Command performs the command with this ID.
@@ -36,6 +39,8 @@ type (
 	Scrub netsim.Time
 	// SwitchFuture switches to another future, that is, another branch of the run.
 	SwitchFuture struct{ Future *travel.Future }
+	// WatchRule opens a rule's demonstration.
+	WatchRule struct{ Rule string }
 	// OpenManual opens a manual page such as "exercises.html", or tells the user where to find it.
 	OpenManual struct{ Page string }
 	// OpenPaper opens the Raft paper or, failing that, shows its URL.

@@ -33,7 +33,9 @@ func TestTheListStartsWithTheBugOfTheRun(t *testing.T) {
 
 func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
 	var a bugreport.Answer
-	a.Begin(codeWithBugs(), "perch")
+	code := codeWithBugs()
+	perch, _ := code.Bug("perch")
+	a.Begin(code, perch)
 	s := widgettest.New(t, nil, func(s *widgettest.Screen) { a.Draw(s.Surface, s.Dialog, bugreport.AnswerIn{}) })
 	for _, id := range []string{"part/2", "event/2", "check"} {
 		s.Press("answer/" + id)

@@ -46,11 +46,7 @@ const (
 	eventPadding = 6
 )
 
-func newEventList(code *cluster.Code, name string) *eventList {
-	b, ok := code.Bug(name)
-	if !ok {
-		return &eventList{problem: "This run has no seeded bug."}
-	}
+func newEventList(code *cluster.Code, b *cluster.Bug) *eventList {
 	solved, err := bug.Solve(*code, b)
 	if err != nil {
 		return &eventList{problem: names.Sentence(err.Error())}

@@ -76,7 +76,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	if keyRows > 0 {
 		drawKeypad(c, keys, keyRows)
 	}
-	e.drawButtons(c, footer)
+	e.drawButtons(c, d, footer)
 }
 
 func help(touch bool) string {
@@ -86,10 +86,14 @@ func help(touch bool) string {
 	return "Type or paste a row of terms for each server, with “-” for an empty log. Click an index to mark the entries up to it as committed."
 }
 
-func (e *Editor) drawButtons(c widget.Surface, footer draw.Rect) {
+func (e *Editor) drawButtons(c widget.Surface, d *widget.Dialog, footer draw.Rect) {
+	empty := func() {
+		e.Empty()
+		d.ScrollY = 0
+	}
 	unread := e.typing.err != nil
 	for _, b := range []ui.Button{
-		{ID: c.On("editor/clear", Clear{}), Label: "Clear"},
+		{ID: c.On("editor/clear", empty), Label: "Clear"},
 		{ID: c.On("editor/fewer", func() { e.resize(len(e.Logs) - 1) }), Label: "− Server", Disabled: unread || len(e.Logs) == 1},
 		{ID: c.On("editor/more", Key("+")), Label: "+ Server", Disabled: unread || len(e.Logs) == script.MaxServers},
 	} {

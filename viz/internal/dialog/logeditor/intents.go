@@ -4,8 +4,6 @@ package logeditor
 type (
 	// Key is a typed character or the name of a key, for [Editor.Press].
 	Key string
-	// Clear empties the draft: see [Editor.Empty].
-	Clear struct{}
 	// Start starts a paused run from the draft.
 	Start struct{}
 	// ShowOrigin opens a run that leads from empty logs to the draft.

@@ -57,7 +57,7 @@ func (in *In) watch(name string) widget.Intent {
 	if _, ok := in.Lesson(name); !ok {
 		return nil
 	}
-	return Watch{name}
+	return widget.WatchRule{Rule: name}
 }
 
 // openPuzzle returns the intent that opens a rule's puzzle, or nil if the library has none.

@@ -37,17 +37,12 @@ type Entry struct {
 	OpensMenu bool // opens a submenu, and shows an arrow
 }
 
-// Placer positions a box of the given size.
-type Placer interface {
-	Place(w, h float32) draw.Rect
-}
-
 // MenuIn holds the inputs to [Menu.Draw].
 type MenuIn struct {
 	Entries []Entry
 	Areas   *window.Areas
-	// Card positions the target's card, and may be nil. An Anchored menu appears where that card would.
-	Card Placer
+	// PlaceCard positions the target's card, and may be nil. An Anchored menu appears where that card would.
+	PlaceCard func(w, h float32) draw.Rect
 }
 
 // windowMargin is the minimum distance between a menu and the edge of the window, in points.
@@ -90,8 +85,8 @@ func (m *Menu) corner(c widget.Surface, box ui.Menu, in MenuIn) draw.Point {
 	if !m.Anchored {
 		return m.At
 	}
-	if in.Card != nil {
-		r := in.Card.Place(c.MenuSize(box))
+	if in.PlaceCard != nil {
+		r := in.PlaceCard(c.MenuSize(box))
 		return draw.Point{X: r.X, Y: r.Y}
 	}
 	if thing := c.Tree.Find(m.Of.ID()); thing != nil && m.Of.Kind != scene.Nothing {

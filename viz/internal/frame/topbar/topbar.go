@@ -24,12 +24,6 @@ type View struct {
 	Command     string // the command that supplies its shortcut
 }
 
-// Dots draws the user's progress in the puzzles.
-type Dots interface {
-	Width() float32
-	Draw(c widget.Surface, r draw.Rect)
-}
-
 // In holds the inputs to [Draw].
 type In struct {
 	Commands    *widget.Commands
@@ -49,7 +43,10 @@ type In struct {
 	// HidesTools leaves only the title, the menu, any puzzle progress and the link to free play.
 	HidesTools bool
 	SkipsStops bool // the link to free play skips stops that the user has not seen
-	Dots       Dots // nil outside a puzzle
+
+	// DrawDots draws the user's progress in the puzzles, and needs DotsWidth. It's nil outside a puzzle.
+	DrawDots  func(r draw.Rect)
+	DotsWidth float32
 }
 
 // Bar dimensions, in points.
@@ -121,8 +118,8 @@ func (p *painter) drawMinimal() {
 		leave.Label = "Skip to free play"
 	}
 	p.drawAtRight(leave)
-	if p.Dots != nil && !p.Narrow {
-		p.Dots.Draw(p.c, widget.CutRight(&p.rest, p.Dots.Width()+dotsMargin))
+	if p.DrawDots != nil && !p.Narrow {
+		p.DrawDots(widget.CutRight(&p.rest, p.DotsWidth+dotsMargin))
 	}
 	p.drawTitle(p.rest)
 }

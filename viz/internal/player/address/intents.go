@@ -14,6 +14,4 @@ type (
 		Failure string      // the dialog title to show on failure
 		Remedy  widget.Item // that dialog's button
 	}
-	// Fail reports an error in a toast.
-	Fail struct{ Text string }
 )
