@@ -25,7 +25,7 @@ func Embedded() (*Site, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the page built into this release: %w", err)
 	}
-	s, err := loadSite(brotliFS{sub}, false) // the manual is generated from the source instead
+	s, err := Load(brotliFS{sub})
 	if err != nil {
 		return nil, fmt.Errorf("the page built into this release: %w", err)
 	}

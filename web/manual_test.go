@@ -39,9 +39,26 @@ func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
 		t.Error("manual/old.html still exists, want it removed with the former manual")
 	}
 
-	if site, err = Load(os.DirFS(dir)); err != nil {
+	written, _, err := readManifest(os.DirFS(dir), manifestName)
+	if err != nil {
+		t.Fatalf("reading the written manifest: %v", err)
+	}
+	var listed []string
+	for _, f := range written.Files {
+		if inManual(f.Name) {
+			listed = append(listed, f.Name)
+		}
+	}
+	expect.DeepEqual(t, "the manual's files in the manifest", listed, []string{"manual/index.html"})
+	if text, err := os.ReadFile(filepath.Join(dir, "manual", "index.html")); string(text) != "text" {
+		t.Errorf("manual/index.html holds %q (error %v), want %q", text, err, "text")
+	}
+	loaded, err := Load(os.DirFS(dir))
+	if err != nil {
 		t.Fatalf("loading the written site: %v", err)
 	}
+	expect.Len(t, "the loaded files, which exclude the manual", loaded.Files, len(written.Files)-len(listed))
+
 	for target, want := range map[string]int{"/manual": 302, "/manual/": 200, "/manual/index.html": 200, "/manual/old.html": 404} {
 		w := httptest.NewRecorder()
 		site.ServeHTTP(w, httptest.NewRequest("GET", target, nil))

@@ -246,11 +246,8 @@ func replaceFile(root *os.Root, name string, data []byte) error {
 	return nil
 }
 
-// Load reads a site that [Site.Write] wrote.
-func Load(dir fs.FS) (*Site, error) { return loadSite(dir, true) }
-
-// loadSite is like Load, but can skip the manual.
-func loadSite(dir fs.FS, withManual bool) (*Site, error) {
+// Load reads a site that [Site.Write] wrote. It skips the manual, which a release generates from its source instead.
+func Load(dir fs.FS) (*Site, error) {
 	m, found, err := readManifest(dir, manifestName)
 	if err != nil {
 		return nil, fmt.Errorf("the site cannot be used: %w", err)
@@ -261,7 +258,7 @@ func loadSite(dir fs.FS, withManual bool) (*Site, error) {
 
 	s := &Site{Build: m.Build}
 	for _, mf := range m.Files {
-		if inManual(mf.Name) && !withManual {
+		if inManual(mf.Name) {
 			continue
 		}
 		f, err := loadFile(dir, mf)
