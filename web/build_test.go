@@ -8,11 +8,13 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/usercache"
 )
 
 func TestBuildSaysWhenThereIsNoToolchain(t *testing.T) {
+	usercache.Replace(t)
 	t.Setenv("PATH", t.TempDir())
-	_, err := Build(t.Context(), Options{Package: "./web/testdata/page", Cache: t.TempDir()})
+	_, err := Build(t.Context(), Options{Package: "./web/testdata/page"})
 	if !errors.Is(err, ErrNoToolchain) {
 		t.Errorf("Build with an empty PATH returned %v, want ErrNoToolchain", err)
 	}
@@ -21,7 +23,8 @@ func TestBuildSaysWhenThereIsNoToolchain(t *testing.T) {
 
 func TestBuildShowsCompilerErrors(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
-	_, err := Build(t.Context(), Options{Package: "./web/testdata/broken", Cache: t.TempDir()})
+	usercache.Replace(t)
+	_, err := Build(t.Context(), Options{Package: "./web/testdata/broken"})
 	var b *BuildError
 	if !errors.As(err, &b) {
 		t.Errorf("Build of testdata/broken returned %T (%v), want a *BuildError", err, err)
@@ -31,13 +34,15 @@ func TestBuildShowsCompilerErrors(t *testing.T) {
 
 func TestBuildRefusesALibrary(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
-	_, err := Build(t.Context(), Options{Package: "./web/testdata/library", Cache: t.TempDir()})
+	usercache.Replace(t)
+	_, err := Build(t.Context(), Options{Package: "./web/testdata/library"})
 	expect.Contains(t, "Build's error for testdata/library", fmt.Sprint(err), "not a main package")
 }
 
 func TestBuildStopsWhenCanceled(t *testing.T) {
+	usercache.Replace(t)
 	ctx, cancel := context.WithCancelCause(t.Context())
 	cancel(errors.New("enough"))
-	_, err := Build(ctx, Options{Package: "./web/testdata/page", Cache: t.TempDir()})
+	_, err := Build(ctx, Options{Package: "./web/testdata/page"})
 	expect.Contains(t, "Build's error, which should give the cancellation's cause", fmt.Sprint(err), "enough")
 }

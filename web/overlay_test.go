@@ -10,11 +10,13 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/internal/testutil/usercache"
 )
 
 // A program that was built with replaced files serves a page with the same files.
 func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 	slow.Test(t, "compiles the runtime for WebAssembly")
+	usercache.Replace(t)
 	root, err := FindModule(moduleName)
 	if err != nil {
 		t.Fatalf("finding the module %s: %v", moduleName, err)
@@ -30,7 +32,7 @@ func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 			t.Fatalf("writing the overlay's files: %v", err)
 		}
 	}
-	o := Options{Module: moduleName, Package: moduleName + "/web/testdata/broken", Cache: t.TempDir()}
+	o := Options{Module: moduleName, Package: moduleName + "/web/testdata/broken"}
 	for overlaid, want := range map[bool]string{false: "undefinedName", true: "nameOfTheStudent"} {
 		if overlaid {
 			t.Setenv(SourceVariable, root)
@@ -46,11 +48,12 @@ func TestBuildUsesTheProgramsOverlay(t *testing.T) {
 
 // The first go command of a build fails if Go is too old, for example.
 func TestBuildErrorQuotesAToolchainThatIsTooOld(t *testing.T) {
+	usercache.Replace(t)
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte("module x\n\ngo 1.999\n"), 0o644); err != nil {
 		t.Fatalf("writing go.mod: %v", err)
 	}
 	t.Setenv("GOTOOLCHAIN", "local")
-	_, err := Build(t.Context(), Options{Dir: dir, Package: "./program", Cache: t.TempDir()})
+	_, err := Build(t.Context(), Options{Dir: dir, Package: "./program"})
 	expect.Contains(t, "the error for go 1.999", fmt.Sprint(err), "./program could not be compiled", "1.999")
 }

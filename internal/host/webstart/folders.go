@@ -53,24 +53,22 @@ func FindUpward(matches func(dir string) bool, starts ...string) string {
 	return ""
 }
 
-// CacheDir returns the build cache directory, creating it if necessary. An empty dir selects one in the user's cache or,
-// for a user without a home, a private one in the temporary directory.
-func CacheDir(dir string) (string, error) {
-	dir, err := makeCacheDir(dir)
+// CacheDir returns the build cache directory, creating it if necessary. It's in the user's cache or, for a user without
+// a home, a private directory in the temporary one.
+func CacheDir() (string, error) {
+	dir, err := makeCacheDir()
 	if err != nil {
 		return "", fmt.Errorf("cannot create a build folder: %w", err)
 	}
 	return dir, nil
 }
 
-func makeCacheDir(dir string) (string, error) {
+func makeCacheDir() (string, error) {
 	const name = "raftarium"
-	if dir == "" {
-		base, err := os.UserCacheDir()
-		if err != nil {
-			return privatedir.Make(filepath.Join(os.TempDir(), name))
-		}
-		dir = filepath.Join(base, name)
+	base, err := os.UserCacheDir()
+	if err != nil {
+		return privatedir.Make(filepath.Join(os.TempDir(), name))
 	}
+	dir := filepath.Join(base, name)
 	return dir, os.MkdirAll(dir, 0o755)
 }
