@@ -38,7 +38,7 @@ func messageName(f netsim.Flight) string {
 	case *kv.Request:
 		kind = "request"
 	}
-	return fmt.Sprintf("Message %d (%s from %s to %s)", f.Number, kind, words.Upper(endpoint(f.From)), words.Upper(endpoint(f.To)))
+	return fmt.Sprintf("Message %d (%s from %s to %s)", f.Number, kind, words.Upper(script.EndpointAt(f.From)), words.Upper(script.EndpointAt(f.To)))
 }
 
 // messageChecksum returns a checksum that identifies an in-flight message across runs. The message number alone isn't

@@ -23,7 +23,7 @@ func planLoseReply(_ *system, a script.LoseReply) (actionFunc, error) {
 		if reply, found := firstReplyInFlight(&w.system, a); found {
 			w.obs.actsOnLink(reply.From, reply.To)
 			w.sim.DropOnTheWay(reply.Payload)
-			return fmt.Sprintf("%s's reply to %s will be lost", words.Name(raft.ID(reply.From)), words.Upper(endpoint(reply.To)))
+			return fmt.Sprintf("%s's reply to %s will be lost", words.Name(raft.ID(reply.From)), words.Upper(script.EndpointAt(reply.To)))
 		}
 
 		w.repliesToLose = append(slices.Clip(w.repliesToLose), a) // a copy, because clones share the list

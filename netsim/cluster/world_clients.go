@@ -8,6 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -18,7 +19,7 @@ import (
 func (w *World) setClients(n int) {
 	for len(w.clients) < n {
 		id := kv.ClientID(len(w.clients) + 1)
-		w.clients = append(w.clients, client{id: id, node: clientNode(id)})
+		w.clients = append(w.clients, client{id: id, node: script.ClientNode(id)})
 		w.startClient(&w.clients[id-1])
 	}
 	for i := n; i < len(w.clients); i++ {

@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/internal/mark"
 	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -115,5 +116,5 @@ func (w *World) sendRecordedReply(s *server, t *Transit) {
 	} else if r.By != kv.ReadsByLog {
 		w.obs.readServed(s, r)
 	}
-	w.sim.SendRecorded(s.node, clientNode(r.Client), r, r.Seq, w.event, t.Latency, t.LostAfter)
+	w.sim.SendRecorded(s.node, script.ClientNode(r.Client), r, r.Seq, w.event, t.Latency, t.LostAfter)
 }

@@ -131,7 +131,7 @@ func isRegistration(m *message) bool { return request(m).Op.Kind == kv.Register 
 // requests returns the requests sent for w since the given time, including session registrations.
 func (c waitingClients) requests(w *clientWait, from netsim.Time) []message {
 	return filter(c.messages, func(m *message) bool {
-		if m.Peer != clientNode(w.Client) || m.Sent < from {
+		if m.Peer != script.ClientNode(w.Client) || m.Sent < from {
 			return false
 		}
 		return !c.hasWindow || w.expired > 0 || isRegistration(m) || request(m).Seq == w.Result.Seq
@@ -163,7 +163,7 @@ func (c waitingClients) requestExchange(w *clientWait, server raft.ID, requests 
 	numbers := sequenceNumbers(requests)
 	isRequest := func(m *message) bool { return m.Sent >= requests[0].Sent && numbers[request(m).Seq] }
 	isReply := func(m *message) bool { return !c.hasWindow || numbers[m.Payload.(*kv.Reply).Seq] }
-	return c.exchange(clientNode(w.Client), serverNode(server), isRequest, isReply)
+	return c.exchange(script.ClientNode(w.Client), serverNode(server), isRequest, isReply)
 }
 
 // replyOutcomes returns a classifier for one server's replies.
@@ -219,7 +219,7 @@ func (c waitingClients) remarkOnRequests(section *Section, w *clientWait, reques
 		return
 	}
 	timers := fmt.Sprintf("%s has had no timeout since", words.Upper(w.Client))
-	if n := c.timeouts(clientNode(w.Client), from); n > 0 {
+	if n := c.timeouts(script.ClientNode(w.Client), from); n > 0 {
 		timers = fmt.Sprintf("%s has had %s since", words.Upper(w.Client), words.Plural(n, "timeout", "timeouts"))
 	}
 	if len(requests) == 0 {

@@ -3,7 +3,6 @@ package stall
 import (
 	"slices"
 
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -109,5 +108,3 @@ func isMajority(c *raft.Config, servers []raft.ID) bool {
 }
 
 func serverNode(id raft.ID) netsim.NodeID { return netsim.NodeID(id) }
-
-func clientNode(id kv.ClientID) netsim.NodeID { return script.MaxServers + netsim.NodeID(id) }

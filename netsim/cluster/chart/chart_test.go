@@ -201,7 +201,7 @@ func TestSidesOfGroupsNodesByPartition(t *testing.T) {
 	} {
 		t.Run(line, func(t *testing.T) {
 			s := SidesOf(open("clients 2\nat 0s "+line, 1, travel.Options{}).Session().World)
-			if got := fmt.Sprint(s[1:6], s[ClientNode(1):ClientNode(3)]); got != want {
+			if got := fmt.Sprint(s[1:6], s[script.ClientNode(1):script.ClientNode(3)]); got != want {
 				t.Errorf("the sides of the servers and the clients are %s, want %s (a side is named by its lowest server; 0 is none)", got, want)
 			}
 		})
@@ -251,7 +251,7 @@ func TestASplitHasTheCutLinksOfEveryClient(t *testing.T) {
 	for _, id := range []kv.ClientID{1, 7, script.MaxClients} {
 		t.Run(fmt.Sprintf("cut s1 -> c%d", id), func(t *testing.T) {
 			s := splitOf(open(fmt.Sprintf("clients %d\nworkload none\nat 0s cut s1 -> c%[1]d", id), 1, travel.Options{}).Session().World)
-			n := ClientNode(id)
+			n := script.ClientNode(id)
 			expect.Equal(t, "the link is cut", s.Cut(1, n), true)
 			expect.Equal(t, "the reverse link is cut", s.Cut(n, 1), false)
 			expect.Equal(t, "the link to the previous node is cut", s.Cut(1, n-1), false)

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/script/internal/lex"
 	"raftarium/raft"
 )
@@ -27,6 +28,19 @@ func (e Endpoint) String() string {
 		return e.Client.String()
 	}
 	return e.Server.String()
+}
+
+// ClientNode returns a client's network node. A server's node number is its ID, and clients are numbered after the
+// largest possible server ID.
+func ClientNode(id kv.ClientID) netsim.NodeID { return MaxServers + netsim.NodeID(id) }
+
+// EndpointAt returns the server or client at network node n. For a node beyond the clients, such as the operator's, it
+// returns an invalid client.
+func EndpointAt(n netsim.NodeID) Endpoint {
+	if n <= MaxServers {
+		return Endpoint{Server: raft.ID(n)}
+	}
+	return Endpoint{Client: kv.ClientID(n - MaxServers)}
 }
 
 func isServerName(word string) bool { return lex.IsName(word) && word[0] == 's' }

@@ -1,10 +1,8 @@
 package facts
 
 import (
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -38,13 +36,4 @@ func (t *CutTable) CutBothWays(a, b raft.ID) bool { return t[a][b] != 0 && t[b][
 // It panics unless CutBothWays is true.
 func (t *CutTable) Since(v *cluster.View, a, b raft.ID) netsim.Time {
 	return max(v.Network.Cuts[t[a][b]-1].Since, v.Network.Cuts[t[b][a]-1].Since)
-}
-
-// EndpointOf maps a network node to its server or client. A server's node number is its ID, and clients are numbered
-// after the largest possible server ID.
-func EndpointOf(n netsim.NodeID) script.Endpoint {
-	if n <= script.MaxServers {
-		return script.Endpoint{Server: raft.ID(n)}
-	}
-	return script.Endpoint{Client: kv.ClientID(n - script.MaxServers)}
 }

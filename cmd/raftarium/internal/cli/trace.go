@@ -6,11 +6,9 @@ import (
 	"encoding/json"
 	"io"
 
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 )
 
 // Trace writes events as JSON lines, in the format of `run --trace`.
@@ -68,14 +66,10 @@ func kindName(k netsim.Kind) string {
 	return k.String()
 }
 
-// nodeName returns a network endpoint's name. Servers are numbered by their IDs, and clients follow after the largest
-// possible server ID.
+// nodeName returns the name of the server or client at a network node, or "" for node 0.
 func nodeName(n netsim.NodeID) string {
-	switch {
-	case n == 0:
+	if n == 0 {
 		return ""
-	case n <= script.MaxServers:
-		return raft.ID(n).String()
 	}
-	return kv.ClientID(n - script.MaxServers).String()
+	return script.EndpointAt(n).String()
 }

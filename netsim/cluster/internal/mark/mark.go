@@ -26,14 +26,6 @@ const (
 // to own a retry timer.
 const Operator = netsim.NodeID(script.MaxServers + script.MaxClients + 1)
 
-// Endpoint returns the server or client at node n. For Operator, it returns an invalid client.
-func Endpoint(n netsim.NodeID) script.Endpoint {
-	if n <= script.MaxServers {
-		return script.Endpoint{Server: raft.ID(n)}
-	}
-	return script.Endpoint{Client: kv.ClientID(n - script.MaxServers)}
-}
-
 // Pause is the netsim.Record payload that marks a client's expired timer as a backoff between attempts. Any other
 // client timer is a request timeout.
 type Pause struct{}

@@ -16,10 +16,10 @@ import (
 func Describe(r *netsim.Record) string {
 	to, from := "", ""
 	if r.Node != 0 {
-		to = words.Upper(mark.Endpoint(r.Node))
+		to = words.Upper(script.EndpointAt(r.Node))
 	}
 	if r.Peer != 0 {
-		from = words.Upper(mark.Endpoint(r.Peer))
+		from = words.Upper(script.EndpointAt(r.Peer))
 	}
 	switch r.Kind {
 	case mark.KindStart:

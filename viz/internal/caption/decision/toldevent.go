@@ -6,9 +6,9 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/steptext"
-	"raftarium/viz/internal/facts"
 )
 
 // toldEvent is an event with the facts of its step card, and the states before and after it.
@@ -43,7 +43,7 @@ func (e *toldEvent) server() *cluster.ServerView {
 	if e.Kind == cluster.KindAction {
 		return nil
 	}
-	return e.before.Server(facts.EndpointOf(e.Node).Server)
+	return e.before.Server(script.EndpointAt(e.Node).Server)
 }
 
 // serverAfter is like server, but returns the later state. e must be a server's event.

@@ -8,7 +8,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/caption/entrytext"
-	"raftarium/viz/internal/facts"
 )
 
 // event is the latest event, with the state around it.
@@ -32,10 +31,10 @@ func (e *event) isForRunningServer() bool {
 }
 
 // owner returns the server or client that the event happens to. For a message, that's the receiver.
-func (e *event) owner() script.Endpoint { return facts.EndpointOf(e.Node) }
+func (e *event) owner() script.Endpoint { return script.EndpointAt(e.Node) }
 
 // sender returns the sender of the event's message.
-func (e *event) sender() script.Endpoint { return facts.EndpointOf(e.Peer) }
+func (e *event) sender() script.Endpoint { return script.EndpointAt(e.Peer) }
 
 // message returns the message that arrives or is lost.
 func (e *event) message() *cluster.MessageView {

@@ -40,7 +40,7 @@ func (f Filter) PassesEvent(e *chart.Event) bool {
 	touches := func(n netsim.NodeID) bool { return e.Node == n || e.Peer == n }
 	// A server's node ID equals its server ID, but client IDs need converting.
 	server := f.server == raft.None || touches(netsim.NodeID(f.server))
-	client := f.client == 0 || touches(chart.ClientNode(f.client))
+	client := f.client == 0 || touches(script.ClientNode(f.client))
 	return f.passesKind(topicNotes[e.Topic]) && server && client
 }
 

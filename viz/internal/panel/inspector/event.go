@@ -32,7 +32,7 @@ func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Rec
 	case scene.Server, scene.Cell:
 		matches = func(r *netsim.Record) bool { return happensAt(r, netsim.NodeID(t.Server)) }
 	case scene.Client:
-		matches = func(r *netsim.Record) bool { return happensAt(r, script.MaxServers+netsim.NodeID(t.Client)) } // clients follow the servers
+		matches = func(r *netsim.Record) bool { return happensAt(r, script.ClientNode(t.Client)) }
 	case scene.Message:
 		matches = func(r *netsim.Record) bool { return r.Kind == netsim.Lost && r.Number == t.Message }
 	default:

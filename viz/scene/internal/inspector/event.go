@@ -21,7 +21,7 @@ func addEventRow(rows *table, v *cluster.View, label string, r *netsim.Record) {
 	t := rows.texts.Begin().Num(uint64(r.ID)).Str(" · ")
 	switch {
 	case r.Kind == netsim.Delivery:
-		t.Str(viewtext.MessageType(r.Payload)).Str(" from ").Endpoint(facts.EndpointOf(r.Peer))
+		t.Str(viewtext.MessageType(r.Payload)).Str(" from ").Endpoint(script.EndpointAt(r.Peer))
 	case r.Kind == netsim.Lost:
 		t.Str(viewtext.MessageType(r.Payload)).Str(" lost")
 	case r.Kind == netsim.Timer:
