@@ -137,7 +137,7 @@ func (r *replay) advance() (done bool) {
 func (r *replay) mayBeStall() bool {
 	p := r.Violation.Property
 	isVague := p == "" && r.Violation.Event == 0
-	return r.Code.Playback == nil && (p == check.Progress || p == check.ChangeEnds || isVague)
+	return r.Code.Playback == nil && (p.IsStall() || isVague)
 }
 
 // advanceWithHistory updates the stall history after every event. It runs up to the stall's time, which may be
@@ -165,7 +165,7 @@ func (r *replay) snapshotOffender() {
 // test or the end-of-run check.
 func (r *replay) stalled() bool {
 	p := r.Violation.Property
-	return p == check.Progress || p == check.ChangeEnds || r.Violation.Event == 0 || r.session.Now() < r.Violation.At
+	return p.IsStall() || r.Violation.Event == 0 || r.session.Now() < r.Violation.At
 }
 
 // disabledRules counts the rules in the scenario's "without" setting, and its "without" actions.
@@ -196,7 +196,7 @@ func (r *replay) findLastChance(ctx context.Context) (d cluster.Difference) {
 // for a seeded bug, so that the report doesn't depend on the answer.
 func (r *replay) compareFilter() func(netsim.EventID) bool {
 	rules := r.disabledRules()
-	if rules == 0 || r.Scenario.Config.Bug != "" || !blame.IsStall(r.Violation.Property) {
+	if rules == 0 || r.Scenario.Config.Bug != "" || !r.Violation.Property.IsStall() {
 		return nil
 	}
 	window := netsim.EventID(story.MarkReach / rules) // each rule costs one clone per event

@@ -11,7 +11,6 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/blame"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -177,7 +176,7 @@ func (s *eventSelector) concernsStall(n *cluster.Note) bool {
 // naming the rule.
 func (s *eventSelector) disabledRuleEvent() Event {
 	cause := s.lastChance
-	if blame.IsStall(s.Violation.Property) {
+	if s.Violation.Property.IsStall() {
 		cause = s.stallCause()
 	}
 	rules := s.Code.Rules()

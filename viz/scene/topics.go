@@ -60,17 +60,9 @@ func concernsSessions(a script.Action) bool {
 	return false
 }
 
-// hasAction reports whether an action in any of sc's futures matches.
+// hasAction reports whether an action in any of sc's futures matches, once it's stripped of any "when" conditions.
 func hasAction(sc *script.Scenario, matches func(script.Action) bool) bool {
-	for _, future := range sc.Branches() {
-		for _, step := range future.Steps {
-			// Final strips any "when" conditions from the action.
-			if matches(script.Final(step.Action)) {
-				return true
-			}
-		}
-	}
-	return false
+	return sc.HasStep(func(step script.Step) bool { return matches(script.Final(step.Action)) })
 }
 
 // textsOf returns the sentences that an action shows to the reader.

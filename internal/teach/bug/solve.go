@@ -152,7 +152,7 @@ func runToViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 // We therefore accept the first faulty event in each chain. If the violation's own chain has none, we also accept the
 // first in the run.
 func (s *Solution) chooseFirst() {
-	if !blame.IsStall(s.Violation.Property) {
+	if !s.Violation.Property.IsStall() {
 		s.chains = [][]netsim.Record{s.Chain, s.session.Causes(s.Violation.Against.Event, traceLength)}
 	}
 	for _, chain := range s.chains {

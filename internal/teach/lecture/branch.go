@@ -29,7 +29,7 @@ func (b branch) mayAddStops() bool {
 	if byStudent {
 		return countPlainStops(own) > 0
 	}
-	return slices.ContainsFunc(own, func(st script.Step) bool { return isStop(script.Final(st.Action)) }) // includes stops inside a "when"
+	return slices.ContainsFunc(own, func(st script.Step) bool { return IsStop(script.Final(st.Action)) }) // includes stops inside a "when"
 }
 
 // countInherited returns how many of stops precede the fork, and so belong to the parent, and the event of the last one
@@ -65,7 +65,7 @@ func (b branch) ownStops(s *cluster.Session, config script.Config) (own []Stop) 
 		if isLast { // only the last stop can be a task
 			stop.readTask(config, s.Scenario().Steps, lastInherited)
 			isPlainNote := stop.Ask == nil && !stop.Triggered
-			waitsForStudent := isPlainNote && hasArmedWhen(s, isStop)
+			waitsForStudent := isPlainNote && hasArmedWhen(s, IsStop)
 			stop.Task = waitsForStudent || stop.Turns != nil
 		}
 		if isLast || failed.affects(all[i], all[i+1]) {

@@ -7,7 +7,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-func isStop(a script.Action) bool {
+// IsStop reports whether a is a note or a question.
+func IsStop(a script.Action) bool {
 	switch a.(type) {
 	case script.Note, script.Ask:
 		return true
@@ -23,7 +24,7 @@ func Has(sc *script.Scenario) (stop, question bool) {
 			if _, ok := a.(script.Ask); ok {
 				return true, true
 			}
-			stop = stop || isStop(a)
+			stop = stop || IsStop(a)
 		}
 	}
 	return stop, false
@@ -56,7 +57,7 @@ func PictureAt(sc *script.Scenario) netsim.Time {
 // countPlainStops counts the notes and questions that aren't inside a "when".
 func countPlainStops(steps []script.Step) (n int) {
 	for _, st := range steps {
-		if isStop(st.Action) {
+		if IsStop(st.Action) {
 			n++
 		}
 	}

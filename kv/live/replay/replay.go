@@ -73,7 +73,7 @@ type merger struct {
 // newMerger requires at least one file. The files must be aligned, and sorted by server and number.
 func newMerger(files []file) *merger {
 	founders, sessions := files[0].founders, files[0].sessions
-	judged := slices.DeleteFunc(check.Properties(), func(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds })
+	judged := slices.DeleteFunc(check.Properties(), check.Property.IsStall)
 	judge := check.New(check.Config{Servers: len(founders), KeepHistory: true, Sessions: sessions, Judged: judged})
 	out := &report{run: Run{Processes: len(files)}, judge: judge, tape: &tapeWriter{texts: map[string]bool{}}}
 	ops := newOperations(out)

@@ -107,10 +107,7 @@ func mayCause(kind raft.RuleKind, p check.Property) bool {
 	case raft.Cost:
 		return false
 	case raft.Liveness:
-		return IsStall(p)
+		return p.IsStall()
 	}
 	return true
 }
-
-// IsStall reports whether a violation of p is a lack of progress.
-func IsStall(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds }

@@ -60,7 +60,7 @@ type Search struct {
 // NewSearch takes the same arguments as [LastChance]. The caller must not modify v until the work is done.
 func NewSearch(start *cluster.Session, v *check.Violation) *Search {
 	s := &Search{violation: v}
-	if !IsStall(v.Property) && start.Config().Bug == "" {
+	if !v.Property.IsStall() && start.Config().Bug == "" {
 		s.survey(start, s.examineRules)
 	}
 	return s

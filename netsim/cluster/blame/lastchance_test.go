@@ -77,7 +77,7 @@ func checkLastChance(t *testing.T, text, rule string) (hasViolation bool) {
 	}
 	v, start := &violations[0], open(t, sc)
 	d, ok := blame.LastChance(start, v)
-	if blame.IsStall(v.Property) {
+	if v.Property.IsStall() {
 		expect.Equal(t, "a stall has a last chance", ok, false)
 		return true
 	}

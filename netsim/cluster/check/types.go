@@ -44,6 +44,9 @@ func (p Property) InSentence() string {
 	return string(p)
 }
 
+// IsStall reports whether a violation of p is a lack of progress.
+func (p Property) IsStall() bool { return p == Progress || p == ChangeEnds }
+
 // Violation is an event that violates a property.
 type Violation struct {
 	Property Property

@@ -70,7 +70,7 @@ func (t *failureTest) run(sc *script.Scenario) (first check.Violation, events ui
 		return first, events, false
 	case !t.originalBreaksLeases && breaksLeases(t.code, sc): // correct code could fail too
 		return first, events, false
-	case !isStall(t.property):
+	case !t.property.IsStall():
 		return first, events, true
 	case t.stalls == nil:
 		t.stalls = newStallFilter(t.code, sc, s)

@@ -116,7 +116,7 @@ func confirmFinding(code cluster.Code, o *Options, s *cluster.Session, seed uint
 		return nil, fmt.Errorf("a short run of seed %d violates a property, but its replay does not: the code is not deterministic", seed)
 	}
 	// A replay always checks progress. If the short run did not, a stall may come first and hide the finding.
-	if isStall(first.Property) && !subjectOf(o, shortSeed(seed, run)).recovers {
+	if first.Property.IsStall() && !subjectOf(o, shortSeed(seed, run)).recovers {
 		return nil, nil
 	}
 	replay.Seed = seed

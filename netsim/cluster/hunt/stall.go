@@ -2,12 +2,8 @@ package hunt
 
 import (
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
-
-// isStall reports whether p is a progress property.
-func isStall(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds }
 
 // stallFilter steers Minimize away from stalls that correct code would also have. These are easy to hit: without its
 // third server, a cluster may depend on a link that is slower than the election timeout.

@@ -88,6 +88,11 @@ func (a Partition) String() string {
 	return b.String()
 }
 
+// GroupOf returns the index of e's group, or -1 if the partition doesn't name e.
+func (a Partition) GroupOf(e Endpoint) int {
+	return slices.IndexFunc(a.Groups, func(group []Endpoint) bool { return slices.Contains(group, e) })
+}
+
 func (Partition) clause() (string, string) { return "the network", "been partitioned" }
 
 func (a Partition) check(run limits) *Error {

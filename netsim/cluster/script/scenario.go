@@ -35,6 +35,11 @@ func (s *Scenario) Branches() []Future {
 	return all
 }
 
+// HasStep reports whether a step in any of the scenario's futures matches.
+func (s *Scenario) HasStep(matches func(Step) bool) bool {
+	return slices.ContainsFunc(s.Branches(), func(f Future) bool { return slices.ContainsFunc(f.Steps, matches) })
+}
+
 // Check validates the scenario, reporting unknown servers, clients and rules, out-of-range settings, and decreasing
 // times. If known is nil, rule and bug names aren't checked. Call it after applying any flags to Config. The error is
 // an *[Errors], with lines and columns if the scenario came from a file.

@@ -207,7 +207,7 @@ func (vt *violationTracer) collect(t *Teller) (next pass) {
 		return concluded
 	}
 
-	if !blame.IsStall(vt.violation.Property) {
+	if !vt.violation.Property.IsStall() {
 		vt.search = blame.NewSearch(vt.checkpointBeforeCauses(), &vt.violation)
 		return searching
 	}

@@ -48,7 +48,7 @@ func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, ignored sc
 		if e == ignored {
 			continue
 		}
-		i, k := groupOf(p, e), groupOf(q, e)
+		i, k := p.GroupOf(e), q.GroupOf(e)
 		to, hasTo := groupInQ[i]
 		from, hasFrom := groupInP[k]
 		leavesItsGroup := hasTo && to != k
@@ -59,9 +59,4 @@ func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, ignored sc
 		groupInQ[i], groupInP[k] = k, i
 	}
 	return true
-}
-
-// groupOf returns the index of e's group, or -1 if p doesn't name e.
-func groupOf(p script.Partition, e script.Endpoint) int {
-	return slices.IndexFunc(p.Groups, func(g []script.Endpoint) bool { return slices.Contains(g, e) })
 }

@@ -126,8 +126,7 @@ func describe(view *cluster.View, v *check.Violation, key string) string {
 	}
 
 	// A stall's text mentions a connected majority, which may have gone since.
-	isStall := v.Property == check.Progress || v.Property == check.ChangeEnds
-	if isStall && !slices.ContainsFunc(view.Servers, func(s cluster.ServerView) bool { return s.Quorum }) {
+	if v.Property.IsStall() && !slices.ContainsFunc(view.Servers, func(s cluster.ServerView) bool { return s.Quorum }) {
 		return names.Sentence("earlier, " + v.Text)
 	}
 	return names.Sentence(v.Text)

@@ -15,9 +15,7 @@ import (
 // run's history, and not in its present switches.
 
 // IsDamage reports whether v is permanent, unlike a stall.
-func IsDamage(v check.Violation) bool {
-	return v.Property != check.Progress && v.Property != check.ChangeEnds
-}
+func IsDamage(v check.Violation) bool { return !v.Property.IsStall() }
 
 // MayLeadTo reports whether later can be a mere consequence of earlier. Damage can lead to anything, but a stall only
 // to further stalls.

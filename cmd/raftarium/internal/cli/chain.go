@@ -33,7 +33,7 @@ func findLastChances(ctx context.Context, code cluster.Code, sc *script.Scenario
 
 	// The violations are in time order, so they can all share one replay.
 	for i := range violations {
-		if blame.IsStall(violations[i].Property) {
+		if violations[i].Property.IsStall() {
 			continue
 		}
 		if blame.Approach(ctx, s, &violations[i]) != nil {

@@ -23,7 +23,7 @@ type futureChecker struct {
 // lecture steps, such as a run saved from free play.
 func (c *futureChecker) check(ctx context.Context, o *outcomes) error {
 	sc, session := c.current.scenario, c.current.session
-	if !hasStep(sc, isLectureStep) {
+	if !sc.HasStep(isLectureStep) {
 		return nil
 	}
 	file := scenarios.New(sc.Source.Name, sc.Source.Text)

@@ -134,7 +134,7 @@ func (s *solver) searchWins(ctx context.Context, task *lecture.Task, realRaft bo
 // hasResendMove reports whether any move redelivers old messages. If so, the search can't merge equal positions,
 // because their old messages may differ.
 func hasResendMove(sc *script.Scenario) bool {
-	return hasStep(sc, func(st script.Step) bool {
+	return sc.HasStep(func(st script.Step) bool {
 		move, _ := st.Action.(script.Move)
 		_, resends := move.Action.(script.Resend)
 		return resends

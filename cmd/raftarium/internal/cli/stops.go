@@ -33,13 +33,7 @@ type stopKey struct {
 }
 
 // endsInStop reports whether w's final action is a note or a question.
-func endsInStop(w script.When) bool {
-	switch script.Final(w).(type) {
-	case script.Note, script.Ask:
-		return true
-	}
-	return false
-}
+func endsInStop(w script.When) bool { return lecture.IsStop(script.Final(w)) }
 
 // isPlainNote reports whether stop is a note that wasn't triggered by a "when".
 func isPlainNote(stop cluster.Stop) bool { return stop.Ask == nil && !stop.Triggered }

@@ -6,7 +6,6 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/blame"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -142,7 +141,7 @@ func (c savedCauses) withMarks(ctx context.Context, code cluster.Code, sc *scrip
 	}
 	var stallChains [][]netsim.Record
 	for _, v := range violations {
-		if blame.IsStall(v.Property) {
+		if v.Property.IsStall() {
 			stallChains = append(stallChains, c[v.Event], c[v.Against.Event])
 		}
 	}
@@ -150,7 +149,7 @@ func (c savedCauses) withMarks(ctx context.Context, code cluster.Code, sc *scrip
 
 	lines := violationsToJSON(violations)
 	for i, v := range violations {
-		line, isStall := &lines[i], blame.IsStall(v.Property)
+		line, isStall := &lines[i], v.Property.IsStall()
 		marks := chances[i].marks
 		if isStall {
 			marks, _ = marksFor(code, sc, &v, differences)

@@ -173,8 +173,8 @@ func movedBetween(run *diagnosis.Run, before, after script.Partition) (moved []k
 	// keepsServers reports whether e is grouped with the same servers in both partitions.
 	keepsServers := func(e script.Endpoint) bool {
 		return !slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool {
-			wasTogether := groupOf(before, e) == groupOf(before, script.Endpoint{Server: s.ID})
-			return wasTogether != (groupOf(after, e) == groupOf(after, script.Endpoint{Server: s.ID}))
+			wasTogether := before.GroupOf(e) == before.GroupOf(script.Endpoint{Server: s.ID})
+			return wasTogether != (after.GroupOf(e) == after.GroupOf(script.Endpoint{Server: s.ID}))
 		})
 	}
 
@@ -186,19 +186,14 @@ func movedBetween(run *diagnosis.Run, before, after script.Partition) (moved []k
 
 	for i := range run.Clients {
 		c := script.Endpoint{Client: run.Clients[i].ID}
-		isNamed := groupOf(after, c) >= 0
-		wasNamed := groupOf(before, c) >= 0
+		isNamed := after.GroupOf(c) >= 0
+		wasNamed := before.GroupOf(c) >= 0
 		// A partition needn't list every client. A newly listed client counts as moved.
 		if isNamed && (!wasNamed || !keepsServers(c)) {
 			moved = append(moved, c.Client)
 		}
 	}
 	return moved
-}
-
-// groupOf returns the index of the group in p that contains e, or -1.
-func groupOf(p script.Partition, e script.Endpoint) int {
-	return slices.IndexFunc(p.Groups, func(group []script.Endpoint) bool { return slices.Contains(group, e) })
 }
 
 func serversReachedBy(run *diagnosis.Run, c kv.ClientID) []raft.ID {
