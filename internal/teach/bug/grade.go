@@ -225,7 +225,7 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 		return err
 	}
 
-	violations := runToViolation(other, netsim.Time(sc.Config.For))
+	violations := other.RunToViolation(netsim.Time(sc.Config.For))
 	switch {
 	case len(violations) == 0:
 		p.Hint = fmt.Sprintf("without the rule %s, this scenario runs differently, and nothing is violated", given)

@@ -83,7 +83,7 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the bug %s: %w", b.Name, err)
 	}
-	violations := runToViolation(s.session, netsim.Time(sc.Config.For))
+	violations := s.session.RunToViolation(netsim.Time(sc.Config.For))
 	if len(violations) == 0 {
 		return nil, fmt.Errorf("the scenario of the bug %s violates nothing", b.Name)
 	}
@@ -136,14 +136,6 @@ func (s *Solution) scenarioWithout(code cluster.Code, rule string) (*script.Scen
 		sc.Config.Without = append(slices.Clone(sc.Config.Without), rule)
 	}
 	return sc, nil
-}
-
-// runToViolation runs s until its first violation or the given end time, and returns the violations found.
-func runToViolation(s *cluster.Session, end netsim.Time) []check.Violation {
-	if !s.AdvanceTo(end) {
-		return s.Judge().Violations()
-	}
-	return check.ByPriority(s.Final().Violations)
 }
 
 // chooseFirst picks the first faulty event, and any others that earn full credit.

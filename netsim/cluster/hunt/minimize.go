@@ -171,12 +171,7 @@ func (m *minimizer) try(sc *script.Scenario) bool {
 
 // firstViolation runs a session up to its first violation, or to its end.
 func firstViolation(s *cluster.Session) (v check.Violation, ok bool) {
-	var list []check.Violation
-	if !s.AdvanceTo(netsim.Time(s.Config().For)) {
-		list = s.Judge().Violations()
-	} else {
-		list = check.ByPriority(s.Final().Violations)
-	}
+	list := s.RunToViolation(netsim.Time(s.Config().For))
 	if len(list) > 0 {
 		v = list[0]
 	}

@@ -392,8 +392,7 @@ func (f *failedTest) openAtFailure(code cluster.Code) (s *cluster.Session, viola
 	if s, err = cluster.Open(code, f.scenario, options); err != nil {
 		return nil, nil, err
 	}
-	for !s.AdvanceTo(until) {
-	}
+	s.RunTo(until)
 	return s, violations, nil
 }
 

@@ -158,8 +158,7 @@ func missingFields(code cluster.Code, sc *script.Scenario) (ofNode, ofServer []s
 		return nil, nil, ""
 	}
 	end := s.Now().Add(sc.Config.For)
-	for !s.AdvanceTo(end) {
-	}
+	s.RunTo(end)
 	if nodes.misleads {
 		misled = "your node's Inspect starts st.Log with a dummy entry (index 0, term 0), so the tests misread every index. st.Log must hold only real entries"
 	} else if servers.misleads {

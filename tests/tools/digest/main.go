@@ -41,8 +41,7 @@ func digests() error {
 		if err != nil {
 			return err
 		}
-		for !s.AdvanceTo(netsim.Time(cfg.For)) {
-		}
+		s.RunTo(netsim.Time(cfg.For))
 		v := s.Final()
 		fmt.Printf("all faults, without %v: %d events, digest %016x, %d violations, linearizable %s\n",
 			without, s.Events(), s.Digest(), len(v.Violations), v.Linearizable)

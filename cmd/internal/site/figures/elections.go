@@ -51,9 +51,9 @@ func measureOutage(code cluster.Code, sc *script.Scenario, crash netsim.Time) (o
 	if err != nil {
 		return outage{}, err
 	}
-	advance(s, crash-1)
+	s.RunTo(crash - 1)
 	oldTerm := leadersTerm(s)
-	advance(s, crash)
+	s.RunTo(crash)
 	if oldTerm == 0 || leadersTerm(s) != 0 {
 		return outage{}, errors.New("the experiment needs a scenario whose leader crashes at its first stop")
 	}

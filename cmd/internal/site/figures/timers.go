@@ -24,7 +24,7 @@ func shortenedTimers(s *cluster.Session, end netsim.Time) (timers []shortenedTim
 		if !isTimeout || step.At > end || step.At <= s.Now() {
 			continue
 		}
-		advance(s, step.At-1)
+		s.RunTo(step.At - 1)
 		s.View(&v)
 		for _, id := range timeout.Servers.IDs {
 			if server := v.Server(id); server != nil && server.Election.Running {

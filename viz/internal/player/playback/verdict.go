@@ -44,8 +44,7 @@ func (f *finalVerdict) compute(t *travel.Run, end netsim.Time, events int) bool 
 
 // lateViolations runs s to the end, and returns its final violations, except those that stop a run.
 func lateViolations(s *cluster.Session, end netsim.Time) []check.Violation {
-	for !s.AdvanceTo(end) { // it returns early at each violation
-	}
+	s.RunTo(end)
 	known := s.Judge().Violations()
 	return slices.DeleteFunc(slices.Clone(s.Final().Violations), func(v check.Violation) bool { return slices.Contains(known, v) })
 }
