@@ -87,21 +87,12 @@ func (g *grid) selectServers() {
 		g.servers = append(g.servers, &g.view.Servers[i])
 	}
 	rank := func(s *cluster.ServerView) int {
-		conditions := []bool{s == g.offender, g.violation.Involves(s.ID), g.isDuplicateLeader(s), leads(s), s.Up, true}
+		conditions := []bool{s == g.offender, g.violation.Involves(s.ID), g.view.RivalOf(s) != nil, s.Leads(), s.Up, true}
 		return slices.Index(conditions, true) // the first that holds
 	}
 	slices.SortStableFunc(g.servers, func(a, b *cluster.ServerView) int { return cmp.Compare(rank(a), rank(b)) })
 	g.servers = g.servers[:min(len(g.servers), maxServers)]
 	slices.SortFunc(g.servers, func(a, b *cluster.ServerView) int { return cmp.Compare(a.ID, b.ID) })
-}
-
-func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
-
-// isDuplicateLeader reports whether s and another server both lead the same term.
-func (g *grid) isDuplicateLeader(s *cluster.ServerView) bool {
-	return leads(s) && slices.ContainsFunc(g.view.Servers, func(other cluster.ServerView) bool {
-		return other.ID != s.ID && leads(&other) && other.Raft.Term == s.Raft.Term
-	})
 }
 
 // selectColumns sizes the cells for the largest term and index, and picks the indexes that fit.
@@ -172,7 +163,7 @@ func (g *grid) row(s *cluster.ServerView) Line {
 	if s == g.offender && g.offenderStopped {
 		return append(line, Span{Text: "stopped; before that: " + status.Text})
 	}
-	if g.isDuplicateLeader(s) {
+	if g.view.RivalOf(s) != nil {
 		return append(line, Span{status.Text + "  <- two leaders in one term", Wrong})
 	}
 	for _, fact := range g.facts(s) {

@@ -87,11 +87,11 @@ func (g *grid) remarksOnEntry(entry *raft.Entry) []string {
 		return []string{"this command's entry"}
 	case s == leader && committed && lacksMajority:
 		return []string{fmt.Sprintf("only %d of %d servers store it", copies, voters)}
-	case v.Property == check.AckDurable && leads(s) && v.Against.Event == 0:
+	case v.Property == check.AckDurable && s.Leads() && v.Against.Event == 0:
 		return []string{"committed too early"}
 	case v.Property == check.AckDurable && s.Durable < v.Index:
 		return []string{"not on its disk"}
-	case leads(s) && committed && entry.Term < s.Raft.Term:
+	case s.Leads() && committed && entry.Term < s.Raft.Term:
 		return []string{"an entry of an earlier term"}
 	case leader == nil:
 		return nil

@@ -69,12 +69,7 @@ func (c *campaign) isBetterThan(other *campaign) bool {
 	if c.server.Quorum != other.server.Quorum {
 		return c.server.Quorum
 	}
-	return cmp.Or(compareLogs(c.server, other.server), cmp.Compare(len(c.rounds), len(other.rounds))) > 0
-}
-
-// compareLogs is positive if x's log is more up to date (§5.4.1).
-func compareLogs(x, y *cluster.ServerView) int {
-	return cmp.Or(cmp.Compare(x.Raft.LastTerm(), y.Raft.LastTerm()), cmp.Compare(x.Raft.Last(), y.Raft.Last()))
+	return cmp.Or(cluster.CompareLogs(c.server, other.server), cmp.Compare(len(c.rounds), len(other.rounds))) > 0
 }
 
 func (c *campaign) voteExchange(voter raft.ID) exchange {

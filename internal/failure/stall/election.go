@@ -76,7 +76,7 @@ func (el elections) attempts(from netsim.Time, intro, period string) Section {
 func (el elections) outsiders(candidate *cluster.ServerView, from netsim.Time) (statements []statement) {
 	for i := range el.view.Servers {
 		s := &el.view.Servers[i]
-		if isRunning(s) && !el.config(candidate).IsVoter(s.ID) && compareLogs(s, candidate) > 0 {
+		if isRunning(s) && !el.config(candidate).IsVoter(s.ID) && cluster.CompareLogs(s, candidate) > 0 {
 			st := statement{server: s.ID}
 			st.add("is not a voter in %s's configuration", words.Upper(candidate.ID))
 			st.add("its log is more up to date")
@@ -139,7 +139,7 @@ func explainRefusal(st *statement, s *cluster.ServerView, c *campaign) {
 	voter, candidate := &s.Raft, &c.server.Raft
 	sharedTerms := c.contestedTerms(s.ID)
 	switch {
-	case compareLogs(s, c.server) > 0:
+	case cluster.CompareLogs(s, c.server) > 0:
 		st.add("its log is more up to date")
 	case len(sharedTerms) == 1:
 		st.add("was also a candidate in term %d", sharedTerms[0])

@@ -26,16 +26,8 @@ func (c currentLeader) isStuck() bool {
 // needsSuccessor reports whether another server can reach a majority while the leader can't commit, because its disk is
 // stuck, it can't reach a majority, or too few running servers remain in its term.
 func (c currentLeader) needsSuccessor() bool {
-	var others, inTerm []raft.ID
-	for i := range c.view.Servers {
-		s := &c.view.Servers[i]
-		if isRunning(s) && s.Quorum && s != c.leader {
-			others = append(others, s.ID)
-		}
-		if isRunning(s) && s.Raft.Term <= c.leader.Raft.Term {
-			inTerm = append(inTerm, s.ID)
-		}
-	}
+	others := c.view.ServersWhere(func(s *cluster.ServerView) bool { return isRunning(s) && s.Quorum && s != c.leader })
+	inTerm := c.view.ServersWhere(func(s *cluster.ServerView) bool { return isRunning(s) && s.Raft.Term <= c.leader.Raft.Term })
 	config := c.config(c.leader)
 	diskHangs := c.leader.DiskFull || c.leader.WriteLeft >= longWait
 	cannotCommit := !c.leader.Quorum || !isMajority(config, inTerm) || (diskHangs && c.isStuck())

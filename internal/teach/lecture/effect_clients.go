@@ -8,7 +8,6 @@ import (
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/raft"
 )
 
 const maxQuotedValueBytes = 24
@@ -91,7 +90,7 @@ func stalledLeader(notes turnNotes, v *turnViews) (leader *cluster.ServerView, r
 		if before == nil || s == nil {
 			continue
 		}
-		leadsWithoutMajority := s.Up && s.Raft.Role == raft.Leader && !s.Quorum
+		leadsWithoutMajority := s.Leads() && !s.Quorum
 		if !leadsWithoutMajority || s.Raft.Commit >= s.Raft.Last() {
 			continue
 		}

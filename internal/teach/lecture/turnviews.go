@@ -47,7 +47,7 @@ func (v *turnViews) isMajority(ids []raft.ID) bool {
 // describeIsolation describes cutting off server id, and names any servers that the move reconnected.
 func (v *turnViews) describeIsolation(id raft.ID) string {
 	reconnected := v.serversWhere(func(_, s *cluster.ServerView) bool {
-		return isolated(&v.start, s.ID) && !isolated(&v.end, s.ID)
+		return v.start.Isolated(s.ID) && !v.end.Isolated(s.ID)
 	})
 	if reconnected == nil {
 		return words.Name(id) + " can't reach any other server"
@@ -69,12 +69,4 @@ func (v *turnViews) describeCutLinks(last *cluster.Note) string {
 		}
 	}
 	return last.Text
-}
-
-// isolated reports whether id's links to all other servers are cut in both directions.
-func isolated(v *cluster.View, id raft.ID) bool {
-	return !slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
-		a, b := script.Endpoint{Server: id}, script.Endpoint{Server: other.ID}
-		return a != b && !(v.IsCut(a, b) && v.IsCut(b, a))
-	})
 }

@@ -55,7 +55,7 @@ func tellProposal(t *Teller, r *netsim.Record, leader raft.ID, proposed raft.Ent
 
 	// In a recording, a buggy follower can put an entry at an index where no leader has it.
 	s := t.view.Server(leader)
-	onFollower := t.view.Playback != nil && (s == nil || !leads(s))
+	onFollower := t.view.Playback != nil && !s.Leads()
 	if c, ok := clientCommand(&proposed); ok && !onFollower {
 		e.Command = c
 	}

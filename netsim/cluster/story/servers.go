@@ -23,7 +23,7 @@ type serverState struct {
 
 func stateOf(s *cluster.ServerView) serverState {
 	now := serverState{known: true, up: s.Up, lastIndex: s.Raft.Last()}
-	if leads(s) {
+	if s.Leads() {
 		now.leaderTerm = s.Raft.Term
 	}
 	return now
@@ -79,7 +79,7 @@ func (before *serverStates) newProposals(v *cluster.View, op *operation) (found 
 	}
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if !leads(s) || !before[s.ID].known {
+		if !s.Leads() || !before[s.ID].known {
 			continue
 		}
 		for at := before[s.ID].lastIndex + 1; at <= s.Raft.Last(); at++ {

@@ -182,8 +182,6 @@ func lastTime(r *netsim.Record) string {
 	return "The last of these is at " + words.InSeconds(r.At.Duration()) + "."
 }
 
-func leads(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
-
 // explain appends a sentence to Detail.
 func (l *Line) explain(sentence string) { l.Detail = strings.TrimSpace(l.Detail + " " + sentence) }
 

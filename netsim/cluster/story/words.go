@@ -48,19 +48,13 @@ func faultText(r *netsim.Record) string {
 
 // absentServers lists the servers that are down or paused, as sentences with a leading space.
 func absentServers(v *cluster.View) (text string) {
-	var down, paused []string
-	for i := range v.Servers {
-		if s := &v.Servers[i]; !s.Up {
-			down = append(down, words.Upper(s.ID))
-		} else if s.Paused {
-			paused = append(paused, words.Upper(s.ID))
-		}
-	}
+	down := v.ServersWhere(func(s *cluster.ServerView) bool { return !s.Up })
+	paused := v.ServersWhere(func(s *cluster.ServerView) bool { return s.Up && s.Paused })
 	if down != nil {
-		text += " Down: " + words.List(down) + "."
+		text += " Down: " + words.Names(down) + "."
 	}
 	if paused != nil {
-		text += " Paused: " + words.List(paused) + "."
+		text += " Paused: " + words.Names(paused) + "."
 	}
 	return text
 }

@@ -111,7 +111,7 @@ func (m *monitor) makesProgress(now netsim.Time) bool {
 func (m *monitor) diagnosis(s *cluster.Session, v *cluster.View) *diagnosis {
 	return &diagnosis{
 		view:           v,
-		leader:         leaderIn(v),
+		leader:         v.LeaderID(),
 		progress:       &m.progress,
 		waiting:        busyAmong(s, clientsIn(v)),
 		requests:       m.requests,

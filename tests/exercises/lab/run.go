@@ -88,7 +88,7 @@ func (r *Run) See() *cluster.View {
 func (r *Run) Server(id raft.ID) *cluster.ServerView { return serverIn(r.See(), id) }
 
 // Leader returns the leader with the highest term, or raft.None.
-func (r *Run) Leader() raft.ID { return leaderIn(r.See()) }
+func (r *Run) Leader() raft.ID { return r.See().LeaderID() }
 
 // Others returns all servers except the given ones, in order.
 func (r *Run) Others(except ...raft.ID) []raft.ID { return serversExcept(r.See(), except...) }

@@ -41,7 +41,7 @@ func markUnapplied(v *check.Violation, s *cluster.Session) {
 	}
 	view := viewOf(s)
 	next := serverIn(view, v.Server).KV.Applied + 1
-	if next <= serverIn(view, leaderIn(view)).Raft.Commit {
+	if next <= serverIn(view, view.LeaderID()).Raft.Commit {
 		v.Index = next
 	}
 }

@@ -23,14 +23,6 @@ func serverIn(v *cluster.View, id raft.ID) *cluster.ServerView {
 	return &cluster.ServerView{ID: id}
 }
 
-// leaderIn returns the leader with the highest term, or raft.None.
-func leaderIn(v *cluster.View) raft.ID {
-	if l := v.Leader(); l != nil {
-		return l.ID
-	}
-	return raft.None
-}
-
 // followedLeader returns the leader with the highest term if it and the running followers in that term form a majority,
 // and raft.None otherwise.
 func followedLeader(v *cluster.View) raft.ID {
@@ -51,13 +43,7 @@ func followedLeader(v *cluster.View) raft.ID {
 }
 
 func serversExcept(v *cluster.View, except ...raft.ID) []raft.ID {
-	var others []raft.ID
-	for i := range v.Servers {
-		if id := v.Servers[i].ID; !slices.Contains(except, id) {
-			others = append(others, id)
-		}
-	}
-	return others
+	return v.ServersWhere(func(s *cluster.ServerView) bool { return !slices.Contains(except, s.ID) })
 }
 
 // clientsIn returns the IDs of v's clients.

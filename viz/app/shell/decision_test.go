@@ -284,7 +284,7 @@ func TestALeaderThatDidNotStepDownIsBlamedInsteadOfTheWinner(t *testing.T) {
 		if !breakageOf("step-down-on-higher-term").play(r, seed+1) {
 			t.Fatalf("no violation after %q, want one", r.lines())
 		}
-		i := slices.IndexFunc(r.view.Servers, func(s cluster.ServerView) bool { return facts.Leads(&s) && s.Raft.Vote != s.ID })
+		i := slices.IndexFunc(r.view.Servers, func(s cluster.ServerView) bool { return s.Leads() && s.Raft.Vote != s.ID })
 		unelected := r.view.Servers[i].ID
 		expect.Equal(t, "the ringed server", damage.In(r.view).Violator(), unelected)
 		expect.Equal(t, "the card's subject", r.markedSubject().Server, unelected)

@@ -125,7 +125,7 @@ func TestACardTellsTheHarmAndThenItsCause(t *testing.T) {
 func TestAStaleReadNamesTheReplacedLeaderAndTheMissedWrite(t *testing.T) {
 	r := brokenRun(t, laptop, "reads-through-log")
 	leader := r.view.Leader()
-	old := r.view.Servers[slices.IndexFunc(r.view.Servers, func(s cluster.ServerView) bool { return facts.Leads(&s) && s.ID != leader.ID })]
+	old := r.view.Servers[slices.IndexFunc(r.view.Servers, func(s cluster.ServerView) bool { return s.Leads() && s.ID != leader.ID })]
 	oldName, newName := words.Name(old.ID), words.Name(leader.ID)
 	const missed = "missed C2's confirmed Append of “Q”"
 	expect.Contains(t, "the card", r.node("violation/text").Label, missed, oldName+" answered on its own, although "+newName+" had replaced it as leader")
@@ -284,10 +284,10 @@ var soundClaims = map[string]func(v *cluster.View, n []int) bool{
 	`^S(\d).* and S(\d) have no majority yet`: func(v *cluster.View, n []int) bool {
 		return 2*max(len(v.Server(raft.ID(n[0])).Raft.Votes), len(v.Server(raft.ID(n[1])).Raft.Votes)) <= len(v.Servers)
 	},
-	`^S(\d) doesn't lead`: func(v *cluster.View, n []int) bool { return !facts.Leads(v.Server(raft.ID(n[0]))) },
+	`^S(\d) doesn't lead`: func(v *cluster.View, n []int) bool { return !v.Server(raft.ID(n[0])).Leads() },
 	`^Term (\d+) has only one leader, S(\d)`: func(v *cluster.View, n []int) bool {
 		s := v.Server(raft.ID(n[1]))
-		return facts.Leads(s) && s.Raft.Term == raft.Term(n[0])
+		return s.Leads() && s.Raft.Term == raft.Term(n[0])
 	},
 	`^S(\d) saves before it replies`: func(v *cluster.View, n []int) bool {
 		s := v.Server(raft.ID(n[0]))

@@ -143,7 +143,7 @@ func (r *rig) erasedWriters() (now, most int) {
 		}
 		most = max(most, lacking(anyServer))
 		if v.Leader() != nil {
-			most = max(most, lacking(facts.Leads))
+			most = max(most, lacking((*cluster.ServerView).Leads))
 		}
 	}
 	return lacking(anyServer), most

@@ -10,7 +10,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
-	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 )
 
@@ -163,7 +162,7 @@ func (r Report) describeStaleServer() string {
 // leader. Otherwise it returns raft.None.
 func Successor(view *cluster.View, id raft.ID) raft.ID {
 	old, leader := view.Server(id), view.Leader()
-	if !facts.Leads(old) {
+	if !old.Leads() {
 		return raft.None
 	}
 	if last := leader.Raft.Entry(leader.Raft.Commit); last == nil || last.Term <= old.Raft.Term {

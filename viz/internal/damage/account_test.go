@@ -74,7 +74,7 @@ func (h *historian) record() {
 		s := &h.view.Servers[i]
 		b := ballot{s.ID, s.Raft.Term}
 		h.votes[b] = add(h.votes[b], s.Raft.Vote)
-		if facts.Leads(s) {
+		if s.Leads() {
 			h.leaders[s.Raft.Term] = add(h.leaders[s.Raft.Term], s.ID)
 		}
 		h.recordProgress(s)
@@ -103,7 +103,7 @@ func (h *historian) recordProgress(s *cluster.ServerView) {
 		}
 	}
 
-	if e := st.Entry(st.Commit); e != nil && facts.Leads(s) && st.Commit > before.commit {
+	if e := st.Entry(st.Commit); e != nil && s.Leads() && st.Commit > before.commit {
 		copies := h.count(func(other *cluster.ServerView) bool { return sameTerm(other.Raft.Entry(e.Index), e) })
 		h.noteLapse("majority-to-commit", 2*copies <= len(h.view.Servers))
 	}
@@ -152,7 +152,7 @@ func (h *historian) erased() (everywhere, onLeaders map[kv.ClientID]int) {
 			command := facts.CommandOf(&s.Raft.Log[k])
 			c := confirmation{command.Client, command.Seq}
 			inLog[c] = true
-			onLeader[c] = onLeader[c] || facts.Leads(s)
+			onLeader[c] = onLeader[c] || s.Leads()
 		}
 	}
 
@@ -173,7 +173,7 @@ func (h *historian) erased() (everywhere, onLeaders map[kv.ClientID]int) {
 func (h *historian) lost() (least, most map[kv.ClientID]int) {
 	least, most = h.erased()
 	leader := h.view.Leader()
-	if leader == nil || h.count(facts.Leads) > 1 {
+	if leader == nil || h.count((*cluster.ServerView).Leads) > 1 {
 		return least, most
 	}
 	last := leader.Raft.Entry(leader.Raft.Commit)
@@ -238,10 +238,10 @@ var accountClaims = map[string]func(h *historian, n []int) bool{
 		voters := h.count(func(voter *cluster.ServerView) bool {
 			return slices.Contains(h.votes[ballot{voter.ID, s.Raft.Term}], s.ID) && slices.Contains(s.Raft.Votes, voter.ID)
 		})
-		return facts.Leads(s) && 2*voters <= len(h.view.Servers)
+		return s.Leads() && 2*voters <= len(h.view.Servers)
 	},
 	`S(\d) became leader without committed entry (\d+)`: func(h *historian, n []int) bool {
-		return facts.Leads(h.server(n[0])) && h.lacksCommitted(h.server(n[0]), n[1])
+		return h.server(n[0]).Leads() && h.lacksCommitted(h.server(n[0]), n[1])
 	},
 	`S(\d) removed committed entry (\d+)`: func(h *historian, n []int) bool {
 		s := h.server(n[0])
@@ -297,14 +297,14 @@ var accountClaims = map[string]func(h *historian, n []int) bool{
 	`C\d (?:read|was told) .*(?:which no order|after C\d)`: func(h *historian, _ []int) bool { return h.view.Verdict.Linearizable == check.No },
 	`S(\d) answered on its own, although S(\d) had replaced it`: func(h *historian, n []int) bool {
 		old, successor := h.server(n[0]), h.server(n[1])
-		return h.lapses["reads-through-log"] && facts.Leads(old) && facts.Leads(successor) && old.Raft.Term < successor.Raft.Term
+		return h.lapses["reads-through-log"] && old.Leads() && successor.Leads() && old.Raft.Term < successor.Raft.Term
 	},
 	`log differed from another|kept an entry that conflicted`: func(h *historian, _ []int) bool {
 		return h.logsMismatch() || h.count(func(s *cluster.ServerView) bool { return s.DivergedAt != 0 }) > 0
 	},
 	`[tT]he leader counted a copy`: func(h *historian, _ []int) bool {
 		return h.count(func(s *cluster.ServerView) bool {
-			return facts.Leads(s) && slices.ContainsFunc(s.Raft.Peers, func(p raft.PeerStatus) bool {
+			return s.Leads() && slices.ContainsFunc(s.Raft.Peers, func(p raft.PeerStatus) bool {
 				return p.Match > 0 && p.ID != s.ID && h.view.DurableTerm(p.ID, p.Match) != s.Raft.Entry(p.Match).Term
 			})
 		}) > 0

@@ -110,7 +110,7 @@ func (r Report) TwoLeaders() (first, second *cluster.ServerView) {
 	}
 	for i := range r.view.Servers {
 		first = &r.view.Servers[i]
-		if second = rivalOf(r.view, first); second != nil {
+		if second = r.view.RivalOf(first); second != nil {
 			return first, second
 		}
 	}

@@ -38,7 +38,7 @@ func lostAmong(view *cluster.View, writes []cluster.ConfirmedWrite) (lost []clus
 
 	missing := slices.Clone(writes)
 	for i := range view.Servers {
-		if s := &view.Servers[i]; facts.Leads(s) {
+		if s := &view.Servers[i]; s.Leads() {
 			missing = deleteStored(missing, s)
 		}
 	}
@@ -64,7 +64,7 @@ func isRuledOut(view *cluster.View, term raft.Term, index raft.Index) bool {
 	return slices.ContainsFunc(view.Servers, func(s cluster.ServerView) bool {
 		last := s.Raft.Entry(s.Raft.Commit)
 		committedOwnEntry := last != nil && last.Term == term
-		return facts.Leads(&s) && s.Raft.Term == term && (s.Raft.Commit >= index || committedOwnEntry)
+		return s.Leads() && s.Raft.Term == term && (s.Raft.Commit >= index || committedOwnEntry)
 	})
 }
 

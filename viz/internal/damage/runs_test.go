@@ -237,7 +237,7 @@ func (w *witness) checkLostWrite(c *cluster.ClientView) {
 		s := &w.view.Servers[i]
 		stores := slices.ContainsFunc(s.Raft.Log, isTheWrite)
 		isStored = isStored || stores
-		isOnLeader = isOnLeader || (facts.Leads(s) && stores)
+		isOnLeader = isOnLeader || (s.Leads() && stores)
 	}
 
 	isMarked := w.report.ShowsLostWrite(c)

@@ -10,7 +10,6 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 )
 
@@ -75,20 +74,7 @@ func rivalLeader(view *cluster.View, v *check.Violation) *cluster.ServerView {
 	if v.Property != check.ElectionSafety || s == nil {
 		return nil
 	}
-	return rivalOf(view, s)
-}
-
-// rivalOf returns another leader of the term that s leads, or nil.
-func rivalOf(view *cluster.View, s *cluster.ServerView) *cluster.ServerView {
-	if !facts.Leads(s) {
-		return nil
-	}
-	for i := range view.Servers {
-		if other := &view.Servers[i]; other != s && facts.Leads(other) && other.Raft.Term == s.Raft.Term {
-			return other
-		}
-	}
-	return nil
+	return view.RivalOf(s)
 }
 
 func newSentence(view *cluster.View, v *check.Violation, key string) Sentence {

@@ -50,11 +50,6 @@ func Stores(s *cluster.ServerView, e *raft.Entry) bool {
 	return own != nil && own.Term == e.Term
 }
 
-// CompareLogs returns a positive number if a's log is more up-to-date than b's (section 5.4.1).
-func CompareLogs(a, b *cluster.ServerView) int {
-	return cmp.Or(cmp.Compare(a.Raft.LastTerm(), b.Raft.LastTerm()), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
-}
-
 // Overwritten returns the entry that s most recently lost at index i, or nil.
 func Overwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
 	for _, list := range [...][]raft.Entry{s.Overwriting, s.Overwritten} { // both are sorted by index

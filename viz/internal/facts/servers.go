@@ -18,9 +18,6 @@ func IsUp(s *cluster.ServerView) bool { return s != nil && s.Up }
 // IsRunning reports whether s is non-nil, up and not paused.
 func IsRunning(s *cluster.ServerView) bool { return IsUp(s) && !s.Paused }
 
-// Leads reports whether s is up and believes it is the leader. s may be nil.
-func Leads(s *cluster.ServerView) bool { return IsUp(s) && s.Raft.Role == raft.Leader }
-
 // Role returns a label for the server's state: "leader", "follower", "candidate", "crashed", "paused" or "stopped". A
 // server is stopped if its code broke the simulator's contract. A recording may use another word for "crashed".
 func Role(s *cluster.ServerView) string {
@@ -42,7 +39,7 @@ func InPreVote(s *cluster.ServerView) bool {
 
 // Transferee returns the server that s is transferring leadership to, or None.
 func Transferee(s *cluster.ServerView) raft.ID {
-	if !Leads(s) {
+	if !s.Leads() {
 		return raft.None
 	}
 	return s.Raft.Transferee
@@ -109,16 +106,6 @@ func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
 		}
 	}
 	return n
-}
-
-// ServersWhere returns the IDs of the servers that satisfy the predicate, or nil.
-func ServersWhere(v *cluster.View, passes func(*cluster.ServerView) bool) (ids []raft.ID) {
-	for i := range v.Servers {
-		if s := &v.Servers[i]; passes(s) {
-			ids = append(ids, s.ID)
-		}
-	}
-	return ids
 }
 
 // HighestTerm returns the highest term of any server, including crashed ones.

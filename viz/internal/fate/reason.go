@@ -5,7 +5,6 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/facts"
 )
 
 // Reason is a short justification for a fate. Only copies on disk count. The zero value means no reason.
@@ -56,7 +55,7 @@ func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 	}
 
 	r.OfEarlierTerm = slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool {
-		leadsLaterTerm := facts.Leads(&s) && s.Raft.Term > entry.Term
+		leadsLaterTerm := s.Leads() && s.Raft.Term > entry.Term
 		return leadsLaterTerm || endOfLog(&s).Term > entry.Term
 	})
 	return r

@@ -188,7 +188,7 @@ func (c *captioner) oldEntryCaption() string {
 		return ""
 	}
 
-	copies := len(facts.ServersWhere(&c.view, func(s *cluster.ServerView) bool { return facts.Stores(s, last) }))
+	copies := len(c.view.ServersWhere(func(s *cluster.ServerView) bool { return facts.Stores(s, last) }))
 	if copies < raft.Quorum(len(c.view.Servers)) {
 		c.minorityEntry = last.Index
 		return ""

@@ -95,11 +95,11 @@ func (il *illustrator) panel(original *Moment, stop int) Panel {
 // simplify returns v without the heartbeats, clients and old overwrites that the stop doesn't need.
 func (il *illustrator) simplify(v cluster.View, stop int, keepHeartbeats bool) *cluster.View {
 	if !keepHeartbeats {
-		omitMessages(&v, isRoutine)
+		v.OmitMessages(isRoutine)
 	}
 	if !slices.ContainsFunc(il.stops, needsClients) {
 		v.Clients = nil
-		omitMessages(&v, involvesClient)
+		v.OmitMessages(involvesClient)
 	}
 
 	// Stops with the same state share a figure, so an overwrite is old only if a stop before all of them has shown it.
@@ -129,7 +129,7 @@ func needsClients(stop lecture.Stop) bool {
 
 // notableMessages describes the messages that deserve a figure even if nothing else has changed.
 func notableMessages(v cluster.View) string {
-	omitMessages(&v, func(m cluster.MessageView) bool {
+	v.OmitMessages(func(m cluster.MessageView) bool {
 		if m.Lost {
 			return !involvesClient(m) || (v.Now-m.LostAt).Duration() > lossTime
 		}
@@ -151,9 +151,4 @@ func isRoutine(m cluster.MessageView) bool {
 		return payload.Success
 	}
 	return false
-}
-
-func omitMessages(v *cluster.View, omitted func(cluster.MessageView) bool) {
-	v.InFlight = slices.DeleteFunc(slices.Clone(v.InFlight), omitted)
-	v.Lost = slices.DeleteFunc(slices.Clone(v.Lost), omitted)
 }

@@ -85,7 +85,7 @@ func (f *frame) markMessages(sender article.Node, receivers []article.Node) erro
 // omitHeartbeats removes unmarked heartbeats and their replies from a beat's frame, so the reader doesn't wonder how
 // they relate to the caption.
 func (f *frame) omitHeartbeats() {
-	omitMessages(&f.view, func(m cluster.MessageView) bool {
+	f.view.OmitMessages(func(m cluster.MessageView) bool {
 		if slices.Contains(f.marked, scene.ThingMessage(m.ID)) {
 			return false
 		}

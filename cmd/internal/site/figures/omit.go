@@ -22,14 +22,9 @@ func withServers(v cluster.View, ids []int) cluster.View {
 	v.Servers = slices.DeleteFunc(v.Servers, func(s cluster.ServerView) bool { return !slices.Contains(ids, int(s.ID)) })
 	v.Clients = nil
 	v.Active = 0
-	omitMessages(&v, func(m cluster.MessageView) bool { return !isShown(m.From) || !isShown(m.To) })
+	v.OmitMessages(func(m cluster.MessageView) bool { return !isShown(m.From) || !isShown(m.To) })
 	v.Network.Cuts = slices.DeleteFunc(slices.Clone(v.Network.Cuts), func(c cluster.CutView) bool { return !isShown(c.From) || !isShown(c.To) })
 	return v
-}
-
-func omitMessages(v *cluster.View, omitted func(cluster.MessageView) bool) {
-	v.InFlight = slices.DeleteFunc(slices.Clone(v.InFlight), omitted)
-	v.Lost = slices.DeleteFunc(slices.Clone(v.Lost), omitted)
 }
 
 // omitOverwrites hides a server's overwritten entries unless its last overwrite came after event since.

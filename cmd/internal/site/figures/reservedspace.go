@@ -22,7 +22,7 @@ func (r *reservedSpace) add(v *cluster.View) {
 		r.keys = max(r.keys, len(v.Servers[i].KV.Keys))
 	}
 
-	servers := serversOf(v)
+	servers := v.ServerIDs()
 	if r.ringSlots != nil && slices.Equal(servers, r.clusters[len(r.clusters)-1]) {
 		return
 	}
@@ -77,11 +77,4 @@ func assignRingSlots(clusters ...[]raft.ID) map[raft.ID]int {
 		places[id] = place
 	}
 	return places
-}
-
-func serversOf(v *cluster.View) (ids []raft.ID) {
-	for i := range v.Servers {
-		ids = append(ids, v.Servers[i].ID)
-	}
-	return ids
 }

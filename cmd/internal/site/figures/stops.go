@@ -51,7 +51,7 @@ func readStops(ctx context.Context, code cluster.Code, sc *script.Scenario) (tex
 		inAnswer = inAnswer || text.Choices != nil
 
 		texts = append(texts, text)
-		stops = append(stops, stop{Stop: m.Stop, options: m.Options, servers: serversOf(m.View), hasClients: len(m.View.Clients) > 0})
+		stops = append(stops, stop{Stop: m.Stop, options: m.Options, servers: m.View.ServerIDs(), hasClients: len(m.View.Clients) > 0})
 	})
 	if file := scenarios.New(sc.Source.Name, sc.Source.Text); cases.Is(&file) {
 		addCaseHeadings(texts)

@@ -7,7 +7,6 @@
 package followup
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -66,11 +65,9 @@ func TwoLeaders(code cluster.Code, task *lecture.Task, moves []string) *Run {
 // leadersOfOneTerm returns two servers that lead the same term. The first can reach a majority.
 func leadersOfOneTerm(v *cluster.View) (first, second raft.ID, found bool) {
 	for i := range v.Servers {
-		for k := range v.Servers {
-			a, b := &v.Servers[i], &v.Servers[k]
-			if i != k && isLeader(a) && isLeader(b) && a.Raft.Term == b.Raft.Term && a.Quorum {
-				return a.ID, b.ID, true
-			}
+		s := &v.Servers[i]
+		if rival := v.RivalOf(s); rival != nil && s.Quorum {
+			return s.ID, rival.ID, true
 		}
 	}
 	return raft.None, raft.None, false
@@ -85,7 +82,7 @@ func OwnTerm(code cluster.Code, task *lecture.Task, moves []string, m *lecture.M
 	r := newRunner(code, task, true)
 	r.replay(moves[:m.Move+1])
 	leader := r.view().Server(m.Server)
-	if leader == nil || !isLeader(leader) || leader.Raft.Commit == leader.Raft.Last() {
+	if !leader.Leads() || leader.Raft.Commit == leader.Raft.Last() {
 		return nil
 	}
 	old := leader.Raft.Entry(leader.Raft.Last())
@@ -128,8 +125,6 @@ func Read(code cluster.Code, task *lecture.Task, moves []string) *Run {
 	r.play(&lecture.Move{Name: last.Label + " at " + words.Name(get.Via), Actions: []script.Action{get}}, true)
 	return r.finish(Run{EndsReplay: true})
 }
-
-func isLeader(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
 
 // runner plays the turns of a Run. After an error, it does nothing, and its view is empty.
 type runner struct {
@@ -190,7 +185,7 @@ func (r *runner) write(leader raft.ID, value string) raft.Index {
 
 	v := r.view()
 	c, s := v.Client(put.Client), v.Server(leader)
-	if c == nil || c.Busy || c.GaveUp || !isLeader(s) || s.Raft.Commit < s.Raft.Last() {
+	if c == nil || c.Busy || c.GaveUp || !s.Leads() || s.Raft.Commit < s.Raft.Last() {
 		return 0
 	}
 	return s.Raft.Last()
@@ -209,15 +204,10 @@ func (r *runner) elect() raft.ID {
 		if len(connected) == 0 || timeouts == maxTimeouts {
 			return raft.None
 		}
-		id := slices.MaxFunc(connected, compareLogs).ID
+		id := slices.MaxFunc(connected, func(a, b cluster.ServerView) int { return cluster.CompareLogs(&a, &b) }).ID
 		timeout := script.Timeout{Servers: script.Target{IDs: []raft.ID{id}}}
 		r.play(&lecture.Move{Name: "Time out " + words.Name(id), Actions: []script.Action{timeout}}, true)
 	}
-}
-
-// compareLogs orders servers by their last entries, as a voter does (§5.4.1).
-func compareLogs(a, b cluster.ServerView) int {
-	return cmp.Or(cmp.Compare(a.Raft.LastTerm(), b.Raft.LastTerm()), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
 }
 
 // cutOff plays the standard "Cut off" move.

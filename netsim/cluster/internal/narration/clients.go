@@ -42,9 +42,9 @@ func refusalReason(r *kv.Reply) Reason {
 	return becauseLostTrack
 }
 
-// findOutstanding returns the outstanding operation numbered seq, or nil. A client that leaves st.Outstanding empty has
+// FindOutstanding returns the outstanding operation numbered seq, or nil. A client that leaves st.Outstanding empty has
 // at most one.
-func findOutstanding(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
+func FindOutstanding(st *kv.ClientStatus, seq uint64) *kv.Outstanding {
 	if st.Registration.Seq == seq && seq != 0 {
 		return &st.Registration
 	}

@@ -345,7 +345,7 @@ func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
 // Reply narrates a registration or rejection, unless the client has stopped waiting for it. st is the client's status
 // before the reply.
 func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv.Reply) {
-	call := findOutstanding(st, r.Seq)
+	call := FindOutstanding(st, r.Seq)
 	if call == nil {
 		return
 	}

@@ -36,7 +36,7 @@ func (d *Decision) soundOutcome(view *cluster.View) string {
 	case s == nil: // the cases below are about one server
 	case v.Property == check.LeaderCompleteness && s.Raft.Role == raft.Candidate:
 		return words.Name(s.ID) + " gets no majority, and no confirmed write is lost."
-	case v.Property == check.LeaderCompleteness && !facts.Leads(s):
+	case v.Property == check.LeaderCompleteness && !s.Leads():
 		return words.Name(s.ID) + " doesn't lead, and no confirmed write is lost."
 	case isAboutVotes(v):
 		return words.Name(s.ID) + " saves before it replies, so it can't vote twice after a crash."
@@ -69,7 +69,7 @@ func describeElection(view *cluster.View) string {
 		return fmt.Sprintf("Term %d has only one leader, %s.", term, words.Name(leader.ID))
 	}
 
-	candidates := facts.ServersWhere(view, func(s *cluster.ServerView) bool {
+	candidates := view.ServersWhere(func(s *cluster.ServerView) bool {
 		return s.Up && s.Raft.Role == raft.Candidate && s.Raft.Term == term
 	})
 	switch len(candidates) {

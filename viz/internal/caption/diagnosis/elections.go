@@ -155,7 +155,7 @@ func (r *Run) NeedsElection() bool {
 		if !facts.IsRunning(s) {
 			continue
 		}
-		if facts.Leads(s) {
+		if s.Leads() {
 			return false
 		}
 		if facts.HasVote(s) {

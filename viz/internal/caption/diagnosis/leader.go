@@ -186,10 +186,10 @@ func (r *Run) OldLeader() *cluster.ServerView {
 // term. Partitions typically leave one behind.
 func (r *Run) OldLeaders() []raft.ID {
 	leader := r.Leader()
-	return facts.ServersWhere(r.View, func(s *cluster.ServerView) bool { return s != leader && facts.Leads(s) })
+	return r.View.ServersWhere(func(s *cluster.ServerView) bool { return s != leader && s.Leads() })
 }
 
 // ChecksQuorum reports whether s is a leader that will step down unless it hears from a majority.
 func ChecksQuorum(v *cluster.View, s *cluster.ServerView) bool {
-	return facts.Leads(s) && s.CheckQuorum.Running && !rule.IsOff(v, rulename.CheckQuorum)
+	return s.Leads() && s.CheckQuorum.Running && !rule.IsOff(v, rulename.CheckQuorum)
 }

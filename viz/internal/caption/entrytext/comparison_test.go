@@ -173,7 +173,7 @@ func (a *auditor) checkReply(m *cluster.MessageView, got arrival) {
 // checkCounts checks the entries around the commit index of a leader that has just made a step.
 func (a *auditor) checkCounts() {
 	s := a.view.Server(raft.ID(a.event.Node))
-	if !facts.Leads(s) {
+	if !s.Leads() {
 		return
 	}
 	for i := max(s.Raft.Commit, 2) - 1; i <= min(s.Raft.Commit+1, s.Raft.Last()); i++ {

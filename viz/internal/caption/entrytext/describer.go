@@ -50,8 +50,8 @@ func (d *describer) ackCount() *Comparison {
 	if mayBeAsked || d.HidesTerms || d.overwritten {
 		return nil
 	}
-	waiting := facts.ServersWhere(d.View, func(s *cluster.ServerView) bool {
-		waits := facts.Leads(s) && s.Raft.Commit < d.entry.Index && !d.isCommitted()
+	waiting := d.View.ServersWhere(func(s *cluster.ServerView) bool {
+		waits := s.Leads() && s.Raft.Commit < d.entry.Index && !d.isCommitted()
 		return d.isStoredOn(s) && (waits || (s.ID == d.CountedBy && s.Up))
 	})
 	if len(waiting) == 0 {
@@ -317,7 +317,7 @@ func (d *describer) committedSentence(e *raft.Entry) string {
 // in Figure 8.
 func (d *describer) despiteMajority() string {
 	voters := d.View.Config.Voters
-	copies := len(facts.ServersWhere(d.View, func(s *cluster.ServerView) bool {
+	copies := len(d.View.ServersWhere(func(s *cluster.ServerView) bool {
 		return slices.Contains(voters, s.ID) && d.View.DurableTerm(s.ID, d.entry.Index) == d.entry.Term
 	}))
 	// During a membership change, a majority of one set of voters may not be enough.
@@ -393,8 +393,8 @@ func (d *describer) reason(f fate.Fate) string {
 // whoKnowsCommit names the servers that know of the commit, and those that have yet to learn of it.
 func (d *describer) whoKnowsCommit() string {
 	knows := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Commit >= d.entry.Index }
-	knowing := facts.ServersWhere(d.View, knows)
-	learning := facts.ServersWhere(d.View, func(s *cluster.ServerView) bool { return s.Up && !knows(s) && s.Standing != cluster.Outside })
+	knowing := d.View.ServersWhere(knows)
+	learning := d.View.ServersWhere(func(s *cluster.ServerView) bool { return s.Up && !knows(s) && s.Standing != cluster.Outside })
 	switch len(knowing) {
 	case len(d.View.Servers):
 		return "Every server knows that."
@@ -411,7 +411,7 @@ func (d *describer) whoKnowsCommit() string {
 
 // holdersSentence says which servers' logs contain the entry, or returns "" if none do.
 func (d *describer) holdersSentence() string {
-	holders := facts.ServersWhere(d.View, d.isStoredOn)
+	holders := d.View.ServersWhere(d.isStoredOn)
 	if len(holders) == 0 {
 		return ""
 	}

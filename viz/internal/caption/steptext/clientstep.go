@@ -44,30 +44,10 @@ type clientStep struct {
 	sent []*cluster.MessageView
 }
 
-// outstanding returns the operation with the given sequence number that a client, which may be nil, is waiting for. It
-// returns nil if there is none.
-func outstanding(c *cluster.ClientView, seq uint64) *kv.Outstanding {
-	if c == nil {
-		return nil
-	}
-	if c.Registration.Seq == seq && seq != 0 {
-		return &c.Registration
-	}
-	for i := range c.Outstanding {
-		if c.Outstanding[i].Seq == seq {
-			return &c.Outstanding[i]
-		}
-	}
-	if len(c.Outstanding) == 0 && c.Busy && c.Seq == seq { // this client runs one operation at a time
-		return &kv.Outstanding{Op: c.Op, Seq: seq, Server: c.Server, Resting: c.Resting}
-	}
-	return nil
-}
-
 // replyName returns the bold line for a reply.
 func (c *clientStep) replyName(reply *kv.Reply) string {
 	server := names.Endpoint(c.sender())
-	operation := outstanding(c.was, reply.Seq)
+	operation := c.was.Awaited(reply.Seq)
 	switch {
 	case operation == nil:
 		return c.subject + " gets a late reply from " + server
@@ -81,7 +61,7 @@ func (c *clientStep) replyName(reply *kv.Reply) string {
 
 // tellReply tells how the client reacts to a reply, and reports whether it ignores the reply.
 func (c *clientStep) tellReply(reply *kv.Reply) (ignores bool) {
-	was, now := outstanding(c.was, reply.Seq), outstanding(c.now, reply.Seq)
+	was, now := c.was.Awaited(reply.Seq), c.now.Awaited(reply.Seq)
 	results := c.results()
 	if now != nil && now.Resting && was != nil && !was.Resting {
 		results = append(results, "pauses before it retries")
@@ -180,7 +160,7 @@ func (c *clientStep) sendFormat(m *cluster.MessageView) string {
 	switch {
 	case request.Try <= 1:
 		return "sends " + operation + " to %s"
-	case outstanding(c.was, request.Seq) == nil:
+	case c.was.Awaited(request.Seq) == nil:
 		return "retries " + operation + " at %s with a new sequence number"
 	case c.Kind == netsim.Timer:
 		return "retries " + operation + " at %s with the same sequence number"

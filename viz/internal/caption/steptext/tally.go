@@ -23,9 +23,7 @@ func tallyOf(s *serverStep, votes []raft.ID) tally {
 	config := &s.now.Raft.Config
 	voters := config.Voters
 	if len(voters) == 0 { // this Raft has no membership changes
-		for i := range s.view.Servers {
-			voters = append(voters, s.view.Servers[i].ID)
-		}
+		voters = s.view.ServerIDs()
 	}
 	return newTally(voters, config.Outgoing, func(id raft.ID) bool { return slices.Contains(votes, id) })
 }

@@ -165,7 +165,7 @@ func (e experiment) electLaggingServer() fact {
 
 	// In an earlier term, its next election would be for a term in which the others have already voted.
 	i := slices.IndexFunc(e.run.Servers, func(s cluster.ServerView) bool {
-		return !s.Quorum && !facts.Leads(&s) && s.Raft.Term >= e.leader.Raft.Term
+		return !s.Quorum && !s.Leads() && s.Raft.Term >= e.leader.Raft.Term
 	})
 	if i < 0 {
 		return startOver()

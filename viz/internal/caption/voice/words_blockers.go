@@ -8,7 +8,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
-	"raftarium/viz/internal/facts"
 )
 
 // This file holds the captions for the blockers that package diagnosis finds: "S1 still leads term 2, but it reaches
@@ -106,7 +105,7 @@ func noVoterSubjects(run *diagnosis.Run) []phrase {
 
 // hasRunningLeader reports whether any running server believes it is the leader.
 func hasRunningLeader(run *diagnosis.Run) bool {
-	return slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return facts.Leads(&s) && !s.Paused })
+	return slices.ContainsFunc(run.Servers, func(s cluster.ServerView) bool { return s.Leads() && !s.Paused })
 }
 
 // missingMajority returns the wordings for a missing majority, with its causes: "2 of 5 servers are down, 1 is paused

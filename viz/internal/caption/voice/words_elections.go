@@ -146,7 +146,7 @@ func tellLaggingCandidate(run *diagnosis.Run) fact {
 	deposesLeader := func(m cluster.MessageView) bool {
 		request, ok := m.Payload.(*raft.RequestVote)
 		to := run.Server(m.To.Server)
-		return ok && facts.Leads(to) && request.Term > to.Raft.Term && !run.IsCut(m.From, m.To)
+		return ok && to.Leads() && request.Term > to.Raft.Term && !run.IsCut(m.From, m.To)
 	}
 	if slices.ContainsFunc(run.InFlight, deposesLeader) { // the step-down comes first
 		return fact{}
@@ -182,7 +182,7 @@ func refusalIsPending(run *diagnosis.Run, s *cluster.ServerView) bool {
 			request, ok := m.Payload.(*raft.RequestVote)
 			return ok && request.Term == s.Raft.Term && m.From.Server == s.ID && m.To.Server == id
 		})
-		return (savesTerm || awaitsRequest) && facts.CompareLogs(voter, s) > 0
+		return (savesTerm || awaitsRequest) && cluster.CompareLogs(voter, s) > 0
 	})
 }
 
@@ -192,7 +192,7 @@ func votersRefusingLog(run *diagnosis.Run, s *cluster.ServerView) (ids []raft.ID
 	term := s.Raft.Term
 	for _, id := range run.Voters(s) {
 		voter := run.Server(id)
-		if !run.Connected(s, voter) || voter.Raft.Sticky || facts.CompareLogs(voter, s) <= 0 {
+		if !run.Connected(s, voter) || voter.Raft.Sticky || cluster.CompareLogs(voter, s) <= 0 {
 			continue
 		}
 		hasVoteLeft := facts.CoversField(run.View, "votedFor") && voter.Raft.Term == term && voter.Raft.Vote == raft.None
@@ -216,7 +216,7 @@ func tellRefusedLog(candidate *cluster.ServerView, voters []raft.ID) fact {
 	return f.aboutServer(id).withDisplay(displayUntilFalse).aboutTerm(term).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
 		isAhead := func(voter raft.ID) bool {
-			return run.Server(voter) != nil && facts.CompareLogs(run.Server(voter), s) > 0
+			return run.Server(voter) != nil && cluster.CompareLogs(run.Server(voter), s) > 0
 		}
 		isBehind := s != nil && facts.Count(voters, isAhead) == len(voters)
 		return isBehind && !query.HasLeaderSince(run, term) && !run.IsBlocked()
@@ -400,7 +400,7 @@ func tellStepDown(run *diagnosis.Run, n *cluster.Note) fact {
 	case cluster.BecauseNoQuorum:
 		f = newsFact(rankMajor, t, compose("%v has not heard from a majority in time, so it steps down.", id))
 	}
-	return f.aboutServer(id).trueWhile(func(run *diagnosis.Run) bool { return !facts.Leads(run.Server(id)) })
+	return f.aboutServer(id).trueWhile(func(run *diagnosis.Run) bool { return !run.Server(id).Leads() })
 }
 
 // tellUnelectedLeader announces that a leader has moved to a later term without stepping down.
@@ -437,6 +437,6 @@ func tellIgnoredVote(n *cluster.Note) fact {
 	}
 	return newsFact(rankMinor, topic{kind: topicStickiness}, text).aboutServer(id).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
-		return s != nil && s.Up && s.Raft.Term == term && facts.Leads(s) == wasLeader
+		return s != nil && s.Up && s.Raft.Term == term && s.Leads() == wasLeader
 	})
 }

@@ -154,7 +154,7 @@ func tellRefusedEntries(run *diagnosis.Run, n *cluster.Note) fact {
 	}
 	text := compose("%v refused an AppendEntries, so %v went back to index %v to retry.", n.Peer, leader, n.Index)
 	return newsFact(importance, topic{kind: topicAppendRefused}, text).aboutServer(n.Peer).inColumn(noun{index: n.Index}).
-		trueWhile(func(run *diagnosis.Run) bool { return facts.Leads(run.Server(leader)) })
+		trueWhile(func(run *diagnosis.Run) bool { return run.Server(leader).Leads() })
 }
 
 // tellCatchUp is like tellRefusedEntries, for a follower whose log is correct but much too short. If others lag too, it

@@ -51,10 +51,10 @@ func tellCutOffLeader(run *diagnosis.Run, leader *cluster.ServerView) fact {
 func majorityCampaign(run *diagnosis.Run) (_ phrase, first raft.ID) {
 	inMajority := func(s *cluster.ServerView) bool { return s.Quorum && facts.IsRunning(s) }
 	wanted := "votes"
-	askers := facts.ServersWhere(run.View, func(s *cluster.ServerView) bool { return inMajority(s) && s.Raft.Role == raft.Candidate })
+	askers := run.ServersWhere(func(s *cluster.ServerView) bool { return inMajority(s) && s.Raft.Role == raft.Candidate })
 	if len(askers) == 0 {
 		wanted = "pre-votes"
-		askers = facts.ServersWhere(run.View, func(s *cluster.ServerView) bool { return inMajority(s) && len(s.Raft.PreVotes) > 0 })
+		askers = run.ServersWhere(func(s *cluster.ServerView) bool { return inMajority(s) && len(s.Raft.PreVotes) > 0 })
 	}
 
 	switch len(askers) {
@@ -197,7 +197,7 @@ func movedBetween(run *diagnosis.Run, before, after script.Partition) (moved []k
 }
 
 func serversReachedBy(run *diagnosis.Run, c kv.ClientID) []raft.ID {
-	return facts.ServersWhere(run.View, func(s *cluster.ServerView) bool { return run.ClientReaches(c, s.ID) })
+	return run.ServersWhere(func(s *cluster.ServerView) bool { return run.ClientReaches(c, s.ID) })
 }
 
 // tellNewSide announces which side the clients are now on, and expires when any of them moves. It returns fallback if

@@ -44,7 +44,7 @@ func bestToTimeOut(run *diagnosis.Run) (best *cluster.ServerView) {
 
 // compareChances orders servers by how likely they are to win an election: first by log (section 5.4.1), then by term.
 func compareChances(a, b *cluster.ServerView) int {
-	return cmp.Or(facts.CompareLogs(a, b), cmp.Compare(a.Raft.Term, b.Raft.Term))
+	return cmp.Or(cluster.CompareLogs(a, b), cmp.Compare(a.Raft.Term, b.Raft.Term))
 }
 
 // describeManualElection describes a cluster that is waiting for the user to time out a server. s is the best choice,

@@ -19,7 +19,7 @@ import (
 func describeCannotCommit(run *diagnosis.Run) fact {
 	for i := range run.Servers {
 		s := &run.Servers[i]
-		if !facts.Leads(s) {
+		if !s.Leads() {
 			continue
 		}
 		e := firstStuckCommand(run, s)
@@ -70,7 +70,7 @@ func describeStuckEntry(run *diagnosis.Run, leader *cluster.ServerView, e *raft.
 	}
 	return f.aboutMinority(id).withTone(Warning).about(entry).dependsOn(id, e.Index).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
-		pending := facts.Leads(s) && facts.Stores(s, &held) && s.Raft.Commit < held.Index && !query.IsCommittedAnywhere(run, &held)
+		pending := s.Leads() && facts.Stores(s, &held) && s.Raft.Commit < held.Index && !query.IsCommittedAnywhere(run, &held)
 		sameCounts := pending && run.Reach(s) == reach && countCopies(run, s, &held) == copies
 		return sameCounts && certain == run.FollowsRaft() && lacksMajority(run, s, &held)
 	})
@@ -178,7 +178,7 @@ func describeReplication(run *diagnosis.Run) fact {
 	text := compose("%v has appended %v to its log at index %v. To commit it, a majority must store it.", id, entry, e.Index)
 	return stateFact(text).aboutServer(id).about(entry).dependsOn(id, e.Index).trueWhile(func(run *diagnosis.Run) bool {
 		s := run.Server(id)
-		return facts.Leads(s) && facts.Stores(s, &held) && !isBeyondConflict(run.View, s, &held)
+		return s.Leads() && facts.Stores(s, &held) && !isBeyondConflict(run.View, s, &held)
 	})
 }
 

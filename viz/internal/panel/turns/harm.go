@@ -29,7 +29,7 @@ func harmed(v *cluster.View, goal *script.Goal) (things []scene.Thing) {
 
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if sharesLeadership(v, s) {
+		if v.RivalOf(s) != nil {
 			things = append(things, scene.ThingServer(s.ID))
 		}
 		for _, e := range s.Raft.Log {
@@ -57,13 +57,6 @@ func firstOverwritten(v *cluster.View, highlighted []scene.Thing) raft.Index {
 		}
 	}
 	return 0
-}
-
-// sharesLeadership reports whether s and another server both lead the same term.
-func sharesLeadership(v *cluster.View, s *cluster.ServerView) bool {
-	return facts.Leads(s) && slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
-		return other.ID != s.ID && facts.Leads(&other) && other.Raft.Term == s.Raft.Term
-	})
 }
 
 // repeatsWrite reports whether e is a retry that took effect a second time on s.

@@ -80,13 +80,7 @@ func (l labels) split(move *lecture.Move) (first, second string) {
 
 // hasIsolatedServer reports whether any server has lost its links to all others, in both directions.
 func hasIsolatedServer(v *cluster.View) bool {
-	isIsolated := func(s cluster.ServerView) bool {
-		return !slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
-			a, b := script.Endpoint{Server: s.ID}, script.Endpoint{Server: other.ID}
-			return a != b && !(v.IsCut(a, b) && v.IsCut(b, a))
-		})
-	}
-	return len(v.Servers) > 1 && slices.ContainsFunc(v.Servers, isIsolated)
+	return len(v.Servers) > 1 && slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return v.Isolated(s.ID) })
 }
 
 // lastAction returns move's defining action. Earlier actions are just setup: "Cut off S1" records its name, heals the

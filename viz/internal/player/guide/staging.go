@@ -113,14 +113,5 @@ func serversOf(v *cluster.View, a script.Action) []raft.ID {
 	if !target.All && !target.Leader {
 		return target.IDs
 	}
-	var all []raft.ID
-	for i := range v.Servers {
-		all = append(all, v.Servers[i].ID)
-	}
-
-	leader := raft.None
-	if server := v.Leader(); server != nil {
-		leader = server.ID
-	}
-	return target.Resolve(all, leader)
+	return target.Resolve(v.ServerIDs(), v.LeaderID())
 }

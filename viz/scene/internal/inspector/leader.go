@@ -65,7 +65,7 @@ func addUncommittedRow(rows *table, s *cluster.ServerView) {
 // addReadRows describes a leader's lease and any reads waiting for it to confirm its leadership (section 8).
 func addReadRows(rows *table, v *cluster.View, s *cluster.ServerView) {
 	t := rows.texts
-	if !facts.Leads(s) {
+	if !s.Leads() {
 		return
 	}
 	switch {

@@ -53,7 +53,7 @@ func configOf(v *cluster.View, s *cluster.ServerView) raft.Config {
 		return v.Config
 	}
 
-	return raft.Config{Voters: facts.ServersWhere(v, facts.HasVote)}
+	return raft.Config{Voters: v.ServersWhere(facts.HasVote)}
 }
 
 // writeVoterCount writes how many of c's voters pass a test: "2 of 5", or in joint consensus "old 1 of 3, new 3 of 5".

@@ -35,7 +35,7 @@ func arrange(v *cluster.View, room int) layout {
 	crowded := len(v.Servers) > room
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		own := lane{servers: []raft.ID{s.ID}, leads: facts.Leads(s), bars: l.barsOf(v, s.ID), awaitsGet: awaitsFirstGet(v, s)}
+		own := lane{servers: []raft.ID{s.ID}, leads: s.Leads(), bars: l.barsOf(v, s.ID), awaitsGet: awaitsFirstGet(v, s)}
 		equal := slices.IndexFunc(l.lanes, func(other lane) bool { return l.canShare(own, other) })
 		if crowded && equal >= 0 {
 			l.lanes[equal].servers = append(l.lanes[equal].servers, s.ID)
@@ -55,7 +55,7 @@ func arrange(v *cluster.View, room int) layout {
 // awaitsFirstGet reports whether s is a leader with no sign of a Get in its term. Our Raft only starts taking leases
 // when a read asks for one.
 func awaitsFirstGet(v *cluster.View, s *cluster.ServerView) bool {
-	if !facts.Leads(s) || s.Raft.Reads > 0 {
+	if !s.Leads() || s.Raft.Reads > 0 {
 		return false
 	}
 	hadLease := slices.ContainsFunc(v.Leases, func(p cluster.LeasePeriod) bool {

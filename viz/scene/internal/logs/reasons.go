@@ -5,7 +5,6 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/viewtext"
 )
@@ -71,7 +70,7 @@ func (rc *reasonChooser) reasonOf(s *cluster.ServerView) reason {
 func (rc *reasonChooser) refusedVote(s *cluster.ServerView) reason {
 	r, t := &s.Refusal, rc.texts
 	// The candidate has won anyway, and the caption is now about an entry, whose column has a frame.
-	if rc.in.Subject.Index > 0 && facts.Leads(rc.view.Server(r.From)) {
+	if rc.in.Subject.Index > 0 && rc.view.Server(r.From).Leads() {
 		return reason{} // the refusal's cross would seem to be about that entry
 	}
 	title := t.Begin().Str("No vote for ").Server(r.From).End()

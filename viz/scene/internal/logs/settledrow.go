@@ -35,7 +35,7 @@ type settledRow struct {
 func (r *settledRow) record(v *cluster.View, s *cluster.ServerView) {
 	r.commit = s.Raft.Commit
 	r.divergedAt = s.DivergedAt
-	r.leads = facts.Leads(s)
+	r.leads = s.Leads()
 
 	r.config.Voters = append(r.config.Voters[:0], s.Raft.Config.Voters...)
 	r.config.Outgoing = append(r.config.Outgoing[:0], s.Raft.Config.Outgoing...)

@@ -71,7 +71,7 @@ func mostUpToDate(v *cluster.View, side serverSet) (newest *cluster.ServerView) 
 		if !side.has(s.ID) {
 			continue
 		}
-		if newest == nil || facts.CompareLogs(s, newest) > 0 {
+		if newest == nil || cluster.CompareLogs(s, newest) > 0 {
 			newest = s
 		}
 	}

@@ -124,7 +124,7 @@ func deposesLeader(v *cluster.View, m *cluster.MessageView) bool {
 	case raft.Message:
 		to := v.Server(m.To.Server)
 		ignoresIt := asksForVote(m) && !rule.IsOff(v, rulename.LeaderStickiness)
-		return facts.Leads(to) && payload.MessageTerm() > to.Raft.Term && !ignoresIt && !v.IsCut(m.From, m.To)
+		return to.Leads() && payload.MessageTerm() > to.Raft.Term && !ignoresIt && !v.IsCut(m.From, m.To)
 	}
 	return false
 }
@@ -133,7 +133,7 @@ func deposesLeader(v *cluster.View, m *cluster.MessageView) bool {
 func endsLeadership(v *cluster.View, m *cluster.MessageView) bool {
 	_, isRequest := m.Payload.(*raft.AppendEntries)
 	arrives := facts.IsUp(v.Server(m.To.Server)) && !v.IsCut(m.From, m.To)
-	isFromOldLeader := isRequest && isStale(v, m) && facts.Leads(v.Server(m.From.Server))
+	isFromOldLeader := isRequest && isStale(v, m) && v.Server(m.From.Server).Leads()
 	return (isFromOldLeader && arrives) || deposesLeader(v, m)
 }
 

@@ -118,7 +118,7 @@ func untilRepairNews(run *diagnosis.Run, reading Reading) (left time.Duration, o
 // hopsToStepDown is the hopCounter for an old leader that hears of a later term.
 func hopsToStepDown(run *diagnosis.Run, m *cluster.MessageView) (hops int, ok bool) {
 	to := run.Server(m.To.Server)
-	if !facts.IsRunning(to) || !facts.Leads(to) {
+	if !facts.IsRunning(to) || !to.Leads() {
 		return 0, false
 	}
 	switch p := m.Payload.(type) {

@@ -69,7 +69,7 @@ func worksOffBacklog(run *diagnosis.Run) bool {
 func trafficOf(run *diagnosis.Run, m *cluster.MessageView) trafficKind {
 	from, to := run.Server(m.From.Server), run.Server(m.To.Server) // nil for a client
 	arrives := func() bool { return (to == nil || facts.IsRunning(to)) && !run.IsCut(m.From, m.To) }
-	toWorkingLeader := facts.Leads(to) && to.Quorum
+	toWorkingLeader := to.Leads() && to.Quorum
 
 	worthFollowing := false
 	// Don't follow hopeless attempts: a retry that can't reach a working leader, its rejection, or an election in a
@@ -95,7 +95,7 @@ func trafficOf(run *diagnosis.Run, m *cluster.MessageView) trafficKind {
 			return electionTraffic
 		}
 	case *raft.PreVoteReply, *raft.RequestVoteReply:
-		if to != nil && to.Quorum && !facts.Leads(to) {
+		if to != nil && to.Quorum && !to.Leads() {
 			return electionTraffic
 		}
 	}
