@@ -4,6 +4,7 @@ package words
 import (
 	"fmt"
 	"math/bits"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -80,6 +81,11 @@ func Join(items []string, conjunction string) string {
 	return strings.Join(items, "")
 }
 
+// JoinNonEmpty is like strings.Join, but skips empty strings. It may modify texts.
+func JoinNonEmpty(separator string, texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
+}
+
 // ByCount selects the singular or the plural.
 func ByCount[N Integer](n N, one, many string) string {
 	if n == 1 {
@@ -93,6 +99,17 @@ func Plural[N Integer](n N, one, many string) string { return Digits(n) + " " + 
 
 // Count is Plural for a noun whose plural ends in "s".
 func Count[N Integer](n N, noun string) string { return Plural(n, noun, noun+"s") }
+
+// Times says how often something happened: "once", "twice" or "3 times".
+func Times(n int) string {
+	switch n {
+	case 1:
+		return "once"
+	case 2:
+		return "twice"
+	}
+	return Digits(n) + " times"
+}
 
 // Span names a range of log entries: "entry 3" or "entries 3-5".
 func Span(first, last raft.Index) string {

@@ -92,7 +92,7 @@ func (c waitingClients) unserved() Section {
 
 	section := Section{Heading: w.heading(len(requests), from), Rows: rows(c.view, statements)}
 	if len(results) > 0 {
-		section.remark(fmt.Sprintf("%s got its result %s, but has not finished the operation", words.Upper(w.Client), times(len(results))))
+		section.remark(fmt.Sprintf("%s got its result %s, but has not finished the operation", words.Upper(w.Client), words.Times(len(results))))
 	}
 	c.remarkOnRequests(&section, w, requests, from)
 	c.remarkOnLog(&section, w, requests)

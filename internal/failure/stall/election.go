@@ -59,7 +59,7 @@ func (el elections) attempts(from netsim.Time, intro, period string) Section {
 
 	section := Section{
 		Heading: fmt.Sprintf("%s %s has asked for %ss %s%s, and needs %s",
-			intro, words.Upper(candidate.ID), c.noun(), times(len(c.rounds)), period, describeQuorum(c.config)),
+			intro, words.Upper(candidate.ID), c.noun(), words.Times(len(c.rounds)), period, describeQuorum(c.config)),
 		Rows: rows(el.view, statements),
 	}
 	if wasRefused && !c.logMayHaveChanged() {
@@ -200,7 +200,7 @@ func (el elections) describeWins(c *campaign, won int) string {
 	if won == 0 {
 		return fmt.Sprintf("%s did not get a majority in any single round of requests", words.Upper(candidate))
 	}
-	text := fmt.Sprintf("%s got a majority of %ss %s", words.Upper(candidate), c.noun(), times(won))
+	text := fmt.Sprintf("%s got a majority of %ss %s", words.Upper(candidate), c.noun(), words.Times(won))
 	if c.config.IsVoter(candidate) {
 		text += " (counting its own)"
 	}

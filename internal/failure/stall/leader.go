@@ -122,7 +122,7 @@ func (c currentLeader) transfer(from netsim.Time) string {
 	if len(requests) == 0 {
 		return text + "and has sent it no TimeoutNow since " + Time(from)
 	}
-	text += fmt.Sprintf("and has sent it TimeoutNow %s since %s", times(len(requests)), Time(from))
+	text += fmt.Sprintf("and has sent it TimeoutNow %s since %s", words.Times(len(requests)), Time(from))
 	if missing := filter(requests, hasNotArrived); len(missing) > 0 {
 		text += fmt.Sprintf("; %d did not arrive (%s)", len(missing), whyMissing(missing))
 	}

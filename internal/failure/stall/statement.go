@@ -46,7 +46,7 @@ func (st *statement) count(n int) string {
 
 func (st *statement) times(n int) string {
 	if n <= 2 {
-		return times(n)
+		return words.Times(n)
 	}
 	return st.count(n) + " times"
 }
@@ -179,16 +179,6 @@ func describeQuorum(c *raft.Config) string {
 		return of(c.Voters)
 	}
 	return fmt.Sprintf("%s (old) and %s (new)", of(c.Outgoing), of(c.Voters))
-}
-
-func times(n int) string {
-	switch n {
-	case 1:
-		return "once"
-	case 2:
-		return "twice"
-	}
-	return strconv.Itoa(n) + " times"
 }
 
 // Time formats t in seconds. It truncates to milliseconds, so that passing the result to --at doesn't overshoot the

@@ -28,7 +28,7 @@ func turnover(view *cluster.View, from netsim.Time, stepDowns []*leadership) Sec
 		}
 		statements = append(statements, st)
 	}
-	heading := fmt.Sprintf("Leaders have stepped down %s since %s", times(len(stepDowns)), Time(from))
+	heading := fmt.Sprintf("Leaders have stepped down %s since %s", words.Times(len(stepDowns)), Time(from))
 	return Section{Heading: heading, Rows: rows(view, statements)}
 }
 

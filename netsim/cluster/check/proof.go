@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 )
 
@@ -178,10 +179,7 @@ func (pr prover) proofOf(red *reduction) *proof {
 	if red.kept == nil { // even the full set of candidates couldn't be refuted
 		return pr.describeNeighbors(red.last)
 	}
-	what := "this together with the other marked operations"
-	if len(red.kept) == 1 {
-		what = "this"
-	}
+	what := words.ByCount(len(red.kept), "this", "this together with the other marked operations")
 	last := slices.MaxFunc(red.kept, func(a, b int) int { return cmp.Compare(pr.calls[a].r.ret, pr.calls[b].r.ret) })
 	return newProof(red.kept, "%s. No order explains %s, even if each unmarked write may take effect late or never.", pr.outcome(last), what)
 }

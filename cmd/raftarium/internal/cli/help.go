@@ -71,8 +71,7 @@ func help(cmd *cobra.Command) string {
 		section("Values of --about", cmd.Annotations[aboutAnnotation]),
 		section("Exit status", cmd.Annotations[statusesAnnotation]),
 		section("Examples", cmd.Example))
-	sections = slices.DeleteFunc(sections, func(s string) bool { return s == "" })
-	return strings.Join(sections, "\n")
+	return words.JoinNonEmpty("\n", sections...)
 }
 
 // programHelp returns the top-level help, which fits on one screen.

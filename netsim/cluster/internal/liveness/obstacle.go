@@ -97,12 +97,7 @@ func (o *observation) electionObstacle() string {
 }
 
 // joinObstacles joins two possible causes of a wait. Either may be "".
-func joinObstacles(first, second string) string {
-	if first == "" || second == "" {
-		return first + second
-	}
-	return first + ", and " + second
-}
+func joinObstacles(first, second string) string { return words.JoinNonEmpty(", and ", first, second) }
 
 // slowLinkObstacle describes a client's link to the leader, if the client's requests time out on it but not on its
 // links to a majority. The usual bound does not allow for such a link.

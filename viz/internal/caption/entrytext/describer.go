@@ -204,7 +204,7 @@ func (d *describer) appliedCopies() (a appliedCopies) {
 
 // describeDuplicate returns the sentences for a committed entry whose write has several applied copies.
 func (d *describer) describeDuplicate(a appliedCopies) (verdict, reason string) {
-	count := times(len(a.copies))
+	count := words.Times(len(a.copies))
 	last := a.copies[len(a.copies)-1].Index
 	// A later copy that is not applied yet would make the number wrong.
 	if d.someLogHasCopy(func(e *raft.Entry) bool { return e.Index > last }) {

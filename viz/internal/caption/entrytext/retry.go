@@ -2,8 +2,8 @@ package entrytext
 
 import (
 	"fmt"
-	"strconv"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -21,16 +21,9 @@ type appliedCopies struct {
 // String returns "applied once at index 12", or "applied twice".
 func (a appliedCopies) String() string {
 	if len(a.repeated) > 0 {
-		return "applied " + times(1+len(a.repeated))
+		return "applied " + words.Times(1+len(a.repeated))
 	}
 	return fmt.Sprintf("applied once at index %d", a.copies[0].Index)
-}
-
-func times(n int) string {
-	if n == 2 {
-		return "twice"
-	}
-	return strconv.Itoa(n) + " times"
 }
 
 func hasRequest(e *raft.Entry, c *kv.Command) bool {

@@ -3,6 +3,8 @@ package rows
 import (
 	"cmp"
 	"slices"
+
+	"raftarium/internal/words"
 )
 
 // movingLanes limits the number of arrow lanes between beats, when many messages may be in flight.
@@ -78,7 +80,7 @@ func (b *bundle) summary(rows []row, width float32) string {
 			return number(len(ends)) + " servers"
 		}
 		for _, i := range ends {
-			text = joinNonEmpty(", ", text, nameOf(rows[i].node))
+			text = words.JoinNonEmpty(", ", text, nameOf(rows[i].node))
 		}
 		return text
 	}
@@ -88,7 +90,7 @@ func (b *bundle) summary(rows []row, width float32) string {
 	if b.label.detail != "" {
 		detailed += " (" + b.label.detail + ")"
 	}
-	for _, line := range []string{joinNonEmpty(", ", detailed, b.status), detailed} {
+	for _, line := range []string{words.JoinNonEmpty(", ", detailed, b.status), detailed} {
 		if boldWidth(line, smallText) <= width {
 			return line
 		}

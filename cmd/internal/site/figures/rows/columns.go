@@ -96,7 +96,7 @@ func sessionTableLabel(s *cluster.ServerView) (l label) {
 		if name := requestName(session.Client, session.Seq); i == 0 {
 			l.title = name
 		} else {
-			l.detail = joinNonEmpty(", ", l.detail, name)
+			l.detail = words.JoinNonEmpty(", ", l.detail, name)
 		}
 	}
 	return l

@@ -2,6 +2,7 @@ package rows
 
 import (
 	"raftarium/cmd/internal/article"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -105,6 +106,6 @@ func markCopies(t *Table, o *Options, m mark, v *cluster.View, owner *cluster.Se
 			copies++
 		}
 	}
-	m.note = joinNonEmpty(": ", "on "+number(copies)+" of "+number(len(v.Config.Voters)), m.note)
+	m.note = words.JoinNonEmpty(": ", "on "+number(copies)+" of "+number(len(v.Config.Voters)), m.note)
 	t.markColumn(m)
 }

@@ -1,6 +1,7 @@
 package rows
 
 import (
+	"raftarium/internal/words"
 	"raftarium/viz/draw"
 )
 
@@ -32,10 +33,7 @@ func (p *groupPainter) groups(groups []overwrittenGroup) {
 // guarantees that the shortest fits on the left.
 func (p *groupPainter) placeLabel(g overwrittenGroup) (label string, x float32) {
 	cells := p.layout.cellsSpan(g.cells[0].index, g.cells[len(g.cells)-1].index)
-	pronoun := " these"
-	if len(g.cells) == 1 {
-		pronoun = " this"
-	}
+	pronoun := words.ByCount(len(g.cells), " this", " these")
 	for i := range g.labels {
 		label = g.labels[i]
 		x = cells.x - (regularWidth(label) + groupLabelGap)

@@ -16,7 +16,6 @@ package rows
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/internal/words"
@@ -69,7 +68,7 @@ func formatServers(ids []raft.ID) (list string) {
 	}
 	for i, id := range ids {
 		if i == 0 || n <= mostFullNames {
-			list = joinNonEmpty(" ", list, words.Name(id))
+			list = words.JoinNonEmpty(" ", list, words.Name(id))
 		} else {
 			list += ", " + strconv.Itoa(int(id))
 		}
@@ -80,11 +79,6 @@ func formatServers(ids []raft.ID) (list string) {
 func quoted(value []byte) string { return "“" + string(value) + "”" }
 
 func formatTerm(term raft.Term) string { return "term " + number(term) }
-
-// joinNonEmpty is like strings.Join, but skips empty strings. It may modify texts.
-func joinNonEmpty(separator string, texts ...string) string {
-	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
-}
 
 // groupBySides sorts nodes by the first server that each can reach, so that walls can separate the sides of a
 // partition.

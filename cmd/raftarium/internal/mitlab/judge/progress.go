@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -75,7 +76,7 @@ func (p *progress) explain(f *job.Finding, end time.Duration) {
 		evidence = stage.facts
 		suspect = stage.culprit
 		if f.Stuck == nil {
-			f.Text = joinSentences(f.Text, stage.text, stage.rule)
+			f.Text = words.JoinNonEmpty(" ", f.Text, stage.text, stage.rule)
 			f.Culprit = &stage.culprit
 		} else { // the service may be at fault, and then explainWait removes the lines about Raft
 			evidence = append(evidence, note("", "%s", stage.text))
@@ -177,11 +178,6 @@ func (p period) handlerSite(rpc tape.RPC) string { return p.Handlers[rpc].String
 
 // seconds formats a duration like "0.35s".
 func seconds(d time.Duration) string { return fmt.Sprintf("%.2fs", d.Seconds()) }
-
-// joinSentences joins the non-empty texts with spaces.
-func joinSentences(texts ...string) string {
-	return strings.Join(filter(texts, func(text string) bool { return text != "" }), " ")
-}
 
 // note returns a line of evidence without a time. site may be "".
 func note(site, format string, args ...any) job.Line {
