@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"raftarium/internal/conformance/promise"
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -252,9 +253,6 @@ func contrast(want, got string) (expected, found string) {
 	if min(len(want), len(got)) <= maxQuoted {
 		return quote(want), quote(got)
 	}
-	offset := 0
-	for offset < min(len(want), len(got)) && want[offset] == got[offset] {
-		offset++
-	}
+	offset := words.CommonPrefixLen(want, got)
 	return quote(want), fmt.Sprintf("%s, which differs from offset %d on", quote(got), offset)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -55,13 +56,7 @@ func (l log) before(term raft.Term) log {
 
 func (l log) hasPrefix(prefix log) bool { return strings.HasPrefix(string(l), string(prefix)) }
 
-func (l log) commonPrefix(other log) log {
-	n := 0
-	for n < min(len(l), len(other)) && l[n] == other[n] {
-		n++
-	}
-	return l[:n]
-}
+func (l log) commonPrefix(other log) log { return l[:words.CommonPrefixLen(l, other)] }
 
 // compare is positive if the log is more up to date than one that ends with the given entry (§5.4.1), and negative if
 // it's less up to date.

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -352,18 +353,12 @@ func (t *transfer) checkApplies(s *server) *breach {
 				"a snapshot that some server has taken", fmt.Sprintf("that S%d applied a snapshot up to index %d, where no server took one", s.id, got.Index))
 		}
 		if !slices.ContainsFunc(states, func(state []byte) bool { return bytes.Equal(got.Data, state) }) {
-			want := slices.MaxFunc(states, func(a, b []byte) int { return firstDifference(got.Data, a) - firstDifference(got.Data, b) })
+			sharedBytes := func(state []byte) int { return words.CommonPrefixLen(got.Data, state) }
+			want := slices.MaxFunc(states, func(a, b []byte) int { return sharedBytes(a) - sharedBytes(b) })
 			return installsRealSnapshots.broken(
 				fmt.Sprintf("the %d bytes of a snapshot that some server took at index %d", len(want), got.Index),
-				fmt.Sprintf("that S%d applied %d bytes, which differ from that snapshot starting at offset %d", s.id, len(got.Data), firstDifference(got.Data, want)))
+				fmt.Sprintf("that S%d applied %d bytes, which differ from that snapshot starting at offset %d", s.id, len(got.Data), sharedBytes(want)))
 		}
 	}
 	return nil
-}
-
-func firstDifference(a, b []byte) (offset int) {
-	for offset < min(len(a), len(b)) && a[offset] == b[offset] {
-		offset++
-	}
-	return offset
 }

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"raftarium/internal/words"
 )
 
 // This file is the tokenizer. Most punctuation just separates words, so "Put(x,1)" and "put x 1" yield the same three
@@ -164,9 +166,4 @@ func quoteExcerpt(s string) string { return quoteWithin(s, 40) }
 // quoteLine is like quoteExcerpt, but leaves enough to recognise a diagram's row.
 func quoteLine(s string) string { return quoteWithin(strings.Join(strings.Fields(s), " "), 100) }
 
-func quoteWithin(s string, limit int) string {
-	if r := []rune(s); len(r) > limit {
-		s = string(r[:limit]) + "…"
-	}
-	return strconv.Quote(s)
-}
+func quoteWithin(s string, limit int) string { return strconv.Quote(words.Head(s, limit)) }

@@ -204,10 +204,10 @@ func (pr prover) describeNeighbors(failed int) *proof {
 // name describes an operation: `C1's Append of "a"`.
 func (pr prover) name(i int) string {
 	r := pr.calls[i].r
-	value := abridged(r.value)
+	value := words.TailBytes(r.value, tailSize)
 	switch r.kind {
 	case kv.CompareAndSwap:
-		return fmt.Sprintf("C%d's compare-and-swap from %q to %q", r.client, abridged(r.old), value)
+		return fmt.Sprintf("C%d's compare-and-swap from %q to %q", r.client, words.TailBytes(r.old, tailSize), value)
 	case kv.Put:
 		return fmt.Sprintf("C%d's Put of %q", r.client, value)
 	case kv.Append:
@@ -226,14 +226,6 @@ func (pr prover) gapText(first, second int) string {
 		return fmt.Sprintf("both at %d.%03d s", a/1000, a%1000)
 	}
 	return fmt.Sprintf("at %d.%03d s and %d.%03d s", a/1000, a%1000, b/1000, b%1000)
-}
-
-// abridged truncates a long value to an ellipsis and its last bytes.
-func abridged(value string) string {
-	if short := tailOf(value); short != value {
-		return "…" + strings.ToValidUTF8(short, "")
-	}
-	return value
 }
 
 // writeIndex finds writes by their values.

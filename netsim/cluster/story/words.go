@@ -10,10 +10,7 @@ import (
 // shortValue truncates a long value, keeping the end because that is where appends go.
 func shortValue(value string) string {
 	const maxRunes = 24
-	if r := []rune(value); len(r) > maxRunes {
-		return "…" + string(r[len(r)-maxRunes:])
-	}
-	return value
+	return words.Tail(value, maxRunes)
 }
 
 // lossText returns the end of a sentence about a lost message, with the reason.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftarium/internal/words"
 	"raftarium/kv"
@@ -189,9 +188,6 @@ func Quote(value string) string { return "“" + shorten(value) + "”" }
 // shorten escapes a value, and cuts a long one down to its end, where the newest Appends are.
 func shorten(value string) string {
 	const maxBytes = 16 // less than a ResultTail holds, so a truncated result always gets its ellipsis
-	if len(value) > maxBytes {
-		value = "…" + strings.ToValidUTF8(value[len(value)-maxBytes:], "")
-	}
-	quoted := names.Quote(value)
+	quoted := names.Quote(words.TailBytes(value, maxBytes))
 	return quoted[1 : len(quoted)-1]
 }

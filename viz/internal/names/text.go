@@ -10,13 +10,7 @@ import (
 )
 
 // QuoteShort is like [Quote], but truncates text to 40 characters. Use it inside messages and labels.
-func QuoteShort(text string) string {
-	const maxRunes = 40
-	if utf8.RuneCountInString(text) > maxRunes {
-		text = string([]rune(text)[:maxRunes]) + "…"
-	}
-	return Quote(text)
-}
+func QuoteShort(text string) string { return Quote(words.Head(text, 40)) }
 
 // Sentence capitalizes an error message and ends it with a full stop.
 func Sentence(message string) string {

@@ -171,9 +171,5 @@ func (c *clientStep) sendFormat(m *cluster.MessageView) string {
 // quoteEnd quotes a value, or its end if it's long, since Appends change the end.
 func quoteEnd(value []byte) string {
 	const maxRunes = 20
-	runes := []rune(names.Printable(string(value), len(value)))
-	if len(runes) > maxRunes {
-		return "“…" + string(runes[len(runes)-maxRunes:]) + "”"
-	}
-	return "“" + string(runes) + "”"
+	return "“" + words.Tail(names.Printable(string(value), len(value)), maxRunes) + "”"
 }

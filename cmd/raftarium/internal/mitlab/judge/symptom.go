@@ -8,6 +8,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -170,10 +171,7 @@ func (s *symptom) correctState() (state register, found bool) {
 // excerpt quotes the part of value around its first difference from other.
 func excerpt(value, other string) string {
 	const context = 24 // bytes on each side
-	same := 0
-	for same < min(len(value), len(other)) && value[same] == other[same] {
-		same++
-	}
+	same := words.CommonPrefixLen(value, other)
 	from := max(same-context, 0)
 	to := min(same+context, len(value))
 
