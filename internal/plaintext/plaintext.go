@@ -39,6 +39,17 @@ func Check(text string) error {
 	return nil
 }
 
+// FirstStatement returns the first line that is neither blank nor a # comment, or "".
+func FirstStatement(text string) string {
+	for line := range strings.Lines(text) {
+		line = strings.TrimSpace(line)
+		if line != "" && !strings.HasPrefix(line, "#") {
+			return line
+		}
+	}
+	return ""
+}
+
 func newDecoder() transform.Transformer {
 	return transform.Chain(unicode.BOMOverride(transform.Nop), &lineEndings{})
 }

@@ -12,6 +12,14 @@ import (
 // QuoteShort is like [Quote], but truncates text to 40 characters. Use it inside messages and labels.
 func QuoteShort(text string) string { return Quote(words.Head(text, 40)) }
 
+// ErrorText returns err's message, or "" for nil.
+func ErrorText(err error) string {
+	if err == nil {
+		return ""
+	}
+	return err.Error()
+}
+
 // Sentence capitalizes an error message and ends it with a full stop.
 func Sentence(message string) string {
 	return words.Capitalize(strings.TrimSuffix(message, ".")) + "."

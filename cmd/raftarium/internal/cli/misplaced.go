@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftarium/internal/host/outfile"
+	"raftarium/internal/plaintext"
 	"raftarium/internal/teach/history"
 	"raftarium/netsim/cluster/script"
 )
@@ -58,20 +59,10 @@ func inputKind(contents string) string {
 	if kind := validInputKind(contents); kind != notAnInput {
 		return kind
 	}
-	if kind := validInputKind(firstStatement(contents)); kind != logsInput { // almost any line with numbers could be a log
+	if kind := validInputKind(plaintext.FirstStatement(contents)); kind != logsInput { // almost any line with numbers could be a log
 		return kind
 	}
 	return notAnInput
-}
-
-// firstStatement returns the first line that is neither blank nor a comment, or "".
-func firstStatement(contents string) string {
-	for line := range strings.Lines(contents) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
-			return line
-		}
-	}
-	return ""
 }
 
 // validInputKind is like inputKind, but recognizes only text that parses.

@@ -3,6 +3,7 @@ package address
 import (
 	"strings"
 
+	"raftarium/internal/plaintext"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 )
@@ -20,7 +21,7 @@ func IsRun(text string) bool {
 	if _, err := script.ReadLogs(text); err == nil {
 		return false
 	}
-	sc, err := script.Parse(strings.NewReader(firstStatement(text)), "")
+	sc, err := script.Parse(strings.NewReader(plaintext.FirstStatement(text)), "")
 	return err == nil && describesRun(sc)
 }
 
@@ -29,15 +30,4 @@ func describesRun(sc *script.Scenario) bool {
 	hasActions := len(sc.Steps) > 0 || len(sc.Futures) > 0
 	hasOnlySettings := len(sc.Set) > 0 && sc.Config.Given.IsZero()
 	return hasActions || hasOnlySettings || len(sc.Config.Without) > 0
-}
-
-// firstStatement returns the first line that is neither blank nor a comment, or "".
-func firstStatement(text string) string {
-	for line := range strings.Lines(text) {
-		line = strings.TrimSpace(line)
-		if line != "" && !strings.HasPrefix(line, "#") {
-			return line
-		}
-	}
-	return ""
 }
