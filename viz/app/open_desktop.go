@@ -35,9 +35,8 @@ func foldersNamedIn(o *Options) (folders []string) {
 // was started with, and the one that Save falls back to. Each is returned once.
 func (h *desktopHost) otherListedFolders(working string) []string {
 	folders := slices.Clone(h.startDirs)
-	candidates := h.saveFolders()
-	if i := slices.IndexFunc(candidates, isWritable); i > 0 {
-		folders = append(folders, candidates[i])
+	if i := slices.IndexFunc(h.saveDirs, isWritable); i > 0 {
+		folders = append(folders, h.saveDirs[i])
 	}
 	slices.Sort(folders)
 	return slices.DeleteFunc(slices.Compact(folders), func(folder string) bool { return folder == working })
@@ -46,7 +45,7 @@ func (h *desktopHost) otherListedFolders(working string) []string {
 // Scenarios lists the files that the shell can open, newest first, up to maxListedFiles. A file outside the working
 // folder is listed by its full path.
 func (h *desktopHost) Scenarios() (folder string, names []string, err error) {
-	folder = absolute(h.saveFolders()[0])
+	folder = absolute(h.saveDirs[0])
 	files, err := listFiles(folder)
 	for _, other := range h.otherListedFolders(folder) {
 		more, _ := listFiles(other) // an unreadable folder mustn't hide the others
@@ -89,7 +88,7 @@ func listFiles(folder string) (files []listedFile, err error) {
 func (h *desktopHost) ReadScenario(name string) shell.File {
 	path := name
 	if !filepath.IsAbs(name) {
-		path = absolute(filepath.Join(h.dir, name))
+		path = absolute(filepath.Join(h.saveDirs[0], name))
 	}
 	name = filepath.Base(path)
 

@@ -19,12 +19,13 @@ import (
 
 // The window can open the files that it saves.
 func TestScenarioFilesAreListedNewestFirstAndCanBeRead(t *testing.T) {
-	h := &desktopHost{dir: t.TempDir()}
+	dir := t.TempDir()
+	h := &desktopHost{saveDirs: []string{dir}}
 	if _, names, err := h.Scenarios(); err != nil || len(names) > 0 {
 		t.Errorf("in an empty folder, Scenarios() = %q, %v, want no names and no error", names, err)
 	}
 	for i, name := range []string{"old.raft", "new.TXT", "picture.png", "folder.txt"} {
-		path := filepath.Join(h.dir, name)
+		path := filepath.Join(dir, name)
 		if name == "folder.txt" {
 			if err := os.Mkdir(path, 0o700); err != nil {
 				t.Fatalf("creating a folder named like a scenario: %v", err)
@@ -52,7 +53,7 @@ func TestScenarioFilesAreListedNewestFirstAndCanBeRead(t *testing.T) {
 	if f := h.ReadScenario("none.txt"); f.Err == nil {
 		t.Error("ReadScenario of a missing file succeeded, want an error")
 	}
-	h.dir = filepath.Join(h.dir, "none")
+	h.saveDirs[0] = filepath.Join(dir, "none")
 	if _, _, err := h.Scenarios(); err == nil {
 		t.Error("Scenarios in a missing folder succeeded, want an error")
 	}
@@ -81,7 +82,7 @@ func TestTheFileListIncludesTheFoldersThatTheWindowStartedWith(t *testing.T) {
 		"a file in another folder":     {Options{Path: "course/a.txt"}, []string{a, b, "here.txt"}},
 		"a course":                     {Options{Path: a, CoursePaths: map[string]string{"a": a, "b": b}}, []string{a, b, "here.txt"}},
 	} {
-		h := &desktopHost{startDirs: foldersNamedIn(&c.options)}
+		h := &desktopHost{saveDirs: []string{"."}, startDirs: foldersNamedIn(&c.options)}
 		_, names, _ := h.Scenarios()
 		slices.Sort(names)
 		expect.DeepEqual(t, "the file list after starting with "+start, names, c.want)
@@ -101,7 +102,7 @@ func TestTwoWindowsShareTheSettingsFile(t *testing.T) {
 func TestSaveFallsBackToAFolderThatItCanWrite(t *testing.T) {
 	home := t.TempDir()
 	documents := filepath.Join(home, "Documents")
-	h := &desktopHost{dir: filepath.Join(home, "gone"), otherDirs: []string{documents, home}}
+	h := &desktopHost{saveDirs: []string{filepath.Join(home, "gone"), documents, home}}
 	saved, _ := h.Save("run.txt", "seed 8\n")
 	expect.Equal(t, "the path without a documents folder", saved, filepath.Join(home, "run.txt"))
 
