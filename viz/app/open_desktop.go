@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/host/fileutil"
 	"raftarium/viz/app/shell"
 )
 
@@ -35,6 +36,7 @@ func foldersNamedIn(o *Options) (folders []string) {
 // was started with, and the one that Save falls back to. Each is returned once.
 func (h *desktopHost) otherListedFolders(working string) []string {
 	folders := slices.Clone(h.startDirs)
+	isWritable := func(folder string) bool { return fileutil.TryCreatingIn(folder) == nil }
 	if i := slices.IndexFunc(h.saveDirs, isWritable); i > 0 {
 		folders = append(folders, h.saveDirs[i])
 	}

@@ -41,6 +41,16 @@ func Replace(name string, data []byte) error {
 	return err
 }
 
+// TryCreatingIn creates a file in dir, and removes it again. On some systems, permissions don't tell whether that works.
+func TryCreatingIn(dir string) error {
+	f, err := os.CreateTemp(dir, ".raftarium-*")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(f.Name())
+	return f.Close()
+}
+
 // Same reports whether a and b name the same existing file or folder.
 func Same(a, b string) bool {
 	x, errA := os.Stat(a)

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/host/fileutil"
 	"raftarium/internal/host/outfile"
 )
 
@@ -29,7 +30,7 @@ func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
 			continue
 		}
 		// Only the new results show whether the file needs a copy, so this can't be an error yet.
-		if outfile.HasContents(f.name) && tryCreatingIn(filepath.Dir(f.name)) != nil {
+		if outfile.HasContents(f.name) && fileutil.TryCreatingIn(filepath.Dir(f.name)) != nil {
 			fmt.Fprintf(diag, "note: %s: the folder of %s is read-only. If the results have changed, grade may need to keep a copy "+
 				"of that file there, and will then fail to save them. To be safe, name a file in another folder\n", f.flag, f.name)
 			reported[f.flag] = true
@@ -37,7 +38,7 @@ func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
 	}
 
 	// The grades don't depend on the failing runs.
-	if err := tryCreatingIn(scenarios); err != nil {
+	if err := fileutil.TryCreatingIn(scenarios); err != nil {
 		fmt.Fprintf(diag, "note: --scenarios: cannot write into %s, so the failing runs won't be saved: %v\n", scenarios, withoutPath(err))
 	}
 	return errors.Join(errs...)
@@ -47,7 +48,7 @@ func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
 func tryWriting(name string) error {
 	info, err := os.Stat(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return tryCreatingIn(filepath.Dir(cli.FollowLinks(name)))
+		return fileutil.TryCreatingIn(filepath.Dir(cli.FollowLinks(name)))
 	}
 	if err != nil {
 		return err
@@ -64,15 +65,5 @@ func tryWriting(name string) error {
 	if err != nil {
 		return err
 	}
-	return f.Close()
-}
-
-// tryCreatingIn creates a file in dir, and removes it again.
-func tryCreatingIn(dir string) error {
-	f, err := os.CreateTemp(dir, ".raftarium-*")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name())
 	return f.Close()
 }
