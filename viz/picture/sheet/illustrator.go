@@ -95,7 +95,7 @@ func (il *illustrator) panel(original *Moment, stop int) Panel {
 // simplify returns v without the heartbeats, clients and old overwrites that the stop doesn't need.
 func (il *illustrator) simplify(v cluster.View, stop int, keepHeartbeats bool) *cluster.View {
 	if !keepHeartbeats {
-		v.OmitMessages(isRoutine)
+		v.OmitMessages(guide.IsRoutine)
 	}
 	if !slices.ContainsFunc(il.stops, needsClients) {
 		v.Clients = nil
@@ -133,22 +133,11 @@ func notableMessages(v cluster.View) string {
 		if m.Lost {
 			return !involvesClient(m) || (v.Now-m.LostAt).Duration() > lossTime
 		}
-		return isRoutine(m)
+		return guide.IsRoutine(m)
 	})
 	return formatList("", slices.Concat(v.InFlight, v.Lost), describeMessage)
 }
 
 func involvesClient(m cluster.MessageView) bool {
 	return m.From.Server == raft.None || m.To.Server == raft.None
-}
-
-// isRoutine reports whether a message is a heartbeat or a successful AppendEntries reply.
-func isRoutine(m cluster.MessageView) bool {
-	switch payload := m.Payload.(type) {
-	case *raft.AppendEntries:
-		return len(payload.Entries) == 0
-	case *raft.AppendEntriesReply:
-		return payload.Success
-	}
-	return false
 }

@@ -101,7 +101,10 @@ func (d *difference) startsTimerAsFollower() bool {
 
 // entries names a range of the server's entries.
 func (d *difference) entries(first, last raft.Index) string {
-	return logNoun(d.view, d.now, first, last)
+	if e := d.now.Raft.Entry(first); e != nil && first == last {
+		return entryNoun(d.view, e)
+	}
+	return rangeNoun(first, last)
 }
 
 // effects returns everything that the server did.

@@ -72,14 +72,6 @@ func roleNoun(role raft.Role) string {
 	return either(role == raft.Leader, "the ", "a ") + role.String()
 }
 
-// logNoun names a range of a server's entries.
-func logNoun(v *cluster.View, s *cluster.ServerView, first, last raft.Index) string {
-	if e := s.Raft.Entry(first); e != nil && first == last {
-		return entryNoun(v, e)
-	}
-	return rangeNoun(first, last)
-}
-
 // batchNoun names the entries in an AppendEntries, which must have some.
 func batchNoun(v *cluster.View, entries []raft.Entry) string {
 	if len(entries) == 1 {

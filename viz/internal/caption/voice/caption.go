@@ -1,11 +1,11 @@
 package voice
 
 import (
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // MaxCaptionLength is the maximum length of a caption, in characters.
@@ -55,22 +55,16 @@ type News struct {
 
 // Mark is a span of a caption that holds a server's name or an Append's letter.
 type Mark struct {
-	From, To  int       // the span is Text[From:To]
-	Server    raft.ID   // 0 for a letter
-	Operation Operation // zero for a server
-	Term      raft.Term // the term of the letter's entry, or 0 if no entry is meant
-}
-
-// Operation identifies a client operation.
-type Operation struct {
-	Client kv.ClientID
-	Seq    uint64
+	From, To  int        // the span is Text[From:To]
+	Server    raft.ID    // 0 for a letter
+	Operation facts.OpID // zero for a server
+	Term      raft.Term  // the term of the letter's entry, or 0 if no entry is meant
 }
 
 // Subject identifies the things on screen that a caption is about. Unused fields are zero.
 type Subject struct {
 	Server    raft.ID
-	Operation Operation
+	Operation facts.OpID
 	Index     raft.Index // a column in the log table
 	Term      raft.Term  // the term of the entry in that column
 	// Copies out of Voters store the entry, as in the badge "3 of 5". They're only set for an entry that can't commit,

@@ -12,7 +12,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/facts"
 )
 
 // This file answers the questions of the claims, from the events and the view. It shares no code with
@@ -216,7 +216,7 @@ func spells(word, value string) bool {
 }
 
 // operation returns an operation that a client has begun.
-func (p *player) operation(op voice.Operation) kv.Op {
+func (p *player) operation(op facts.OpID) kv.Op {
 	if c := p.view.Client(op.Client); c != nil && c.Seq == op.Seq {
 		return c.Op
 	}
@@ -251,14 +251,14 @@ func (p *player) completed(client kv.ClientID) (kv.Op, *kv.Reply) {
 
 // valueOf computes the value of a key from the committed entries that the leader has applied.
 func (p *player) valueOf(key string) (value string) {
-	applied := map[voice.Operation]bool{}
+	applied := map[facts.OpID]bool{}
 	for index := raft.Index(1); index <= p.view.Leader().KV.Applied; index++ {
 		i := slices.IndexFunc(p.entries, func(e raft.Entry) bool { return e.Index == index && e.Term == p.view.Ledger.CommittedTerm(index) })
 		if i < 0 {
 			p.fail("computing the value of %q: the leader has applied index %d, but the test saw no committed entry there", key, index)
 		}
 		c, err := kv.DecodeCommand(p.entries[i].Data)
-		op := voice.Operation{Client: c.Client, Seq: c.Seq}
+		op := facts.OpID{Client: c.Client, Seq: c.Seq}
 		if err != nil || c.Op.Key != key || applied[op] {
 			continue
 		}

@@ -30,7 +30,7 @@ type noun struct {
 	link    string        // the label for the explanation link
 }
 
-func (n noun) operation() Operation { return Operation{Client: n.subject.Client, Seq: n.subject.Seq} }
+func (n noun) operation() facts.OpID { return facts.OpID{Client: n.subject.Client, Seq: n.subject.Seq} }
 
 // phrase returns the name, with a mark on its letter.
 func (n noun) phrase() phrase {

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/facts"
 )
 
 // This file checks the fields of a sentence against its words and the run.
@@ -40,7 +41,7 @@ func (p *player) checkMarks() {
 			if word != "S"+strconv.Itoa(int(m.Server)) {
 				p.fail("the mark for S%d covers %q, want that server's name", m.Server, word)
 			}
-			if m.Operation != (voice.Operation{}) {
+			if m.Operation != (facts.OpID{}) {
 				p.fail("the server name %q is also marked as the operation %+v, want no operation", word, m.Operation)
 			}
 			continue
@@ -65,7 +66,7 @@ func (p *player) checkMarks() {
 }
 
 // carries reports whether an entry has the command of an operation.
-func carries(e *raft.Entry, op voice.Operation) bool {
+func carries(e *raft.Entry, op facts.OpID) bool {
 	c, err := kv.DecodeCommand(e.Data)
 	return err == nil && c.Client == op.Client && c.Seq == op.Seq
 }
@@ -81,7 +82,7 @@ func (p *player) checkSubject() {
 	if namesServers && subject.Server != 0 && !namesItsServer {
 		p.fail("the caption highlights S%d, want a server that it names", subject.Server)
 	}
-	if subject.Operation != (voice.Operation{}) {
+	if subject.Operation != (facts.OpID{}) {
 		p.operation(subject.Operation)
 		isLetter := func(m voice.Mark) bool { return m.Server == 0 }
 		isItsLetter := func(m voice.Mark) bool { return m.Operation == subject.Operation }

@@ -18,16 +18,18 @@ func hasSignificantMessage(v *cluster.View) bool {
 
 // isSignificant reports whether m can be delivered and is more than a heartbeat or an acknowledgement.
 func isSignificant(v *cluster.View, m *cluster.MessageView) bool {
-	if !canArrive(v, m) {
-		return false
-	}
-	switch q := m.Payload.(type) {
+	return canArrive(v, m) && !IsRoutine(*m)
+}
+
+// IsRoutine reports whether m is a heartbeat or a successful AppendEntries reply.
+func IsRoutine(m cluster.MessageView) bool {
+	switch payload := m.Payload.(type) {
 	case *raft.AppendEntries:
-		return len(q.Entries) > 0
+		return len(payload.Entries) == 0
 	case *raft.AppendEntriesReply:
-		return !q.Success
+		return payload.Success
 	}
-	return true
+	return false
 }
 
 // canArrive reports whether m's link works and its receiver is up. A client's request to a crashed server still counts,
