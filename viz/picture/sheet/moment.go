@@ -131,21 +131,14 @@ func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lec
 	return o.Stops, nil
 }
 
-// Draw draws m with the theme's panel colour as the background. size is the smallest font size to use.
-func (m *Moment) Draw(theme ui.Theme, width, height, size float32) *picture.Picture {
-	theme.Background = theme.Panel
+// drawService draws m's service view for paper.
+func (m *Moment) drawService(theme *ui.Theme, height float32) *picture.Picture {
 	options := m.Options
-	options.Theme = &theme
-	if !m.service {
-		return picture.Slide(m.View, options, "", width, height, size)
-	}
-
-	// Keep these three options in sync with captionedPage, which sets them for picture.Slide.
+	options.Theme = theme
 	options.Labels = true
 	options.Whole = true
-	options.Type = size / ui.SizeSmall
-	p := &picture.Picture{Width: width, Height: height, Background: theme.Background}
+	p := &picture.Picture{Width: figureWidth, Height: height, Background: theme.Background}
 	f := scene.Frame{View: m.View, Options: options, List: &p.List, Tree: new(ui.Tree)}
-	f.Service(draw.Rect{W: width, H: height}, 0)
+	f.Service(draw.Rect{W: figureWidth, H: height}, 0)
 	return p
 }
