@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/host/gotool"
 	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -22,6 +23,28 @@ func TestOurSkeletonsAreKnown(t *testing.T) {
 				text, _ := os.ReadFile(filepath.Join(root, exercisesDir, e.Name, name))
 				t.Errorf("%s/%s is taken for a solution, want its checksum %#x among the known skeletons", e.Name, name, syllabus.Checksum(text))
 			}
+		}
+	}
+}
+
+// A tagged release has its address in every import.
+func TestOurSkeletonsAreKnownUnderAnyModulePath(t *testing.T) {
+	source := copyOfSource(t)
+	shipped := mustPlan(t, source, options{last: wholeCourse}).shipped
+	for _, module := range []string{"github.com/you/raftarium", "example.org/course.git/v2", "sim"} {
+		for _, e := range syllabus.All() {
+			for _, name := range slices.DeleteFunc(filesIn(shipped, e), func(name string) bool { return !isStudentFile(name) }) {
+				name = path.Join(exercisesDir, e.Name, name)
+				text, err := os.ReadFile(filepath.Join(root, name))
+				if err != nil {
+					t.Fatalf("reading a skeleton: %v", err)
+				}
+				put(t, source, name, strings.ReplaceAll(string(text), `"`+gotool.Module()+"/", `"`+module+"/"))
+			}
+		}
+
+		if err := checkSkeletons(source, shipped); err != nil {
+			t.Errorf("with the module path %s, got this refusal, want none:\n%v", module, err)
 		}
 	}
 }
