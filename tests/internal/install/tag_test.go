@@ -88,6 +88,8 @@ func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
 	r.run(0, r.home, "git", "config", "--global", "protocol.file.allow", "always")
 	cache := filepath.Join(strings.TrimSpace(r.run(0, r.home, "go", "env", "GOMODCACHE")), "cache", "download")
 	r.set("GOMODCACHE="+r.path("modules"), "GOFLAGS=-modcacherw", "GOPROXY="+fileURL(cache), "GONOPROXY="+address, "GOSUMDB=off")
+	// Go's build cache remembers a downloaded module's imports by its folder, but our version changes between runs.
+	r.set("GODEBUG=goindex=0")
 	r.run(0, r.home, "go", "install", address+"/cmd/raftarium@latest")
 
 	// The test in the README of the release has the new import path.
