@@ -2,12 +2,10 @@ package cluster
 
 import (
 	"fmt"
-	"math/bits"
 	"slices"
 
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -52,7 +50,7 @@ type commitKnowledge struct {
 }
 
 // voterSets holds the voters of a configuration. The second set is empty, except during joint consensus.
-type voterSets [2]liveness.Set
+type voterSets [2]script.ServerSet
 
 // newCommitWatch returns nil unless the run is to be watched. A finding would give away a seeded bug, and a recording
 // may lack messages.
@@ -134,7 +132,7 @@ func voterSetsOf(sys *system, st *raft.Status) voterSets {
 	if len(st.Config.Voters) == 0 { // the node has no membership changes
 		return voterSets{1<<sys.cfg.Servers - 1}
 	}
-	return voterSets{liveness.SetOf(st.Config.Voters...), liveness.SetOf(st.Config.Outgoing...)}
+	return voterSets{script.SetOf(st.Config.Voters...), script.SetOf(st.Config.Outgoing...)}
 }
 
 // replicaCount counts the acknowledgements that a leader has received in its term.
@@ -171,15 +169,14 @@ func (c *replicaCount) isUnsafeReason(st *raft.Status) bool {
 // reaches reports whether enough voters have acknowledged index i, before or after the step. The leader always counts,
 // because its effects may be waiting for its disk.
 func (c *replicaCount) reaches(i raft.Index, needed func(voters int) int) bool {
-	holders := liveness.SetOf(c.leader)
+	holders := script.SetOf(c.leader)
 	for n, acked := range c.acks {
 		if acked >= i {
 			holders = holders.With(raft.ID(n + 1))
 		}
 	}
 
-	size := func(set liveness.Set) int { return bits.OnesCount32(uint32(set)) }
-	enoughOf := func(voters liveness.Set) bool { return size(voters&holders) >= needed(size(voters)) }
+	enoughOf := func(voters script.ServerSet) bool { return voters.Intersect(holders).Size() >= needed(voters.Size()) }
 	enoughIn := func(v voterSets) bool { return v[0] != 0 && enoughOf(v[0]) && (v[1] == 0 || enoughOf(v[1])) }
 	return enoughIn(c.before) || enoughIn(c.after)
 }

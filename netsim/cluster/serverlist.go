@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -44,8 +44,8 @@ func (servers serverList) idsWithFormer() []raft.ID {
 	return ids
 }
 
-func (servers serverList) upSet() liveness.Set {
-	var up liveness.Set
+func (servers serverList) upSet() script.ServerSet {
+	var up script.ServerSet
 	for i := range servers {
 		if s := &servers[i]; s.up {
 			up = up.With(s.id)

@@ -130,7 +130,7 @@ func (d *driver) hasRecovered() bool {
 
 	members := d.session.Judge().Members()
 	for i, g := range d.glances {
-		isMember := members&serverBit(raft.ID(i+1)) != 0
+		isMember := script.ServerSet(members).Has(raft.ID(i + 1))
 		if isMember && g.Up && g.Commit < d.glances[newest-1].Commit {
 			return false
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -89,31 +90,28 @@ func (t *targets) newestContender() raft.ID {
 // excluded, and considers every other server with probability 2/3. A server is taken if the rest remain a majority, so
 // learners always qualify. Either argument may be None.
 func (t *targets) drawMinority(preferred, excluded raft.ID) []raft.ID {
-	var order []raft.ID // the servers to try, shuffled
-	var rest uint32     // bitmask of the servers outside the group
+	var order []raft.ID       // the servers to try, shuffled
+	var rest script.ServerSet // the servers outside the group
 	for id := raft.ID(1); int(id) <= len(t.glances); id++ {
 		if t.session.Glance(id).Away {
 			continue
 		}
-		rest |= serverBit(id)
+		rest = rest.With(id)
 		if id != preferred && id != excluded && !t.dice.oneIn(3) {
 			order = slices.Insert(order, t.dice.below(len(order)+1), id)
 		}
 	}
-	if preferred != raft.None && rest&serverBit(preferred) != 0 {
+	if rest.Has(preferred) {
 		order = slices.Insert(order, 0, preferred)
 	}
 
 	var minority []raft.ID
 	for _, id := range order {
-		if t.session.Judge().Majority(rest &^ serverBit(id)) {
-			rest &^= serverBit(id)
+		if t.session.Judge().Majority(uint32(rest.Without(id))) {
+			rest = rest.Without(id)
 			minority = append(minority, id)
 		}
 	}
 	slices.Sort(minority)
 	return minority
 }
-
-// serverBit returns id's bit in the bitmasks that check.Judge uses.
-func serverBit(id raft.ID) uint32 { return 1 << (id - 1) }

@@ -145,7 +145,7 @@ func (b *builder) addServerEvent(e *tape.Event) {
 			b.timeline.addAction(script.Resume{Servers: s.target()})
 		}
 	case tape.Links:
-		b.links.setCuts(e.Server, serverSet(e.N))
+		b.links.setCuts(e.Server, script.ServerSet(e.N))
 	case tape.Send:
 		b.messages.send(s, e)
 	case tape.Deliver:
@@ -191,7 +191,7 @@ func (b *builder) bootAll(servers int) {
 // playback.Real true.
 func (b *builder) addFounders(servers, founderSet int) {
 	b.bootAll(servers)
-	b.playback.Founders = serverSet(founderSet).ids(servers)
+	b.playback.Founders = membersOf(founderSet, servers)
 	for i := range b.servers {
 		b.servers[i].down = b.playback.Real()
 		b.servers[i].process.absences = []absence{{reason: tape.Unrecorded}}

@@ -11,21 +11,9 @@ import (
 // The tape lists the peers that each server can't reach, but a scenario needs actions. We prefer a single "partition",
 // which is easier to read than a dozen cuts.
 
-// serverSet is a bitmask in which bit i represents the tape's server i, that is, builder.servers[i].
-type serverSet uint32
-
-func singleton(i int) serverSet                       { return 1 << i }
-func (s serverSet) has(i int) bool                    { return s&singleton(i) != 0 }
-func (s serverSet) without(other serverSet) serverSet { return s &^ other }
-
-// ids returns the members' IDs, ignoring bits beyond the given cluster size.
-func (s serverSet) ids(servers int) (ids []raft.ID) {
-	for i := range servers {
-		if s.has(i) {
-			ids = append(ids, serverID(i))
-		}
-	}
-	return ids
+// membersOf returns the IDs in one of the tape's bitmasks, ignoring bits beyond the given cluster size.
+func membersOf(mask, servers int) []raft.ID {
+	return slices.Collect(script.ServerSet(mask & (1<<servers - 1)).All())
 }
 
 // links converts network changes into actions.
@@ -38,12 +26,12 @@ type links struct {
 	restarted bool // a server just restarted, and the last action may have ignored its links
 }
 
-func (l *links) allServers() serverSet { return 1<<len(l.servers) - 1 }
+func (l *links) allServers() script.ServerSet { return 1<<len(l.servers) - 1 }
 
 func (l *links) noteRestart() { l.restarted = true }
 
-func (l *links) setCuts(server int, unreachable serverSet) {
-	l.servers[server].cuts = unreachable & l.allServers().without(singleton(server))
+func (l *links) setCuts(server int, unreachable script.ServerSet) {
+	l.servers[server].cuts = unreachable & l.allServers().Without(serverID(server))
 	l.pending = true
 }
 
@@ -75,9 +63,9 @@ func (l *links) flush() {
 	groups := make([][]script.Endpoint, len(sets))
 	changed := false
 	for g, set := range sets {
-		unreachable := l.allServers().without(set)
+		unreachable := l.allServers().Minus(set)
 		for i := range l.servers {
-			if s := &l.servers[i]; set.has(i) {
+			if s := &l.servers[i]; set.Has(s.id) {
 				groups[g] = append(groups[g], script.Endpoint{Server: s.id})
 				changed = changed || s.scenarioCuts != unreachable
 				s.scenarioCuts = unreachable
@@ -99,30 +87,30 @@ func (l *links) flush() {
 //
 // For example, if S1 and S2 can reach each other and S3 is isolated, the sets are {S1, S2} and {S3}. If S2 and S3 can
 // also reach each other, S2 is a bridge. A crashed server joins the first set that can reach it.
-func (l *links) connectedGroups() (sets []serverSet, ok bool) {
-	var down serverSet
+func (l *links) connectedGroups() (sets []script.ServerSet, ok bool) {
+	var down script.ServerSet
 	for i := range l.servers {
 		if l.servers[i].down {
-			down |= singleton(i)
+			down = down.With(serverID(i))
 		}
 	}
 
-	var assigned serverSet // the union of sets
+	var assigned script.ServerSet // the union of sets
 	for i := range l.servers {
-		reached := l.allServers().without(l.servers[i].cuts)
-		reachedRunning := reached.without(down)
-		isSameGroup := func(set serverSet) bool { return set.without(down) == reachedRunning }
-		if down.has(i) || slices.ContainsFunc(sets, isSameGroup) {
+		reached := l.allServers().Minus(l.servers[i].cuts)
+		reachedRunning := reached.Minus(down)
+		isSameGroup := func(set script.ServerSet) bool { return set.Minus(down) == reachedRunning }
+		if down.Has(serverID(i)) || slices.ContainsFunc(sets, isSameGroup) {
 			continue
 		}
 		if overlaps := reachedRunning&assigned != 0; overlaps {
 			return nil, false
 		}
-		sets = append(sets, reached.without(assigned))
+		sets = append(sets, reached.Minus(assigned))
 		assigned |= reached
 	}
 
-	if rest := l.allServers().without(assigned); rest != 0 {
+	if rest := l.allServers().Minus(assigned); rest != 0 {
 		sets = append(sets, rest)
 	}
 	return sets, true
@@ -135,8 +123,8 @@ func (l *links) flushEachLink() {
 		for peer := range l.servers {
 			from, to := script.Endpoint{Server: s.id}, script.Endpoint{Server: serverID(peer)}
 			switch {
-			case s.cuts.has(peer) == s.scenarioCuts.has(peer):
-			case s.cuts.has(peer):
+			case s.cuts.Has(to.Server) == s.scenarioCuts.Has(to.Server):
+			case s.cuts.Has(to.Server):
 				l.timeline.addAction(script.Cut{From: from, To: to, OneWay: true})
 			default:
 				l.timeline.addAction(script.Mend{From: from, To: to, OneWay: true})

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -122,7 +123,7 @@ func (ms *messages) deliver(s *server, f *flight) {
 	f.arrives = true
 	f.latency = ms.timeline.stepTime.Sub(ms.timeline.steps.at(f.step).at)
 	if f.is(tape.RequestVote) && f.ok && f.term == s.state.term {
-		ms.timeline.edit(s).votes |= singleton(int(f.from) - 1) // serverSet is zero-based
+		ms.timeline.edit(s).votes |= script.SetOf(raft.ID(f.from))
 	}
 }
 

@@ -189,7 +189,7 @@ func (p *player) Inspect(st *raft.Status) {
 	}
 	for i := range p.servers {
 		id := serverID(i)
-		if s.role == raft.Candidate && (id == p.id || s.votes.has(i)) {
+		if s.role == raft.Candidate && (id == p.id || s.votes.Has(id)) {
 			st.Votes = append(st.Votes, id)
 		}
 		listed := i < min(len(s.next), len(s.match))     // a lab's lists may be unreadable

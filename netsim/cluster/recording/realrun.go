@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -95,8 +96,8 @@ func (r *realRun) apply(s *server, index raft.Index) {
 
 func (r *realRun) setDetail(st *state, d *tape.Detail) {
 	st.leader = serverID(min(d.Leader, r.servers-1))
-	st.votes = serverSet(d.Votes)
-	members := func(set int) []raft.ID { return serverSet(set).ids(r.servers) }
+	st.votes = script.ServerSet(d.Votes)
+	members := func(set int) []raft.ID { return membersOf(set, r.servers) }
 	st.detail = &detail{
 		config:      raft.Config{Voters: members(d.Voters), Outgoing: members(d.Outgoing), Learners: members(d.Learners)},
 		configIndex: toIndex(d.ConfigIndex),

@@ -14,7 +14,7 @@ type server struct {
 	id   raft.ID
 	down bool
 	newest
-	cuts, scenarioCuts serverSet // unreachable servers, according to the tape and to the scenario so far
+	cuts, scenarioCuts script.ServerSet // unreachable servers, according to the tape and to the scenario so far
 
 	readable readableFields // lab runs only
 	process  process        // real runs only

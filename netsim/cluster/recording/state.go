@@ -2,6 +2,7 @@ package recording
 
 import (
 	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -9,7 +10,7 @@ import (
 type state struct {
 	role            raft.Role
 	vote, leader    raft.ID
-	votes           serverSet // votes received as a candidate
+	votes           script.ServerSet // votes received as a candidate
 	term            raft.Term
 	commit, applied raft.Index
 	snapshot        *raft.Snapshot // never nil

@@ -44,14 +44,14 @@ func newClientWork(c *Cluster) clientWork {
 //	bound, a disk hangs   3 s + 3.9 s       2.25 s  0.25 s       9.4 s
 func (w clientWork) bounds(t timing, slowServers Set, disks *writeTimes) (bound, steady time.Duration) {
 	leaderless := max(Bound, electionTimeouts*t.longestTimeout())
-	if slowServers.isEmpty() {
+	if slowServers.IsEmpty() {
 		return roundUp(leaderless + w.serviceTime(t)), roundUp(Bound + w.serviceTime(t))
 	}
 
 	// Any slow server might be the leader, or be needed for its majority. The leader then either yields or carries on
 	// at that disk's speed.
 	leaderless += takeoverTimeouts * t.longestTimeout()
-	for id := range slowServers.all() {
+	for id := range slowServers.All() {
 		mustYield := disks.of(id) >= leaderless
 		if !mustYield {
 			t = t.withDisk(disks.of(id))

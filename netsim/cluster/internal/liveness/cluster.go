@@ -92,16 +92,16 @@ func (c *Cluster) connectedMajority(links *Topology, candidates Set) Set {
 	if !c.isMajority(candidates) {
 		return 0
 	}
-	for id := range candidates.all() {
-		if candidates.subsetOf(links.Of(id)) {
+	for id := range candidates.All() {
+		if candidates.SubsetOf(links.Of(id)) {
 			continue
 		}
 		// The majority must exclude either this server or all those that it can't reach.
-		withServer := c.connectedMajority(links, candidates.intersect(links.Of(id)))
-		if !withServer.isEmpty() {
+		withServer := c.connectedMajority(links, candidates.Intersect(links.Of(id)))
+		if !withServer.IsEmpty() {
 			return withServer
 		}
-		return c.connectedMajority(links, candidates.without(id))
+		return c.connectedMajority(links, candidates.Without(id))
 	}
 	return candidates
 }

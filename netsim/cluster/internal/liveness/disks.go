@@ -14,7 +14,7 @@ func (w *writeTimes) of(id raft.ID) time.Duration { return w[id-1] }
 // slowest returns the highest write latency among servers.
 func (w *writeTimes) slowest(servers Set) time.Duration {
 	var longest time.Duration
-	for id := range servers.all() {
+	for id := range servers.All() {
 		longest = max(longest, w.of(id))
 	}
 	return longest
@@ -31,7 +31,7 @@ type diskTracker struct {
 // update refreshes each disk's write latency, unless a slower write is still in progress.
 func (d *diskTracker) update(c *Cluster) {
 	d.inSlowWrite = 0
-	for id := range firstServers(c.Servers).all() {
+	for id := range firstServers(c.Servers).All() {
 		next := min(c.Net.DiskTime(nodeOf(id)), forever)
 		_, writing := c.Net.Writing(nodeOf(id))
 		if writing && d.times.of(id) > next {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -53,15 +54,15 @@ func (l *latencies) latencyBetween(n netsim.NodeID, servers Set) time.Duration {
 		return l.uniformLatency
 	}
 	return l.maxLatency(func(from, to netsim.NodeID) bool {
-		outgoing := from == n && servers.hasNode(to)
-		incoming := to == n && servers.hasNode(from)
+		outgoing := from == n && servers.HasNode(to)
+		incoming := to == n && servers.HasNode(from)
 		return outgoing || incoming
 	})
 }
 
 // weightedLatencyTo returns the weighted latency between a node and a server.
 func (l *latencies) weightedLatencyTo(n netsim.NodeID, server raft.ID) time.Duration {
-	return l.weightedLatency(l.latencyBetween(n, SetOf(server)))
+	return l.weightedLatency(l.latencyBetween(n, script.SetOf(server)))
 }
 
 // weightedLatency scales the explicit reordering delay in a worst-case latency by its probability. Otherwise "reorder
@@ -81,10 +82,10 @@ func (l *latencies) findSlowPairs(running Set, links *Topology) (pairs []slowLin
 	if allLinksEqual := l.uniformLatency > 0; allLinksEqual {
 		return nil
 	}
-	for a := range running.all() {
-		higherIDs := links.Of(a).minus(firstServers(int(a))) // so that each pair occurs once
-		for b := range higherIDs.all() {
-			if latency := l.latencyBetween(nodeOf(a), SetOf(b)); latency > l.defaultLatency {
+	for a := range running.All() {
+		higherIDs := links.Of(a).Minus(firstServers(int(a))) // so that each pair occurs once
+		for b := range higherIDs.All() {
+			if latency := l.latencyBetween(nodeOf(a), script.SetOf(b)); latency > l.defaultLatency {
 				pairs = append(pairs, slowLink{a, b, l.weightedLatency(latency)})
 			}
 		}
@@ -117,7 +118,7 @@ func (l *latencies) findBlockedLinks(present Set) []blockedLink {
 	}
 	var blocked []blockedLink
 	for f := range l.net.Flights {
-		betweenServers := present.hasNode(f.From) && present.hasNode(f.To)
+		betweenServers := present.HasNode(f.From) && present.HasNode(f.To)
 		if !betweenServers || f.Lost == netsim.LostCut || !l.isHeldUp(&f) {
 			continue
 		}

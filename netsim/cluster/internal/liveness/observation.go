@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -58,14 +59,14 @@ func observe(c *Cluster, disks *writeTimes) *observation {
 		o.slowPairs = o.findSlowPairs(o.running, &o.links)
 	}
 
-	o.healthy = o.running.minus(o.running.where(c.hasFullDisk))
+	o.healthy = o.running.Minus(o.running.Where(c.hasFullDisk))
 	o.isolatedMajority = o.findIsolatedMajority()
-	o.electors = cmp.Or(o.isolatedMajority, o.running.intersect(c.Voters))
+	o.electors = cmp.Or(o.isolatedMajority, o.running.Intersect(c.Voters))
 
 	// findResponsive needs the election's link and clock timing, and in turn decides which disks count towards it.
 	o.election = o.timingOf(o.electors)
 	o.responsive = o.findResponsive()
-	o.election.disk = o.disks.slowest(o.electors.intersect(o.responsive))
+	o.election.disk = o.disks.slowest(o.electors.Intersect(o.responsive))
 	return o
 }
 
@@ -78,12 +79,12 @@ func (o *observation) findResponsive() Set {
 	if !o.ResistsDisruption || !o.HandlesSlowDisks {
 		return o.healthy
 	}
-	fastEnough := o.healthy.where(func(id raft.ID) bool {
+	fastEnough := o.healthy.Where(func(id raft.ID) bool {
 		t := o.election
 		t.disk = o.disks.of(id)
 		return t.electionsFitWithMargin(o.Servers)
 	})
-	if o.majorityAmong(fastEnough).isEmpty() {
+	if o.majorityAmong(fastEnough).IsEmpty() {
 		return o.healthy
 	}
 	return fastEnough
@@ -92,9 +93,9 @@ func (o *observation) findResponsive() Set {
 // findIsolatedMajority returns a majority that no other server can disrupt, or the empty set. See
 // observation.isolatedMajority.
 func (o *observation) findIsolatedMajority() Set {
-	for id := range o.Voters.all() {
-		group := o.links.Of(id).intersect(o.Voters)
-		if group.subsetOf(o.healthy) && o.isMajority(group) && o.isIsolated(group) {
+	for id := range o.Voters.All() {
+		group := o.links.Of(id).Intersect(o.Voters)
+		if group.SubsetOf(o.healthy) && o.isMajority(group) && o.isIsolated(group) {
 			return group
 		}
 	}
@@ -104,12 +105,12 @@ func (o *observation) findIsolatedMajority() Set {
 // isIsolated reports whether group is fully connected internally, and cut off in both directions from every other
 // running voter. Even a one-way link can cause disruption by carrying a higher term.
 func (o *observation) isIsolated(group Set) bool {
-	outsiders := o.Voters.intersect(o.running).minus(group)
-	for id := range group.all() {
-		if o.links.Of(id).intersect(o.Voters) != group {
+	outsiders := o.Voters.Intersect(o.running).Minus(group)
+	for id := range group.All() {
+		if o.links.Of(id).Intersect(o.Voters) != group {
 			return false
 		}
-		for outsider := range outsiders.all() {
+		for outsider := range outsiders.All() {
 			a, b := nodeOf(id), nodeOf(outsider)
 			if !o.Net.IsCut(a, b) || !o.Net.IsCut(b, a) {
 				return false
@@ -125,7 +126,7 @@ func (o *observation) majorityAmong(servers Set) Set { return o.connectedMajorit
 // votersAmong removes non-voters, such as learners, from a majority. If none would remain, it returns the set
 // unchanged, because an empty set means "no majority".
 func (o *observation) votersAmong(majority Set) Set {
-	return cmp.Or(majority.minus(o.Nonvoters), majority)
+	return cmp.Or(majority.Minus(o.Nonvoters), majority)
 }
 
 // isReliable reports whether all messages on intact links arrive. It's false for a recording, where that is unknown.
@@ -137,9 +138,9 @@ func (o *observation) isReliable() bool {
 func (o *observation) timingOf(servers Set) timing {
 	t := timing{Timing: o.Config.Timing, network: o.network, disk: o.disks.slowest(servers)}
 	t.latency = o.maxLatency(func(from, to netsim.NodeID) bool {
-		return servers.hasNode(from) && servers.hasNode(to)
+		return servers.HasNode(from) && servers.HasNode(to)
 	})
-	for id := range servers.all() {
+	for id := range servers.All() {
 		t = t.withClock(o.Net.Clock(nodeOf(id)))
 	}
 	return t
@@ -152,7 +153,7 @@ func (o *observation) replicationTiming(leader, follower raft.ID) timing {
 	t := timing{
 		Timing:  o.Config.Timing,
 		network: o.network,
-		latency: o.latencyBetween(nodeOf(leader), SetOf(follower)),
+		latency: o.latencyBetween(nodeOf(leader), script.SetOf(follower)),
 		disk:    forever,
 	}
 	if o.healthy.Has(follower) {
@@ -169,7 +170,7 @@ func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
 		timing timing
 	}
 	replicas := make([]replica, 0, 8) // avoids a heap allocation for most clusters
-	for id := range group.intersect(o.Voters).all() {
+	for id := range group.Intersect(o.Voters).All() {
 		replicas = append(replicas, replica{id, o.replicationTiming(leader, id)})
 	}
 	slices.SortStableFunc(replicas, func(a, b replica) int {
@@ -197,15 +198,15 @@ func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
 // counting its links to the client. If three servers' disks take 20 ms, 50 ms and 1 s, and all links are faster, the
 // result is 50 ms. It's forever if the client can't reach a healthy, connected majority.
 func (o *observation) quickestMajorityDelay(c linkedClient) time.Duration {
-	candidates := c.reached.intersect(o.healthy)
-	if o.majorityAmong(candidates).isEmpty() {
+	candidates := c.reached.Intersect(o.healthy)
+	if o.majorityAmong(candidates).IsEmpty() {
 		return forever
 	}
 
 	// A server is as slow as its disk or its link to the client.
 	var serverDelays [raft.MaxServers]time.Duration
 	var limits []time.Duration
-	for id := range candidates.all() {
+	for id := range candidates.All() {
 		serverDelays[id-1] = max(o.disks.of(id), o.weightedLatencyTo(c.Node, id))
 		limits = append(limits, serverDelays[id-1])
 	}
@@ -222,8 +223,8 @@ func (o *observation) quickestMajorityDelay(c linkedClient) time.Duration {
 				quickLinks.cut(l.from, l.to)
 			}
 		}
-		quickServers := candidates.where(func(id raft.ID) bool { return serverDelays[id-1] <= limit })
-		return !o.connectedMajority(&quickLinks, quickServers).isEmpty()
+		quickServers := candidates.Where(func(id raft.ID) bool { return serverDelays[id-1] <= limit })
+		return !o.connectedMajority(&quickLinks, quickServers).IsEmpty()
 	}
 	// The last limit admits every candidate, so there is no need to test it.
 	return limits[sort.Search(len(limits)-1, func(i int) bool { return hasMajorityWithin(limits[i]) })]
@@ -233,10 +234,10 @@ func (o *observation) quickestMajorityDelay(c linkedClient) time.Duration {
 // quickest, or the empty set.
 func (o *observation) majorityWithQuickestDisks() Set {
 	var quickest Set
-	for next := o.majorityAmong(o.healthy); !next.isEmpty(); {
+	for next := o.majorityAmong(o.healthy); !next.IsEmpty(); {
 		quickest = next
 		limit := o.disks.slowest(quickest)
-		next = o.majorityAmong(o.healthy.where(func(id raft.ID) bool { return o.disks.of(id) < limit }))
+		next = o.majorityAmong(o.healthy.Where(func(id raft.ID) bool { return o.disks.of(id) < limit }))
 	}
 	return quickest
 }
@@ -249,7 +250,7 @@ const nearLatency = 100 * time.Millisecond
 // whole cluster's commit bound.
 func (o *observation) isNear(c *Client) bool {
 	majority := o.isolatedMajority
-	if majority.isEmpty() || c.Stopped {
+	if majority.IsEmpty() || c.Stopped {
 		return false
 	}
 	reachesAll := linkedTo(o.Net, c.Node, majority) == majority
@@ -282,9 +283,9 @@ func (o *observation) lastStaleHeartbeat() netsim.Time {
 	usualArrival := o.now.Add(o.election.latency)
 	for f := range o.Net.Flights {
 		arrivesLate := f.Due > usualArrival && f.Lost == netsim.NotLost
-		if arrivesLate && o.electors.hasNode(f.To) && isFromLeader(f.Payload, o.Term) {
+		if arrivesLate && o.electors.HasNode(f.To) && isFromLeader(f.Payload, o.Term) {
 			last = max(last, f.Due)
-			unaffected = unaffected.without(raft.ID(f.To))
+			unaffected = unaffected.Without(raft.ID(f.To))
 		}
 	}
 	if o.isMajority(unaffected) {
@@ -299,7 +300,7 @@ func (o *observation) lastStaleHeartbeat() netsim.Time {
 func (o *observation) longTimeoutsEnd() netsim.Time {
 	const attempts = 3
 	var longest time.Duration
-	for id := range o.electors.all() {
+	for id := range o.electors.All() {
 		longest = max(longest, o.LongTimeouts[id-1])
 	}
 	if longest == 0 {
@@ -336,6 +337,6 @@ func (o *observation) environment(obstacle string) environment {
 
 // clientBounds returns the bounds for a client with the given link latency; see clientWork.bounds.
 func (o *observation) clientBounds(latency time.Duration) (bound, steady time.Duration) {
-	slowServers := o.electors.intersect(o.healthy).minus(o.responsive)
+	slowServers := o.electors.Intersect(o.healthy).Minus(o.responsive)
 	return o.work.bounds(o.election.withLatency(latency), slowServers, &o.disks)
 }

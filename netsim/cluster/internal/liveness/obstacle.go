@@ -6,6 +6,7 @@ import (
 
 	"raftarium/internal/words"
 	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -14,7 +15,7 @@ import (
 
 // majorityObstacle describes the lack of a healthy, connected majority.
 func (o *observation) majorityObstacle() string {
-	if !o.majorityAmong(o.healthy).isEmpty() {
+	if !o.majorityAmong(o.healthy).IsEmpty() {
 		return ""
 	}
 	if o.hasSimpleMajority() {
@@ -24,17 +25,17 @@ func (o *observation) majorityObstacle() string {
 	// If enough servers are healthy, one of them may well reach a majority. That guarantees no progress, because its
 	// log may be too old to win an election.
 	var text string
-	full := o.Up.where(o.hasFullDisk)
+	full := o.Up.Where(o.hasFullDisk)
 	switch {
 	case !o.isMajority(o.healthy):
 		text = "no majority is healthy and connected"
-	case o.Voters.subsetOf(o.healthy):
+	case o.Voters.SubsetOf(o.healthy):
 		text = "no majority has links between all its members"
 	default:
 		text = "no healthy majority has links between all its members"
 	}
-	if !full.isEmpty() {
-		text += fmt.Sprintf(words.ByCount(full.size(), "; the disk of %s is full", "; the disks of %s are full"), full)
+	if !full.IsEmpty() {
+		text += fmt.Sprintf(words.ByCount(full.Size(), "; the disk of %s is full", "; the disks of %s are full"), full)
 	}
 	return text
 }
@@ -42,10 +43,10 @@ func (o *observation) majorityObstacle() string {
 // hasSimpleMajority reports whether more than half of the voters are healthy and connected. During a membership change,
 // that may not be a quorum.
 func (o *observation) hasSimpleMajority() bool {
-	voters := o.Voters.minus(o.Nonvoters)
+	voters := o.Voters.Minus(o.Nonvoters)
 	simpleMajority := *o.Cluster
-	simpleMajority.Majority = func(set uint32) bool { return Set(set).intersect(voters).size() >= raft.Quorum(voters.size()) }
-	return !simpleMajority.connectedMajority(&o.links, o.healthy).isEmpty()
+	simpleMajority.Majority = func(set uint32) bool { return Set(set).Intersect(voters).Size() >= raft.Quorum(voters.Size()) }
+	return !simpleMajority.connectedMajority(&o.links, o.healthy).IsEmpty()
 }
 
 // settingsObstacle describes a network condition or setting that keeps a majority from promptly electing a lasting
@@ -90,7 +91,7 @@ func (o *observation) electionObstacle() string {
 	text := fmt.Sprintf("election timeouts of %v..%v are too tight", t.ElectionMin, t.ElectionMax)
 	majority := o.votersAmong(o.majorityWithQuickestDisks())
 	quickest := o.timingOf(majority)
-	if !majority.isEmpty() && quickest.disk < t.disk && !quickest.electionsFitWithMargin(o.Servers) {
+	if !majority.IsEmpty() && quickest.disk < t.disk && !quickest.electionsFitWithMargin(o.Servers) {
 		return fmt.Sprintf("%s for %v while %v (§5.6)", text, majority, quickest)
 	}
 	return fmt.Sprintf("%s while %v (§5.6)", text, t)
@@ -105,10 +106,10 @@ func (o *observation) slowLinkObstacle(c *Client) string {
 	if o.Leader == raft.None || o.uniformLatency > 0 {
 		return ""
 	}
-	near := o.healthy.where(func(id raft.ID) bool { return o.weightedLatencyTo(c.Node, id) <= kv.DefaultClientTiming.Timeout })
+	near := o.healthy.Where(func(id raft.ID) bool { return o.weightedLatencyTo(c.Node, id) <= kv.DefaultClientTiming.Timeout })
 	if near.Has(o.Leader) || !o.healthy.Has(o.Leader) || !o.isMajority(near) {
 		return ""
 	}
-	leader := SetOf(o.Leader)
+	leader := script.SetOf(o.Leader)
 	return fmt.Sprintf("its link to the leader %v takes up to %v", leader, o.latencyBetween(c.Node, leader))
 }

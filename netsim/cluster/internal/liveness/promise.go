@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
 )
 
 // This file decides which clients must be served, and how soon. Waiting longer than this client bound is a violation,
@@ -59,15 +60,15 @@ func (in *promiseInputs) promiseTo(o *observation, c linkedClient) promise {
 // promiseWithElections returns the promise to a client that may have to wait for an election. It starts when the
 // messages from before the last fault have arrived.
 func (in *promiseInputs) promiseWithElections(o *observation, c linkedClient) promise {
-	p := promise{majority: o.majorityAmong(c.reached.intersect(o.responsive)), from: in.change.settledAt}
-	unreachedLeaders := in.possibleLeaders.minus(c.reached)
+	p := promise{majority: o.majorityAmong(c.reached.Intersect(o.responsive)), from: in.change.settledAt}
+	unreachedLeaders := in.possibleLeaders.Minus(c.reached)
 	switch {
-	case p.majority.isEmpty():
-		p.majority = o.majorityAmong(c.reached.intersect(o.healthy))
+	case p.majority.IsEmpty():
+		p.majority = o.majorityAmong(c.reached.Intersect(o.healthy))
 		p.obstacle = cmp.Or(o.majorityObstacle(), "it cannot reach a healthy, connected majority")
-	case !unreachedLeaders.isEmpty():
+	case !unreachedLeaders.IsEmpty():
 		p.obstacle = "it cannot reach " + unreachedLeaders.String() + ", which may be the leader"
-	case o.isolatedMajority.isEmpty() && !o.ResistsDisruption:
+	case o.isolatedMajority.IsEmpty() && !o.ResistsDisruption:
 		p.obstacle = "unless pre-vote, leader-stickiness and check-quorum are all on, other servers can disrupt or block a majority"
 	case in.obstacle != "":
 		p.obstacle = in.obstacle
@@ -81,8 +82,8 @@ func (in *promiseInputs) promiseWithElections(o *observation, c linkedClient) pr
 // promiseWithLeader adapts p, a promise that allows for elections, to rely on the current leader instead.
 func (in *promiseInputs) promiseWithLeader(o *observation, c linkedClient, p promise) promise {
 	leader := in.leader
-	t := leader.timing.withLatency(o.latencyBetween(c.Node, SetOf(leader.id)))
-	p.majority = cmp.Or(p.majority, leader.group.intersect(o.healthy))
+	t := leader.timing.withLatency(o.latencyBetween(c.Node, script.SetOf(leader.id)))
+	p.majority = cmp.Or(p.majority, leader.group.Intersect(o.healthy))
 	p.from = max(leader.since, in.change.settledAt)
 	p.bound = roundUp(t.timeoutAllowance() + o.work.serviceTime(t))
 

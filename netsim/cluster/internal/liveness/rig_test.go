@@ -67,7 +67,7 @@ func (r *rig) elect(id raft.ID) {
 	r.update(noFault)
 }
 
-func (r *rig) crash(ids ...raft.ID) { r.Up = r.Up.minus(SetOf(ids...)) }
+func (r *rig) crash(ids ...raft.ID) { r.Up = r.Up.Minus(script.SetOf(ids...)) }
 
 func (r *rig) cut(a, b netsim.NodeID) {
 	r.sim.Cut(a, b, true)

@@ -64,7 +64,7 @@ func (l *stableLeader) update(o *observation, fault Fault, changed bool) {
 
 	// These events can depose even a correct leader, so give it time to settle again.
 	groupTiming := o.timingOf(group)
-	gainedServer := !group.subsetOf(l.group) // it may bring a higher term
+	gainedServer := !group.SubsetOf(l.group) // it may bring a higher term
 	changedWhileSettling := changed && !settled
 	mayStartElection := fault >= Disruption
 	if newPeriod || mayStartElection || gainedServer || changedWhileSettling {

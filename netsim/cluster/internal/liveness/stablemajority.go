@@ -37,7 +37,7 @@ type stableMajority struct {
 //	at 8s  the links are fast again            true       8s             8s
 //	at 9s  no fault, but a slow voter joins    false      -              9s
 func (m *stableMajority) update(o *observation, fault Fault, electionsDelayedUntil netsim.Time) {
-	if o.isolatedMajority.isEmpty() || !o.isReliable() {
+	if o.isolatedMajority.IsEmpty() || !o.isReliable() {
 		*m = stableMajority{}
 		return
 	}
@@ -64,7 +64,7 @@ func (m *stableMajority) update(o *observation, fault Fault, electionsDelayedUnt
 	m.exists = true
 	m.mustElect = canElect
 	if canElect {
-		election := m.timing.electionTime(o.isolatedMajority.size(), o.Voters.size())
+		election := m.timing.electionTime(o.isolatedMajority.Size(), o.Voters.Size())
 		m.splitVoteTime = max(election-Bound, 0)
 	}
 }

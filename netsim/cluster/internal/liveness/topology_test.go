@@ -8,22 +8,23 @@ import (
 
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
 func TestSetHoldsOnlyValidServers(t *testing.T) {
-	s := SetOf(25, 2, 4, raft.None, 1000)
-	expect.DeepEqual(t, "members of SetOf(25, 2, 4, None, 1000)", slices.Collect(s.all()), []raft.ID{2, 4, 25})
-	expect.Equal(t, "{S2, S4, S25} without S4 and with S1", s.without(4).With(1).String(), "S1, S2 and S25")
-	expect.Equal(t, "{S2, S4, S25} is a subset of the first 25 servers", s.subsetOf(firstServers(25)), true)
-	expect.Equal(t, "{S2, S4, S25} is a subset of the first 24 servers", s.subsetOf(firstServers(24)), false)
-	expect.Equal(t, "{S2, S4, S25} has node 25", s.hasNode(25), true)
-	expect.Equal(t, "{S2, S4, S25} has node 0", s.hasNode(0), false)
-	expect.Equal(t, "{S2, S4, S25} has node 34, which would wrap to S2 in 32 bits", s.hasNode(32+2), false)
+	s := script.SetOf(25, 2, 4, raft.None, 1000)
+	expect.DeepEqual(t, "members of SetOf(25, 2, 4, None, 1000)", slices.Collect(s.All()), []raft.ID{2, 4, 25})
+	expect.Equal(t, "{S2, S4, S25} without S4 and with S1", s.Without(4).With(1).String(), "S1, S2 and S25")
+	expect.Equal(t, "{S2, S4, S25} is a subset of the first 25 servers", s.SubsetOf(firstServers(25)), true)
+	expect.Equal(t, "{S2, S4, S25} is a subset of the first 24 servers", s.SubsetOf(firstServers(24)), false)
+	expect.Equal(t, "{S2, S4, S25} has node 25", s.HasNode(25), true)
+	expect.Equal(t, "{S2, S4, S25} has node 0", s.HasNode(0), false)
+	expect.Equal(t, "{S2, S4, S25} has node 34, which would wrap to S2 in 32 bits", s.HasNode(32+2), false)
 }
 
 func isClique(links *Topology, servers Set) bool {
-	return servers.where(func(id raft.ID) bool { return servers.subsetOf(links.Of(id)) }) == servers
+	return servers.Where(func(id raft.ID) bool { return servers.SubsetOf(links.Of(id)) }) == servers
 }
 
 func TestConnectedMajorityAgreesWithBruteForce(t *testing.T) {
@@ -56,10 +57,10 @@ func TestIsolatedMajorityIsHealthyAndHasNoOutsideLinks(t *testing.T) {
 		fault func(*rig)
 		want  Set
 	}{
-		"no fault":               {func(*rig) {}, SetOf(1, 2, 3)},
-		"S1 crashed":             {func(r *rig) { r.crash(1) }, SetOf(2, 3)},
-		"S2 paused":              {func(r *rig) { r.sim.Pause(2) }, SetOf(1, 3)},
-		"S3 cut off":             {func(r *rig) { r.cut(1, 3); r.cut(2, 3) }, SetOf(1, 2)},
+		"no fault":               {func(*rig) {}, script.SetOf(1, 2, 3)},
+		"S1 crashed":             {func(r *rig) { r.crash(1) }, script.SetOf(2, 3)},
+		"S2 paused":              {func(r *rig) { r.sim.Pause(2) }, script.SetOf(1, 3)},
+		"S3 cut off":             {func(r *rig) { r.cut(1, 3); r.cut(2, 3) }, script.SetOf(1, 2)},
 		"S2 bridges S1 and S3":   {func(r *rig) { r.cut(1, 3) }, 0},
 		"S3 can only send to S2": {func(r *rig) { r.cut(1, 3); r.sim.Cut(2, 3, true) }, 0},
 		"S3's disk is full":      {func(r *rig) { r.sim.SetFull(3, true) }, 0},

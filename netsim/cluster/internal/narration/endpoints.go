@@ -1,6 +1,8 @@
 package narration
 
 import (
+	"slices"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -8,7 +10,7 @@ import (
 
 // Endpoints is a set of servers and clients. It's a bitset rather than a slice, so that it's comparable.
 type Endpoints struct {
-	servers uint32                                // bit 0 stands for S1
+	servers script.ServerSet
 	clients [(script.MaxClients + 31) / 32]uint32 // bit 0 of the first element stands for C1
 }
 
@@ -29,7 +31,7 @@ func clientSet(ids ...kv.ClientID) (s Endpoints) {
 func (s *Endpoints) Add(e script.Endpoint) {
 	switch {
 	case e.Server >= 1 && e.Server <= script.MaxServers:
-		s.servers |= 1 << (e.Server - 1)
+		s.servers = s.servers.With(e.Server)
 	case e.Client >= 1 && e.Client <= script.MaxClients:
 		s.clients[(e.Client-1)/32] |= 1 << ((e.Client - 1) % 32)
 	}
@@ -48,14 +50,7 @@ func (s Endpoints) Has(e script.Endpoint) bool {
 }
 
 // Servers returns the servers in the set, in ID order.
-func (s Endpoints) Servers() (ids []raft.ID) {
-	for id := raft.ID(1); id <= script.MaxServers; id++ {
-		if s.Has(script.Endpoint{Server: id}) {
-			ids = append(ids, id)
-		}
-	}
-	return ids
-}
+func (s Endpoints) Servers() []raft.ID { return slices.Collect(s.servers.All()) }
 
 // Clients returns the clients in the set, in ID order.
 func (s Endpoints) Clients() (ids []kv.ClientID) {

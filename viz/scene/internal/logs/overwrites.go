@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/focus"
@@ -21,8 +22,8 @@ import (
 
 // overwriteGroup is a range of entries, along with the servers that lost exactly that range.
 type overwriteGroup struct {
-	entries []raft.Entry   // never empty, with consecutive indexes
-	servers uint32         // bitmask of 1<<ID
+	entries []raft.Entry // never empty, with consecutive indexes
+	servers script.ServerSet
 	event   netsim.EventID // the latest of these overwrites; 0 if every server has had another since
 	rank    groupRank
 }
@@ -38,7 +39,7 @@ const (
 
 func (g *overwriteGroup) from() raft.Index    { return g.entries[0].Index }
 func (g *overwriteGroup) to() raft.Index      { return g.entries[len(g.entries)-1].Index }
-func (g *overwriteGroup) has(id raft.ID) bool { return g.servers&(1<<id) != 0 }
+func (g *overwriteGroup) has(id raft.ID) bool { return g.servers.Has(id) }
 
 // entry returns the entry at index i, or nil.
 func (g *overwriteGroup) entry(i raft.Index) *raft.Entry {
@@ -125,7 +126,7 @@ func (o *overwrites) find(v *cluster.View, in *In) {
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		for entries, event := range facts.Overwrites(v, s) {
-			g := overwriteGroup{entries: entries, servers: 1 << s.ID, event: event}
+			g := overwriteGroup{entries: entries, servers: script.SetOf(s.ID), event: event}
 			g.rank = rankOf(&g, in)
 			if o.stillShown(&g, s, in) {
 				o.add(g)

@@ -3,6 +3,7 @@ package stage
 import (
 	"slices"
 
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
@@ -11,8 +12,8 @@ import (
 // enclosure is the dashed line that shows a partition when the servers are pinned. Every side with at most half of the
 // servers gets one.
 type enclosure struct {
-	side    serverSet // its side of the partition
-	inside  serverSet // the servers inside the line: the whole side, or one of its servers
+	side    script.ServerSet // its side of the partition
+	inside  script.ServerSet // the servers inside the line: the whole side, or one of its servers
 	line    outline
 	preview bool // previews the result of dropping the dragged server
 }
@@ -23,19 +24,19 @@ func appendEnclosures(list []enclosure, style canvas.Style, servers serverPlaces
 	radius := enclosureRadius(style, r)
 	for _, first := range servers {
 		side := first.side
-		isFirstOfSide := side.first() == first.id // each side is handled once, at its lowest ID
-		if !isFirstOfSide || 2*side.size() > len(servers) {
+		isFirstOfSide := side.First() == first.id // each side is handled once, at its lowest ID
+		if !isFirstOfSide || 2*side.Size() > len(servers) {
 			continue
 		}
 
 		withMargin := servers.outline(side, radius+r/2)
-		isInTheWay := func(s serverPlace) bool { return !side.has(s.id) && draw.InPolygon(s.home, withMargin[:]) }
+		isInTheWay := func(s serverPlace) bool { return !side.Has(s.id) && draw.InPolygon(s.home, withMargin[:]) }
 		if !slices.ContainsFunc(servers, isInTheWay) {
 			list = append(list, enclosure{side: side, inside: side, line: servers.outline(side, radius)})
 			continue
 		}
 		for _, s := range servers {
-			if own := setOf(s.id); side.has(s.id) {
+			if own := script.SetOf(s.id); side.Has(s.id) {
 				list = append(list, enclosure{side: side, inside: own, line: servers.outline(own, radius)})
 			}
 		}
@@ -51,7 +52,7 @@ func (e *enclosure) crossing(route *path, from raft.ID) float32 {
 	before, after := float32(0), route.length
 	for range bisections {
 		middle := (before + after) / 2
-		if draw.InPolygon(route.at(middle), e.line[:]) == e.inside.has(from) {
+		if draw.InPolygon(route.at(middle), e.line[:]) == e.inside.Has(from) {
 			before = middle
 		} else {
 			after = middle

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 )
@@ -115,7 +116,7 @@ const tolerance = 1e-4
 // pointsOnIsland assigns the slots in an island's formation. When a partition starts, servers should move as little as
 // possible and not cross, so that they're easy to follow. The formation is flipped upside down if that shortens their
 // moves from the ring.
-func pointsOnIsland(all serverPlaces, side serverSet, formation []draw.Point) unitPoints {
+func pointsOnIsland(all serverPlaces, side script.ServerSet, formation []draw.Point) unitPoints {
 	const keepY, flipY = 1, -1
 	unflipped, unflippedTravel := pointsInOrder(all, side, formation, keepY)
 	flipped, flippedTravel := pointsInOrder(all, side, formation, flipY)
@@ -127,11 +128,11 @@ func pointsOnIsland(all serverPlaces, side serverSet, formation []draw.Point) un
 
 // pointsInOrder assigns slots so that a side's servers keep their left-to-right order from the ring. The formation's y
 // coordinates are multiplied by flip. travel is the sum of the squared distances moved.
-func pointsInOrder(all serverPlaces, side serverSet, formation []draw.Point, flip float32) (points unitPoints, travel float32) {
+func pointsInOrder(all serverPlaces, side script.ServerSet, formation []draw.Point, flip float32) (points unitPoints, travel float32) {
 	ring := formations[len(all)][asRing]
 	servers := make([]int, 0, raft.MaxServers) // indexes into all
 	for i := range all {
-		if side.has(all[i].id) {
+		if side.Has(all[i].id) {
 			servers = append(servers, i)
 		}
 	}

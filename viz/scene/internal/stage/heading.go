@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/viewtext"
@@ -84,10 +85,10 @@ const tintOpacity = 0.1
 
 // sideNode returns a side's tree node, with a label such as "Side of S4 S5 C1". island is its region index, or noRegion
 // for an enclosure, which has no clients. The caller fills in Value and Rect.
-func sideNode(t *viewtext.Builder, g *Geometry, side serverSet, island int) ui.Node {
+func sideNode(t *viewtext.Builder, g *Geometry, side script.ServerSet, island int) ui.Node {
 	t.Begin().Str("Side of")
 	for _, s := range g.servers {
-		if side.has(s.id) {
+		if side.Has(s.id) {
 			t.Str(" ").Server(s.id)
 		}
 	}
@@ -98,7 +99,7 @@ func sideNode(t *viewtext.Builder, g *Geometry, side serverSet, island int) ui.N
 	}
 
 	label := t.End()
-	id := t.Begin().Str("stage/side/").Num(uint64(side.first())).End()
+	id := t.Begin().Str("stage/side/").Num(uint64(side.First())).End()
 	return ui.Node{ID: id, Role: ui.RoleText, Label: label}
 }
 

@@ -2,6 +2,7 @@ package stage
 
 import (
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/thing"
@@ -40,14 +41,14 @@ func (lp *liftedPainter) draw(cards *cardPainter) {
 func (lp *liftedPainter) drawServer(s *cluster.ServerView, at draw.Point) {
 	d := disc{Canvas: lp.Canvas, view: lp.view, in: lp.in, server: s, center: at, radius: discRadius(lp.geo.Radius, s)}
 	if lp.in.Glide.currentDrag().isolates(lp.geo) {
-		lp.drawOwnSide(setOf(s.ID), at)
+		lp.drawOwnSide(script.SetOf(s.ID), at)
 	}
 	lp.List.Circle(at, d.radius, lp.Theme.Background, 0, 0)
 	d.draw(lp.geo.Area)
 }
 
 // drawOwnSide previews the side that the server at the given point gets if it's dropped there.
-func (lp *liftedPainter) drawOwnSide(side serverSet, at draw.Point) {
+func (lp *liftedPainter) drawOwnSide(side script.ServerSet, at draw.Point) {
 	const isPreview = true
 	g, disclosure := lp.geo, lp.in.disclosure()
 	verdict := majorityOf(&lp.Texts, lp.view, side, isPreview)
@@ -55,7 +56,7 @@ func (lp *liftedPainter) drawOwnSide(side serverSet, at draw.Point) {
 	ground := lp.Theme.Background.Mix(tint, tintOpacity)
 	radius := g.outlineRadius()
 
-	line := serverPlaces{{id: side.first(), home: at}}.outline(side, radius)
+	line := serverPlaces{{id: side.First(), home: at}}.outline(side, radius)
 	lp.List.Circle(at, radius, ground, 0, 0)
 	drawPartitionLine(lp.Canvas, 1, append(line[:], line[0])...)
 

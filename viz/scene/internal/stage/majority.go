@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/viewtext"
@@ -24,7 +25,7 @@ type majority struct {
 // majorityOf counts the voters on a side. It uses the configuration from the side's most up-to-date log, because sides
 // can disagree during a membership change. preview means that the side would only exist after the dragged server is
 // dropped. The view can't know its connectivity yet, so only the count matters.
-func majorityOf(t *viewtext.Builder, v *cluster.View, side serverSet, preview bool) majority {
+func majorityOf(t *viewtext.Builder, v *cluster.View, side script.ServerSet, preview bool) majority {
 	config := &mostUpToDate(v, side).Raft.Config
 	if len(config.Voters) == 0 { // that server knows no configuration
 		config = &v.Config
@@ -60,15 +61,15 @@ func majorityOf(t *viewtext.Builder, v *cluster.View, side serverSet, preview bo
 
 // hasQuorum reports whether any server on side has two-way links to a majority of its configuration. Counting isn't
 // enough, because an indirect chain of links is all it takes to share a side.
-func hasQuorum(v *cluster.View, side serverSet) bool {
-	return slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return side.has(s.ID) && s.Quorum })
+func hasQuorum(v *cluster.View, side script.ServerSet) bool {
+	return slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return side.Has(s.ID) && s.Quorum })
 }
 
 // mostUpToDate returns the server with the most up-to-date log on a side (section 5.4.1). The side must not be empty.
-func mostUpToDate(v *cluster.View, side serverSet) (newest *cluster.ServerView) {
+func mostUpToDate(v *cluster.View, side script.ServerSet) (newest *cluster.ServerView) {
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if !side.has(s.ID) {
+		if !side.Has(s.ID) {
 			continue
 		}
 		if newest == nil || cluster.CompareLogs(s, newest) > 0 {
@@ -97,7 +98,7 @@ func (count voterCount) write(t *viewtext.Builder) *viewtext.Builder {
 }
 
 // countVoters counts the given voters on side. If voters is empty, it counts every voting server.
-func countVoters(v *cluster.View, side serverSet, voters []raft.ID) (count voterCount) {
+func countVoters(v *cluster.View, side script.ServerSet, voters []raft.ID) (count voterCount) {
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		votes := slices.Contains(voters, s.ID)
@@ -109,7 +110,7 @@ func countVoters(v *cluster.View, side serverSet, voters []raft.ID) (count voter
 		}
 
 		count.all++
-		if side.has(s.ID) {
+		if side.Has(s.ID) {
 			count.onSide++
 			if facts.IsRunning(s) {
 				count.running++

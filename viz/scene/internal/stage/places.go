@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 )
@@ -12,8 +13,8 @@ import (
 // serverPlace holds a server's layout.
 type serverPlace struct {
 	id     raft.ID
-	side   serverSet // its side of any partition, including itself
-	region int       // index into Geometry.regions
+	side   script.ServerSet // its side of any partition, including itself
+	region int              // index into Geometry.regions
 
 	at      draw.Point // its centre in this frame
 	home    draw.Point // resting position; differs from at while gliding or dragged
@@ -22,7 +23,7 @@ type serverPlace struct {
 }
 
 // isAlone reports whether s is the only server on its side.
-func (s *serverPlace) isAlone() bool { return s.side.size() == 1 }
+func (s *serverPlace) isAlone() bool { return s.side.Size() == 1 }
 
 // landing is the horizontal position of a drop that isolated a server. The zero value means that there was none.
 type landing struct {
@@ -85,7 +86,7 @@ type outline = [outlineCorners]draw.Point
 
 // outline returns the shape of a rubber band stretched around the resting positions of the servers in set, at the given
 // radius from their centres.
-func (servers serverPlaces) outline(set serverSet, radius float32) (line outline) {
+func (servers serverPlaces) outline(set script.ServerSet, radius float32) (line outline) {
 	for i := range line {
 		turn := float64(i) / outlineCorners
 		outwards := draw.Polar(draw.Point{}, 1, turn)
@@ -94,7 +95,7 @@ func (servers serverPlaces) outline(set serverSet, radius float32) (line outline
 		farthest := float32(-math.MaxFloat32)
 		for _, s := range servers {
 			// along is the dot product: how far the server lies in this direction.
-			if along := s.home.X*outwards.X + s.home.Y*outwards.Y; set.has(s.id) && along > farthest {
+			if along := s.home.X*outwards.X + s.home.Y*outwards.Y; set.Has(s.id) && along > farthest {
 				farthest = along
 				line[i] = draw.Polar(s.home, radius, turn)
 			}
@@ -107,10 +108,10 @@ func (servers serverPlaces) outline(set serverSet, radius float32) (line outline
 type clientPlace struct {
 	id             kv.ClientID
 	rect           draw.Rect
-	region         int       // index into Geometry.regions, or noRegion
-	cutTo, cutFrom serverSet // servers that it can't send to, and can't receive from
-	cutOff         bool      // it can't reach any server
-	overflows      bool      // its card didn't fit, so rect is the overflow count's cell
+	region         int              // index into Geometry.regions, or noRegion
+	cutTo, cutFrom script.ServerSet // servers that it can't send to, and can't receive from
+	cutOff         bool             // it can't reach any server
+	overflows      bool             // its card didn't fit, so rect is the overflow count's cell
 }
 
 // noRegion is the region of a shared client: one that reaches several islands or none, or any client when there are no

@@ -1,13 +1,14 @@
 package stage
 
 import (
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 )
 
 // region is a rectangle that holds servers: an island, or the whole cluster.
 type region struct {
-	servers serverSet
+	servers script.ServerSet
 	slots   int       // the size of its formation; a figure's ring may have more slots than servers
 	clients int       // client count; only islands have any
 	rect    draw.Rect // the whole region
@@ -33,9 +34,9 @@ func (r *region) mirror() {
 }
 
 // regionOf returns the index of the region that contains all of set, or noRegion.
-func regionOf(regions []region, set serverSet) int {
+func regionOf(regions []region, set script.ServerSet) int {
 	for i := range regions {
-		if set.subsetOf(regions[i].servers) {
+		if set.SubsetOf(regions[i].servers) {
 			return i
 		}
 	}

@@ -2,10 +2,10 @@ package stage
 
 import (
 	"cmp"
-	"math/bits"
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 )
@@ -13,29 +13,14 @@ import (
 // Sides are derived from the cut links, because the user can cut arbitrary links individually. Two servers are on the
 // same side if they're connected by a chain of links that each work in at least one direction.
 
-// serverSet is a bitmask of server IDs.
-type serverSet uint32
-
-// setOf returns the set containing only id.
-func setOf(id raft.ID) serverSet { return 1 << id }
-
-func (s serverSet) has(id raft.ID) bool { return s&setOf(id) != 0 }
-
-func (s serverSet) subsetOf(other serverSet) bool { return s&^other == 0 }
-
-func (s serverSet) size() int { return bits.OnesCount32(uint32(s)) }
-
-// first returns the lowest ID.
-func (s serverSet) first() raft.ID { return raft.ID(bits.TrailingZeros32(uint32(s))) }
-
 // findSides returns the network's sides, reusing buf. The largest comes first, but sides then keep their order for as
 // long as the partition lasts, so that islands don't swap when a server moves between them. previous is the last
 // frame's layout, and may be nil.
-func findSides(buf []serverSet, v *cluster.View, cuts *facts.CutTable, previous serverPlaces) []serverSet {
+func findSides(buf []script.ServerSet, v *cluster.View, cuts *facts.CutTable, previous serverPlaces) []script.ServerSet {
 	sides := buf[:0]
-	var assigned serverSet
+	var assigned script.ServerSet
 	for i := range v.Servers {
-		if id := v.Servers[i].ID; !assigned.has(id) {
+		if id := v.Servers[i].ID; !assigned.Has(id) {
 			side := withConnected(0, id, v, cuts)
 			sides = append(sides, side)
 			assigned |= side
@@ -43,17 +28,17 @@ func findSides(buf []serverSet, v *cluster.View, cuts *facts.CutTable, previous 
 	}
 
 	// When a partition starts, every server was in region 0, so size decides.
-	slices.SortStableFunc(sides, func(a, b serverSet) int {
-		return cmp.Or(cmp.Compare(meanRegion(a, previous), meanRegion(b, previous)), b.size()-a.size())
+	slices.SortStableFunc(sides, func(a, b script.ServerSet) int {
+		return cmp.Or(cmp.Compare(meanRegion(a, previous), meanRegion(b, previous)), b.Size()-a.Size())
 	})
 	return sides
 }
 
 // withConnected returns side plus server id and everything connected to it.
-func withConnected(side serverSet, id raft.ID, v *cluster.View, cuts *facts.CutTable) serverSet {
-	side |= setOf(id)
+func withConnected(side script.ServerSet, id raft.ID, v *cluster.View, cuts *facts.CutTable) script.ServerSet {
+	side |= script.SetOf(id)
 	for i := range v.Servers {
-		if other := v.Servers[i].ID; !side.has(other) && !cuts.CutBothWays(id, other) {
+		if other := v.Servers[i].ID; !side.Has(other) && !cuts.CutBothWays(id, other) {
 			side = withConnected(side, other, v, cuts)
 		}
 	}
@@ -61,14 +46,14 @@ func withConnected(side serverSet, id raft.ID, v *cluster.View, cuts *facts.CutT
 }
 
 // meanRegion returns the mean region index of side's servers. Servers missing from places count as 0.
-func meanRegion(side serverSet, places serverPlaces) float32 {
+func meanRegion(side script.ServerSet, places serverPlaces) float32 {
 	sum := 0
 	for i := range places {
-		if side.has(places[i].id) {
+		if side.Has(places[i].id) {
 			sum += places[i].region
 		}
 	}
-	return float32(sum) / float32(side.size())
+	return float32(sum) / float32(side.Size())
 }
 
 // listClients returns the clients and their cut links, reusing buf. They have no region or card yet.
@@ -82,11 +67,11 @@ func listClients(buf clientPlaces, v *cluster.View) clientPlaces {
 			continue
 		}
 
-		// The client's end has Server == raft.None, so one of the two sets gets the unused bit 0. The server's end has
-		// Client == 0, so max picks out the client.
+		// The client's end has Server == raft.None, which a set ignores. The server's end has Client == 0, so max picks
+		// out the client.
 		if c := clients.find(max(cut.From.Client, cut.To.Client)); c != nil {
-			c.cutTo |= setOf(cut.To.Server)
-			c.cutFrom |= setOf(cut.From.Server)
+			c.cutTo |= script.SetOf(cut.To.Server)
+			c.cutFrom |= script.SetOf(cut.From.Server)
 		}
 	}
 	return clients
