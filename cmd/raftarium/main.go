@@ -48,11 +48,9 @@ func ownCommands() []*cobra.Command {
 	}
 }
 
-func manualFiles(o cli.ManualOptions) (map[string]func() ([]byte, error), error) {
-	return manual.Files(raftarium.Source, manual.Options{
-		Source: o.Source, Course: o.Course, CourseName: o.CourseName, URL: o.URL, Notes: o.Notes,
-		Article: o.Article, Model: models.Find,
-	})
+func manualFiles(o article.ManualOptions) (map[string]func() ([]byte, error), error) {
+	o.Model = models.Find
+	return manual.Files(raftarium.Source, o)
 }
 
 func manualSections() ([]article.Section, error) { return manual.Sections(raftarium.Source) }

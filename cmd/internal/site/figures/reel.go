@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/viz/draw"
 	"raftarium/viz/picture"
 	"raftarium/viz/ui"
@@ -21,8 +22,8 @@ const maxFilmSize = 190_000
 
 // reel holds a film's rendered frames. Most SVG elements don't change between frames, so each is stored only once.
 type reel struct {
-	elements interner[string]
-	colours  interner[[2]draw.Color] // pairs of light and dark colours
+	elements article.Interner[string]
+	colours  article.Interner[[2]draw.Color] // pairs of light and dark colours
 	frames   []reelFrame
 	beats    []int // indexes of the frames where a storyboard pauses
 	err      error // set if a frame couldn't be drawn
@@ -32,25 +33,6 @@ type reelFrame struct {
 	elements []int
 	caption  string
 	length   time.Duration
-}
-
-// interner assigns consecutive indexes to distinct values, starting at 0.
-type interner[T comparable] struct {
-	values  []T
-	numbers map[T]int
-}
-
-func (n *interner[T]) intern(value T) int {
-	number, known := n.numbers[value]
-	if !known {
-		if n.numbers == nil {
-			n.numbers = map[T]int{}
-		}
-		number = len(n.values)
-		n.numbers[value] = number
-		n.values = append(n.values, value)
-	}
-	return number
 }
 
 // add appends frame, or extends the previous frame if they look the same.
@@ -82,7 +64,7 @@ func (r *reel) draw(f *figure, contents frame, narrow bool) (elements []int) {
 	light.Background = r.internColours(light.Background, dark.Background)
 
 	for _, element := range svgElements(light) {
-		elements = append(elements, r.elements.intern(element))
+		elements = append(elements, r.elements.Intern(element))
 	}
 	return elements
 }
@@ -90,7 +72,7 @@ func (r *reel) draw(f *figure, contents frame, narrow bool) (elements []int) {
 // internColours returns the index of a colour pair, encoded as a colour with light's alpha.
 func (r *reel) internColours(light, dark draw.Color) draw.Color {
 	const alpha = 0xff
-	number := r.colours.intern([2]draw.Color{light &^ alpha, dark &^ alpha})
+	number := r.colours.Intern([2]draw.Color{light &^ alpha, dark &^ alpha})
 	return draw.Color(number)<<8 | light&alpha
 }
 
@@ -131,26 +113,26 @@ func (r *reel) script() ([]byte, error) {
 		return nil, r.err
 	}
 	data := filmData{Beats: r.beats}
-	var used interner[int]
-	var captions interner[string]
+	var used article.Interner[int]
+	var captions article.Interner[string]
 	for _, frame := range r.frames {
 		var runs []int
 		for _, element := range frame.elements {
-			number := used.intern(element)
+			number := used.Intern(element)
 			if n := len(runs); n > 0 && runs[n-2]+runs[n-1] == number {
 				runs[n-1]++
 			} else {
 				runs = append(runs, number, 1)
 			}
 		}
-		data.Frames = append(data.Frames, frameData{frame.length.Milliseconds(), captions.intern(frame.caption), runs})
+		data.Frames = append(data.Frames, frameData{frame.length.Milliseconds(), captions.Intern(frame.caption), runs})
 	}
 
-	data.Captions = captions.values
-	for _, element := range used.values {
-		data.Elements = append(data.Elements, r.elements.values[element])
+	data.Captions = captions.Values
+	for _, element := range used.Values {
+		data.Elements = append(data.Elements, r.elements.Values[element])
 	}
-	for _, pair := range r.colours.values {
+	for _, pair := range r.colours.Values {
 		data.Light = append(data.Light, fmt.Sprintf("#%06x", pair[0]>>8))
 		data.Dark = append(data.Dark, fmt.Sprintf("#%06x", pair[1]>>8))
 	}

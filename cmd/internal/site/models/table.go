@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/site/models/internal/sim"
 )
 
@@ -15,7 +16,7 @@ type table struct {
 	Rows map[string]row `json:"rows"` // keyed by positionKey
 	Tour []string       `json:"tour"`
 
-	poolIndex map[string]int
+	texts article.Interner[string] // builds Pool
 }
 
 // row is the view of one position, as indexes into the pool.
@@ -28,12 +29,12 @@ type row struct {
 }
 
 func newTable(m model) *table {
-	t := &table{Rows: map[string]row{}, poolIndex: map[string]int{}}
+	t := &table{Rows: map[string]row{}}
 	for _, at := range m.reachable() {
 		wide := m.view(at, laptop)
 		narrow := m.view(at, phone)
 		r := row{
-			Sentence: t.intern(wide.captionHTML()),
+			Sentence: t.texts.Intern(wide.captionHTML()),
 			Wide:     t.internAll(wide.elements(at)),
 			Narrow:   t.internAll(narrow.elements(at)),
 			Won:      wide.won,
@@ -43,6 +44,7 @@ func newTable(m model) *table {
 		}
 		t.Rows[positionKey(at)] = r
 	}
+	t.Pool = t.texts.Values
 
 	for _, at := range m.tour {
 		t.Tour = append(t.Tour, positionKey(at))
@@ -50,21 +52,10 @@ func newTable(m model) *table {
 	return t
 }
 
-// intern returns text's index in the pool, adding it if necessary.
-func (t *table) intern(text string) int {
-	index, found := t.poolIndex[text]
-	if !found {
-		index = len(t.Pool)
-		t.poolIndex[text] = index
-		t.Pool = append(t.Pool, text)
-	}
-	return index
-}
-
 func (t *table) internAll(texts []string) []int {
 	var indexes []int
 	for _, text := range texts {
-		indexes = append(indexes, t.intern(text))
+		indexes = append(indexes, t.texts.Intern(text))
 	}
 	return indexes
 }

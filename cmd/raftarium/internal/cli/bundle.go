@@ -1,11 +1,9 @@
 package cli
 
 import (
-	"io"
 	"io/fs"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/internal/teach/scenarios"
 )
 
 // Bundle holds the source and manual that only raftarium itself embeds. The zero value has neither.
@@ -21,17 +19,7 @@ func NewBundle(source fs.FS, manual Manual) Bundle { return Bundle{source: sourc
 // every program.
 type Manual struct {
 	// Files returns a render function for each file, for `web`.
-	Files func(ManualOptions) (map[string]func() ([]byte, error), error)
+	Files func(article.ManualOptions) (map[string]func() ([]byte, error), error)
 	// Sections returns the manual's sections, for `search`.
 	Sections func() ([]article.Section, error)
-}
-
-// ManualOptions is the subset of manual.Options that depends on the command line.
-type ManualOptions struct {
-	Source     string
-	Course     []scenarios.Scenario
-	CourseName string
-	Article    func(scenarios.Scenario, []article.Request) (article.Article, error)
-	URL        string
-	Notes      io.Writer
 }

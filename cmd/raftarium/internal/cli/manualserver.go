@@ -8,6 +8,7 @@ import (
 	"net"
 	"sync"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/internal/host/webstart"
 	"raftarium/web"
 )
@@ -63,7 +64,7 @@ func (m *manualServer) pageURL(page string) (string, error) {
 
 // start generates the manual and starts serving it. The caller must hold mu.
 func (m *manualServer) start() error {
-	files, err := manualFiles(m.ctx, m.program, ManualOptions{Notes: io.Discard}, Streams{Err: io.Discard})
+	files, err := manualFiles(m.ctx, m.program, article.ManualOptions{Notes: io.Discard}, Streams{Err: io.Discard})
 	if err != nil {
 		return err
 	}
