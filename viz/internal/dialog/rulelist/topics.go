@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/raft"
+	"raftarium/viz/internal/rule"
 )
 
 // topics lists the dialog's groups and their rules in display order, starting with what a student meets first. A topic
@@ -64,9 +65,9 @@ var topics = []struct {
 const otherTopic = "Other rules"
 
 // topicOf returns the name of a rule's topic.
-func topicOf(rule string) string {
+func topicOf(name string) string {
 	for _, t := range topics {
-		if slices.Contains(t.rules, rule) {
+		if slices.Contains(t.rules, name) {
 			return t.name
 		}
 	}
@@ -74,9 +75,9 @@ func topicOf(rule string) string {
 }
 
 // ByTopic groups rules as the dialog does. Empty groups are omitted.
-func ByTopic(rules []raft.Rule) (groups []Group) {
+func ByTopic(rules []raft.Rule) (groups []rule.Group) {
 	for _, t := range topics {
-		g := Group{Name: t.name, Description: t.description}
+		g := rule.Group{Name: t.name, Description: t.description}
 		for _, name := range t.rules {
 			if i := slices.IndexFunc(rules, func(r raft.Rule) bool { return r.Name == name }); i >= 0 {
 				g.Rules = append(g.Rules, &rules[i])
@@ -85,11 +86,11 @@ func ByTopic(rules []raft.Rule) (groups []Group) {
 		groups = append(groups, g)
 	}
 
-	others := Group{Name: otherTopic, Description: "The rules that your own code adds"}
+	others := rule.Group{Name: otherTopic, Description: "The rules that your own code adds"}
 	for i := range rules {
 		if topicOf(rules[i].Name) == otherTopic {
 			others.Rules = append(others.Rules, &rules[i])
 		}
 	}
-	return slices.DeleteFunc(append(groups, others), func(g Group) bool { return g.Rules == nil })
+	return slices.DeleteFunc(append(groups, others), func(g rule.Group) bool { return g.Rules == nil })
 }

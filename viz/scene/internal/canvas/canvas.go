@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/translation"
@@ -418,8 +419,9 @@ func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 	})
 }
 
-// AddLink adds n to the tree as a button that jumps to the given position in the run.
-func (cv *Canvas) AddLink(to Position, n ui.Node) {
+// AddLink adds n to the tree as a button that jumps to the given position in the run. to.Event is 0 if only the
+// time is known.
+func (cv *Canvas) AddLink(to check.Moment, n ui.Node) {
 	cv.links = append(cv.links, linkNode{id: n.ID, to: to})
 	n.Role = ui.RoleButton
 	n.Focusable = true

@@ -3,7 +3,7 @@ package canvas
 import (
 	"slices"
 
-	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/thing"
 )
@@ -32,16 +32,10 @@ type part struct {
 	rect  draw.Rect
 }
 
-// Position is a place in the run that a link jumps to.
-type Position struct {
-	Event netsim.EventID // 0 if only the time is known
-	At    netsim.Time
-}
-
 // linkNode associates a tree node with its link target.
 type linkNode struct {
 	id string
-	to Position
+	to check.Moment
 }
 
 // ForgetNodes clears everything recorded for the previous frame.
@@ -89,13 +83,13 @@ func (m *hitMap) PartAt(p draw.Point) (owner thing.Thing) {
 }
 
 // LinkTarget returns the position that a node links to. ok is false if the node wasn't added with AddLink.
-func (m *hitMap) LinkTarget(nodeID string) (to Position, ok bool) {
+func (m *hitMap) LinkTarget(nodeID string) (to check.Moment, ok bool) {
 	for _, n := range m.links {
 		if n.id == nodeID {
 			return n.to, true
 		}
 	}
-	return Position{}, false
+	return check.Moment{}, false
 }
 
 // SymbolAt returns the topmost symbol within reach of p, or the zero Symbol.

@@ -3,10 +3,10 @@ package inspector
 import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/viewtext"
 )
 
@@ -33,7 +33,7 @@ func addEventRow(rows *table, v *cluster.View, label string, r *netsim.Record) {
 	default:
 		t.Str(cluster.Describe(r))
 	}
-	rows.addLink(label, t.End(), normal, canvas.Position{Event: r.ID, At: r.At})
+	rows.addLink(label, t.End(), normal, check.Moment{Event: r.ID, At: r.At})
 }
 
 // writeTimer appends a description of a timer event to the string being built in t.

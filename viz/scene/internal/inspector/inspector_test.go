@@ -8,10 +8,10 @@ import (
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
-	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
@@ -115,7 +115,7 @@ func TestTimesInTheInspectorAreLinks(t *testing.T) {
 	f.Send("s2", "s3", 50, &raft.AppendEntries{Term: 1})
 	m := &f.View.InFlight[0]
 	m.Cause = 70
-	for thing, want := range map[scene.Thing][]canvas.Position{
+	for thing, want := range map[scene.Thing][]check.Moment{
 		{}:                       nil,
 		scene.ThingMessage(m.ID): {{Event: 70, At: m.Sent}, {At: m.Due}},
 		scene.ThingServer(2):     {{Event: 77, At: 950 * scenetest.Ms}},
@@ -123,12 +123,12 @@ func TestTimesInTheInspectorAreLinks(t *testing.T) {
 	} {
 		fr := f.Frame(scene.Options{Selected: thing, Event: netsim.Record{ID: 77, At: 950 * scenetest.Ms, Kind: netsim.Written}})
 		fr.Inspector(draw.Rect{W: 316, H: 900}, 0)
-		var got []canvas.Position
+		var got []check.Moment
 		for _, n := range fr.Tree.Nodes {
 			if event, at, ok := fr.Scratch.Instant(n.ID); ok != (n.Role == ui.RoleButton) {
 				t.Errorf("the inspector of %q: %q has the role %s (links to a time: %v), want a button if and only if it links", thing.ID(), n.Label, n.Role, ok)
 			} else if ok {
-				got = append(got, canvas.Position{Event: event, At: at})
+				got = append(got, check.Moment{Event: event, At: at})
 			}
 		}
 		if !slices.Equal(got, want) {

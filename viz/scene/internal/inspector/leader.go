@@ -3,9 +3,9 @@ package inspector
 import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/scene/internal/canvas"
 )
 
 // This file covers a leader's followers, uncommitted entries and reads.
@@ -31,7 +31,7 @@ func addFollowersSection(rows *table, v *cluster.View, s *cluster.ServerView) {
 		case cuts.CutBothWays(s.ID, p.ID):
 			since := cuts.Since(v, s.ID, p.ID)
 			t.Str(" · cut for ").Duration(v.Now.Sub(since))
-			rows.addLink(name, t.End(), danger, canvas.Position{At: since})
+			rows.addLink(name, t.End(), danger, check.Moment{At: since})
 		case p.State == raft.PeerProbe:
 			rows.addColored(name, t.Str(" · probing, one at a time").End(), warning)
 		case p.InFlight > 0:

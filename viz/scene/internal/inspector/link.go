@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/thing"
 )
 
@@ -24,7 +24,7 @@ func addDirectionRows(rows *table, v *cluster.View, from, to script.Endpoint) {
 	if i := slices.IndexFunc(v.Network.Cuts, isThisCut); i >= 0 {
 		since := v.Network.Cuts[i].Since
 		t.Begin().Str("cut for ").Duration(v.Now.Sub(since))
-		rows.addLink(label, t.End(), danger, canvas.Position{At: since})
+		rows.addLink(label, t.End(), danger, check.Moment{At: since})
 	} else {
 		rows.add(label, "open")
 	}

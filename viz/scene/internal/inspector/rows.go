@@ -4,10 +4,10 @@ import (
 	"cmp"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/facts"
-	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/viewtext"
 	"raftarium/viz/ui"
 )
@@ -18,7 +18,7 @@ type row struct {
 	label string
 	value string // unused in a headingRow
 	color valueColor
-	to    canvas.Position // a linkRow's target
+	to    check.Moment // a linkRow's target
 }
 
 type rowKind uint8
@@ -67,7 +67,7 @@ func (t *table) addColored(label, value string, c valueColor) {
 }
 
 // addLink adds a row whose value links to a position in the run.
-func (t *table) addLink(label, value string, c valueColor, to canvas.Position) {
+func (t *table) addLink(label, value string, c valueColor, to check.Moment) {
 	t.rows = append(t.rows, row{kind: linkRow, label: label, value: cmp.Or(value, "–"), color: c, to: to})
 }
 
