@@ -200,13 +200,13 @@ func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
 			r.lead().Apply(showTab{onscreen.TabService})
 			r.perform("clients 100", "fire 100 x from A", "500ms", "append c1 x "+strings.Repeat("long", 200), "200ms")
 			seen := map[string]bool{}
-			for last := float32(-1); r.values.scrollY > last; r.Layout() {
+			for last := float32(-1); r.values.ScrollY > last; r.Layout() {
 				for _, n := range r.tree.Nodes {
 					if strings.HasPrefix(n.ID, "session/") || strings.HasPrefix(n.ID, "piece/") && strings.Contains(n.Value, "long") {
 						seen[n.ID] = true
 					}
 				}
-				last = r.values.scrollY
+				last = r.values.ScrollY
 				r.values.Scroll(draw.Point{Y: 100})
 			}
 			if len(seen) != 9*100+9 {

@@ -7,8 +7,8 @@ import (
 
 // Dialog holds the open dialog's bounds and scroll position. All dialogs share a single instance.
 type Dialog struct {
-	Window  draw.Rect // the whole window, which the dialog covers
-	ScrollY float32   // scroll position, in points
+	Window draw.Rect // the whole window, which the dialog covers
+	ScrollPosition
 
 	viewport  draw.Rect // the area that scrolls, as last drawn; empty if there is none
 	maxScroll float32
@@ -34,9 +34,6 @@ func (d *Dialog) Width(want float32) float32 { return min(want, d.Window.W-dialo
 
 // ListHeight clamps want to the window's height, minus margins. It's meant for dialogs with long lists.
 func (d *Dialog) ListHeight(want float32) float32 { return min(want, d.Window.H-tallDialogMargins) }
-
-// Scroll implements [Scroller]. The next call to Content or List clamps the position.
-func (d *Dialog) Scroll(by draw.Point) { d.ScrollY += by.Y }
 
 // SetViewport records the area that scrolls, and its maximum scroll position. Content and List call it.
 func (d *Dialog) SetViewport(r draw.Rect, maxScroll float32) {
@@ -72,14 +69,14 @@ func (d *Dialog) Content(c Surface, r draw.Rect, height float32, body func(top f
 	r.H = max(r.H-gapBelow, 0)
 	maxScroll := c.ScrollContent(r, height, d.ScrollY, body)
 	d.SetViewport(r, maxScroll)
-	d.ScrollY = min(max(d.ScrollY, 0), maxScroll)
+	d.ClampScroll(maxScroll)
 }
 
 // List draws rows of the given heights in a scrollable area. It calls row for each visible row.
 func (d *Dialog) List(c Surface, r draw.Rect, id, label string, heights []float32, row func(i int, r draw.Rect)) {
 	maxScroll := c.Scroll(r, ui.ScrollArea{ID: id, Label: label, Offset: d.ScrollY, Heights: heights}, row)
 	d.SetViewport(r, maxScroll)
-	d.ScrollY = min(max(d.ScrollY, 0), maxScroll)
+	d.ClampScroll(maxScroll)
 }
 
 // SubmitButton draws a dialog's main button at the right end of its footer.

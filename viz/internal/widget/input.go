@@ -20,6 +20,17 @@ type Scroller interface {
 	Scroll(by draw.Point)
 }
 
+// ScrollPosition implements [Scroller] for the panel that embeds it. The panel calls ClampScroll when it's drawn.
+type ScrollPosition struct {
+	ScrollY float32 // in points
+}
+
+// Scroll scrolls vertically.
+func (p *ScrollPosition) Scroll(by draw.Point) { p.ScrollY += by.Y }
+
+// ClampScroll keeps ScrollY between 0 and limit.
+func (p *ScrollPosition) ClampScroll(limit float32) { p.ScrollY = min(max(p.ScrollY, 0), limit) }
+
 // Fitter is a Scroller that knows whether its contents fit.
 type Fitter interface {
 	// Fits reports whether the contents fit vertically in the last layout pass.

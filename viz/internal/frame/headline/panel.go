@@ -10,7 +10,7 @@ import (
 
 // Panel is the area above the cluster view.
 type Panel struct {
-	scrollY  float32
+	widget.ScrollPosition
 	overflow float32   // height of the text that doesn't fit
 	covered  draw.Rect // see CoveredArea
 }
@@ -18,14 +18,11 @@ type Panel struct {
 // CoveredArea returns the area that the last call to Draw left free, if [In.Covered] was set.
 func (p *Panel) CoveredArea() draw.Rect { return p.covered }
 
-// Scroll implements [widget.Scroller].
-func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }
-
 // Fits implements [widget.Fitter].
 func (p *Panel) Fits() bool { return p.overflow == 0 }
 
 // ScrollTo sets the scroll position, in points.
-func (p *Panel) ScrollTo(top float32) { p.scrollY = top }
+func (p *Panel) ScrollTo(top float32) { p.ScrollY = top }
 
 // Draw draws the panel in r. If r is shorter than [In.Height], the text scrolls.
 func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
@@ -58,14 +55,14 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 
 	fontSize, height := fitText(c, &in, text, fitsToArea)
 	p.overflow = max(height-text.H-1, 0) // tolerate one point of overflow
-	p.scrollY = min(max(p.scrollY, 0), p.overflow)
+	p.ClampScroll(p.overflow)
 	if buttonsHeight > 0 && text.H < c.RowHeight() {
 		// The links' hit areas would cover the buttons.
 		in.Links = nil
 		in.Undo = ui.Button{}
 	}
 	// The scroll area extends 2 points above and below the text, and includes the side margins.
-	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*m.margin, H: text.H + 4}, height, p.scrollY, func(top float32) {
+	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*m.margin, H: text.H + 4}, height, p.ScrollY, func(top float32) {
 		layOutText(c, &in, draw.Rect{X: text.X, Y: top + 2, W: text.W}, fontSize, drawing)
 	})
 

@@ -55,7 +55,7 @@ type AnswerPanel struct {
 	Answer  cluster.Answer
 	Remarks []string // warnings below the answer; empty ones are skipped
 
-	scrollY float32
+	widget.ScrollPosition
 }
 
 // In holds the inputs to [AnswerPanel.Draw].
@@ -65,9 +65,6 @@ type In struct {
 	Narrow bool          // use the phone layout
 	Scale  float32       // at least 1
 }
-
-// Scroll implements [widget.Scroller].
-func (p *AnswerPanel) Scroll(by draw.Point) { p.scrollY += by.Y }
 
 // spacing returns the panel's outer margin and inner padding.
 func (in In) spacing() (margin, padding float32) {
@@ -111,7 +108,7 @@ func (p *AnswerPanel) Draw(c widget.Surface, r draw.Rect, in In) {
 	_, padding := in.spacing()
 	c.List.Box(r, 10, c.Theme.Panel, c.Theme.Line, 1)
 	c.Add(ui.Node{ID: "outlook/question", Role: ui.RoleGroup, Label: p.Answer.Question, Rect: r})
-	p.card(c, in).draw(r.Inset(padding), &p.scrollY)
+	p.card(c, in).draw(r.Inset(padding), &p.ScrollY)
 }
 
 // card builds the panel's text and buttons.

@@ -122,17 +122,17 @@ func (p *Panel) followPlayhead(s *lineLayout, height float32) {
 	// New lines also change s.past. linesAdded keeps an explanation that is read from the top from scrolling away as it
 	// grows.
 	playheadMoved := atOtherLine && !p.linesAdded
-	outOfView := s.playhead < p.scrollY+topMargin || s.playhead > p.scrollY+height-bottomMargin
+	outOfView := s.playhead < p.ScrollY+topMargin || s.playhead > p.ScrollY+height-bottomMargin
 	if !p.positioned && s.subject >= 0 {
-		p.scrollY = s.subject - height/2
+		p.ScrollY = s.subject - height/2
 	} else if playheadMoved && outOfView {
-		p.scrollY = s.playhead - height/2
+		p.ScrollY = s.playhead - height/2
 	}
 
 	p.positioned = true
 	p.pastLines = s.past
 	p.linesAdded = false
-	p.scrollY = min(max(p.scrollY, 0), max(s.total-height, 0))
+	p.ClampScroll(max(s.total-height, 0))
 }
 
 // drawSteps draws the explanation's lines and the playhead marker.
@@ -140,7 +140,7 @@ func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	s := p.measure(f, r.W)
 	p.followPlayhead(&s, r.H)
 	c.Add(ui.Node{ID: "steps", Role: ui.RoleGroup, Label: "Steps", Rect: r})
-	c.ScrollContent(r, s.total, p.scrollY, func(y float32) {
+	c.ScrollContent(r, s.total, p.ScrollY, func(y float32) {
 		f.Playhead(draw.Rect{X: r.X, Y: y + s.playhead, W: r.W, H: scene.PlayheadHeight})
 		for i := range p.job.Lines {
 			if i == s.past {
@@ -166,11 +166,11 @@ func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	// one scrolls instead of hitting the line behind it.
 	arrow := draw.Rect{X: r.Center().X - 20, Y: r.Y, W: 40, H: 16}
 	page := r.H / 2
-	if p.scrollY > 1 {
-		c.Add(ui.Node{ID: c.On("steps/up", func() { p.scrollY -= page }), Role: ui.RoleImage, Label: "Earlier steps", Rect: arrow})
+	if p.ScrollY > 1 {
+		c.Add(ui.Node{ID: c.On("steps/up", func() { p.ScrollY -= page }), Role: ui.RoleImage, Label: "Earlier steps", Rect: arrow})
 	}
 	arrow.Y += r.H - arrow.H
-	if p.scrollY < s.total-r.H-1 {
-		c.Add(ui.Node{ID: c.On("steps/down", func() { p.scrollY += page }), Role: ui.RoleImage, Label: "Later steps", Rect: arrow})
+	if p.ScrollY < s.total-r.H-1 {
+		c.Add(ui.Node{ID: c.On("steps/down", func() { p.ScrollY += page }), Role: ui.RoleImage, Label: "Later steps", Rect: arrow})
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 	"raftarium/viz/internal/player/explanationjob"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -24,8 +23,8 @@ type Panel struct {
 	job explanationjob.Job
 	// operation is the client operation in the log entry being explained, or zero. It's set by LinkOperation.
 	operation story.Subject
-	scrollY   float32
-	rampStep  int // ticks since the panel opened, up to rampTicks
+	widget.ScrollPosition
+	rampStep int // ticks since the panel opened, up to rampTicks
 
 	// These fields control when followPlayhead scrolls. It sets the first two and clears the third.
 	positioned bool // the initial scroll position is set; Work clears this to reposition
@@ -75,7 +74,7 @@ func (p *Panel) Work(run *travel.Run, events int) bool {
 	p.rampStep = min(p.rampStep+1, rampTicks)
 	result := p.job.Work(run, max(events*p.rampStep/rampTicks, 1))
 	if result.Restarted {
-		p.scrollY = 0
+		p.ScrollY = 0
 		p.positioned = false
 	}
 	if result.NewLines && !result.Done && p.job.About.Event != 0 {
@@ -90,9 +89,6 @@ func (p *Panel) Work(run *travel.Run, events int) bool {
 // opensAtStart reports whether the explanation is read from the top. Violations and events instead open at the subject,
 // with its causes above.
 func (p *Panel) opensAtStart() bool { return p.job.About.Violation == 0 && p.job.About.Event == 0 }
-
-// Scroll implements [widget.Scroller].
-func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }
 
 // lastCauses is how many of a violation's final lines get their servers highlighted. Highlighting every line would be
 // useless, because the full causal chain involves nearly every server.

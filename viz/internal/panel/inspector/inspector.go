@@ -14,8 +14,8 @@ import (
 
 // Panel holds the inspector's state.
 type Panel struct {
-	scrollY float32
-	last    lastEvent
+	widget.ScrollPosition
+	last lastEvent
 }
 
 // In holds the inputs to [Panel.Draw]. The selection comes from the frame.
@@ -51,9 +51,6 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	}
 
 	f.Options.Event = p.last.find(in.Trace, f.View, f.Options.Selected)
-	height := f.Inspector(r, p.scrollY)
-	p.scrollY = min(max(p.scrollY, 0), max(height-r.H, 0))
+	height := f.Inspector(r, p.ScrollY)
+	p.ClampScroll(max(height-r.H, 0))
 }
-
-// Scroll implements [widget.Scroller].
-func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }

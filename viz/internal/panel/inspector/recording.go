@@ -28,25 +28,22 @@ const (
 
 // Recording is the panel that describes a recording while nothing is selected.
 type Recording struct {
-	scrollY       float32
+	widget.ScrollPosition
 	contentHeight float32
 }
-
-// Scroll implements [widget.Scroller].
-func (p *Recording) Scroll(by draw.Point) { p.scrollY += by.Y }
 
 // Draw draws the panel in r, and returns true if its content height changed and it needs another layout pass. The
 // height isn't known until after drawing, so the scroll bar uses the previous value.
 func (p *Recording) Draw(c widget.Surface, r draw.Rect, rec *recording.Recording) (again bool) {
 	before := p.contentHeight
 	c.Panel(r, "recording", "Recording")
-	maxTop := c.ScrollContent(r, p.contentHeight, p.scrollY, func(top float32) {
+	maxTop := c.ScrollContent(r, p.contentHeight, p.ScrollY, func(top float32) {
 		col := column{c: c, next: draw.Rect{X: r.X + sideMargin, Y: top + topMargin, W: r.W - 2*sideMargin}}
 		col.drawFailure(rec)
 		col.drawRemarks(rec)
 		p.contentHeight = col.next.Y - top
 	})
-	p.scrollY = min(max(p.scrollY, 0), maxTop)
+	p.ClampScroll(maxTop)
 	return p.contentHeight != before
 }
 

@@ -12,7 +12,7 @@ import (
 
 // Panel holds the scroll position and the state of any slider drag.
 type Panel struct {
-	ScrollY       float32 // the scroll position, in points
+	widget.ScrollPosition
 	contentHeight float32
 	pendingReveal string      // section to scroll into view on the next layout pass, or ""
 	held          *heldSlider // nil unless a slider is being dragged
@@ -54,9 +54,6 @@ const (
 	revealMargin = 12 // below a newly expanded section
 )
 
-// Scroll implements [widget.Scroller].
-func (p *Panel) Scroll(by draw.Point) { p.ScrollY += by.Y }
-
 // Reveal makes the next layout pass scroll as much of section into view as possible.
 func (p *Panel) Reveal(section string) { p.pendingReveal = section }
 
@@ -90,6 +87,6 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
 	if *p != before {
 		return true
 	}
-	p.ScrollY = min(max(p.ScrollY, 0), maxTop)
+	p.ClampScroll(maxTop)
 	return false
 }

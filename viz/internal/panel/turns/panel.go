@@ -10,8 +10,8 @@ import (
 // Panel holds the move list's scroll position. The list scrolls to each new entry, and otherwise stays where the user
 // puts it.
 type Panel struct {
-	scrollY     float32         // in points
-	overflow    float32         // maximum scrollY; 0 if the whole list fits
+	widget.ScrollPosition
+	overflow    float32         // maximum ScrollY; 0 if the whole list fits
 	fingerprint listFingerprint // from the last layout pass; a change scrolls to the newest entry
 }
 
@@ -77,15 +77,15 @@ func (p *Panel) drawList(c *canvas, r draw.Rect, l *list) {
 	}
 	if now != p.fingerprint {
 		p.fingerprint = now
-		p.scrollY = offsetShowing(heights[:end], r.H)
+		p.ScrollY = offsetShowing(heights[:end], r.H)
 	}
-	p.scrollY = min(max(p.scrollY, 0), p.overflow)
+	p.ClampScroll(p.overflow)
 
 	c.Add(ui.Node{ID: "task/list", Role: ui.RoleGroup, Label: "Played moves", Rect: r})
 	defer c.Unclip(c.Clip(r))
 	names := nameWidth(c, l.entries, r.W)
 	for i, height := range heights {
-		row := draw.Rect{X: r.X, Y: r.Y + sum(heights[:i]) - p.scrollY, W: r.W - scrollbarGutter, H: height}
+		row := draw.Rect{X: r.X, Y: r.Y + sum(heights[:i]) - p.ScrollY, W: r.W - scrollbarGutter, H: height}
 		if row.Intersect(r).H > tolerance {
 			l.entries[i].draw(c, row, names)
 		}
@@ -93,13 +93,10 @@ func (p *Panel) drawList(c *canvas, r draw.Rect, l *list) {
 
 	if p.overflow > 0 { // draw the scroll bar
 		total := p.overflow + r.H
-		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*p.scrollY/total, W: 4, H: r.H * r.H / total}
+		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*p.ScrollY/total, W: 4, H: r.H * r.H / total}
 		c.List.Rect(thumb, 2, c.Theme.Dim.Fade(0.6))
 	}
 }
-
-// Scroll implements [widget.Scroller] for the move list. The next Draw clamps the position.
-func (p *Panel) Scroll(by draw.Point) { p.scrollY += by.Y }
 
 // Fits implements [widget.Fitter].
 func (p *Panel) Fits() bool { return p.overflow == 0 }
