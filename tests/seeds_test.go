@@ -19,7 +19,7 @@ const searched = 12
 // seedTable is the table of the seeds that a hunt needs, and remakeSeeds the command that
 // corrects it.
 const (
-	seedTable   = "cmd/raftarium/internal/cli/seeds.txt"
+	seedTable   = "cmd/raftarium/internal/listing/seeds.txt"
 	remakeSeeds = "go run ./tests/tools/seeds -changed"
 )
 

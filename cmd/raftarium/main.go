@@ -29,12 +29,12 @@ func main() {
 		Package:  "./cmd/raftarium",
 		Window:   command.Window(command.Program{Code: code}),
 		Pictures: command.Pictures(),
-		Bundle:   cli.NewBundle(raftarium.Source, cli.Manual{Files: manualFiles, Sections: manualSections}),
+		Bundle:   cli.Bundle{Source: raftarium.Source, Manual: cli.Manual{Files: manualFiles, Sections: manualSections}},
 	}
 	bare.Main(program, ownCommands()...)
 }
 
-// ownCommands returns the commands that only raftarium itself has. Package cli provides the shared ones, such as run,
+// ownCommands returns the commands that only raftarium itself has. Package root adds the shared ones, such as run,
 // hunt and web.
 func ownCommands() []*cobra.Command {
 	return []*cobra.Command{

@@ -11,6 +11,7 @@ import (
 	"raftarium"
 	"raftarium/cmd/raftarium/command"
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/root"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/released"
 )
@@ -27,10 +28,10 @@ func TestReleasedCommandsAndFlagsStay(t *testing.T) {
 		Code:     ourCode(),
 		Package:  "./cmd/raftarium",
 		Pictures: command.Pictures(),
-		Bundle:   cli.NewBundle(raftarium.Source, cli.Manual{Files: manualFiles, Sections: manualSections}),
+		Bundle:   cli.Bundle{Source: raftarium.Source, Manual: cli.Manual{Files: manualFiles, Sections: manualSections}},
 		More:     append(ownCommands(), probe),
 	}
-	if status := cli.Main(t.Context(), program, []string{"probe"}, cli.Streams{Out: io.Discard, Err: t.Output()}); status != 0 {
+	if status := root.Main(t.Context(), program, []string{"probe"}, cli.Streams{Out: io.Discard, Err: t.Output()}); status != 0 {
 		t.Errorf("the command that compares the flags ended with status %d, want 0", status)
 	}
 }

@@ -86,6 +86,14 @@ func JoinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }
 
+// Either returns then if condition holds, and otherwise the other text.
+func Either(condition bool, then, otherwise string) string {
+	if condition {
+		return then
+	}
+	return otherwise
+}
+
 // ByCount selects the singular or the plural.
 func ByCount[N Integer](n N, one, many string) string {
 	if n == 1 {

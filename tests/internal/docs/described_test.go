@@ -24,20 +24,21 @@ type description struct {
 	rows []string // the first column, in order
 }
 
-const cli = "cmd/raftarium/internal/cli"
+// commandsDir is the folder of the commands' packages.
+const commandsDir = "cmd/raftarium/internal/"
 
 // outputs contains the JSON objects that the program prints, with the name of the table that
 // explains them and their Go type.
 var outputs = []struct{ table, dir, typ string }{
-	{"run fields", cli, "report"},
-	{"trace fields", cli, "traceLine"},
-	{"hunt fields", cli, "seedLine"},
-	{"summary fields", cli, "huntSummary"},
-	{"rules fields", cli, "ruleJSON"},
-	{"bug fields", cli, "bugJSON"},
+	{"run fields", commandsDir + "run", "report"},
+	{"trace fields", commandsDir + "output", "traceLine"},
+	{"hunt fields", commandsDir + "hunt", "seedLine"},
+	{"summary fields", commandsDir + "hunt", "huntSummary"},
+	{"rules fields", commandsDir + "listing", "ruleJSON"},
+	{"bug fields", commandsDir + "bug", "bugJSON"},
 	{"answer fields", "internal/teach/bug", "Report"},
-	{"grade fields", "cmd/raftarium/internal/grade", "Submission"},
-	{"lab fields", "cmd/raftarium/internal/mitlab", "Report"},
+	{"grade fields", commandsDir + "grade", "Submission"},
+	{"lab fields", commandsDir + "mitlab", "Report"},
 	{"state fields", "internal/format/state", "State"},
 }
 
@@ -115,7 +116,7 @@ func (s *source) files(dir string) []*ast.File {
 // statuses returns the values of the constants Status... in order.
 func (s *source) statuses() []string {
 	var list []string
-	for _, f := range s.files(cli) {
+	for _, f := range s.files(commandsDir + "cli") {
 		for _, d := range f.Decls {
 			g, ok := d.(*ast.GenDecl)
 			if !ok || g.Tok != token.CONST {
@@ -133,7 +134,7 @@ func (s *source) statuses() []string {
 		}
 	}
 	if len(list) < 7 {
-		s.t.Fatalf("found the exit statuses %v in the Status constants of %s, want at least 7", list, cli)
+		s.t.Fatalf("found the exit statuses %v in the Status constants of %s, want at least 7", list, commandsDir+"cli")
 	}
 	slices.SortFunc(list, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return list

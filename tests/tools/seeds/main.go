@@ -1,7 +1,7 @@
 // Seeds measures how many seeds a default hunt needs to find a violation with each safety or liveness rule disabled. It
 // prints the table that `raftarium rules` embeds:
 //
-//	go run ./tests/tools/seeds > cmd/raftarium/internal/cli/seeds.txt
+//	go run ./tests/tools/seeds > cmd/raftarium/internal/listing/seeds.txt
 //
 // With -changed, it updates the table in place. Add -only to redo some rules and keep the other lines:
 //
@@ -27,7 +27,7 @@ import (
 	"raftarium/tests/builtin"
 )
 
-const table = "cmd/raftarium/internal/cli/seeds.txt"
+const table = "cmd/raftarium/internal/listing/seeds.txt"
 
 func main() {
 	s := search{code: builtin.Code()}

@@ -7,20 +7,20 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// completeFlag registers the shell completion for a flag, which cmd must already define.
-func completeFlag(cmd *cobra.Command, flag string, complete cobra.CompletionFunc) {
+// CompleteFlag registers the shell completion for a flag, which cmd must already define.
+func CompleteFlag(cmd *cobra.Command, flag string, complete cobra.CompletionFunc) {
 	if err := cmd.RegisterFlagCompletionFunc(flag, complete); err != nil {
 		panic(err)
 	}
 }
 
-// completeWord returns a shell completion function for one of the given words.
-func completeWord(words []string) cobra.CompletionFunc {
+// CompleteWord returns a shell completion function for one of the given words.
+func CompleteWord(words []string) cobra.CompletionFunc {
 	return cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp)
 }
 
-// completeList returns a shell completion function for a comma-separated list of words.
-func completeList(words []string) cobra.CompletionFunc {
+// CompleteList returns a shell completion function for a comma-separated list of words.
+func CompleteList(words []string) cobra.CompletionFunc {
 	return func(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
 		done := typed[:strings.LastIndexByte(typed, ',')+1]
 		named := strings.Split(done, ",")

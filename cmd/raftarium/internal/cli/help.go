@@ -9,17 +9,18 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/internal/failure"
+	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/words"
 )
 
-const helpColumns = failure.Columns
+const HelpColumns = failure.Columns
 
 // statusesAnnotation is the cobra annotation that holds a command's exit status table.
 const statusesAnnotation = "exit statuses"
 
-// aboutAnnotation is the cobra annotation that holds the table of --about values.
-const aboutAnnotation = "values of --about"
+// AboutAnnotation is the cobra annotation that holds the table of --about values.
+const AboutAnnotation = "values of --about"
 
 // ListStatuses adds an exit status table to cmd's help, below the flags. rows must already be indented.
 func ListStatuses(cmd *cobra.Command, rows string) {
@@ -40,7 +41,7 @@ var audiences = []struct {
 	title    string
 	commands []string
 }{
-	{"Learn Raft", []string{"web", scenariosCommand, "search", "practice", "history", "bug"}},
+	{"Learn Raft", []string{"web", ScenariosCommand, "search", "practice", "history", "bug"}},
 	{"Test a Raft", []string{"run", "hunt", "rules", "lab"}},
 	{"Teach a class", []string{"handout", "grade", "try"}},
 	{"Run the real service", []string{"serve", "kv", "replay"}},
@@ -64,11 +65,11 @@ func help(cmd *cobra.Command) string {
 	sections := []string{
 		reflow(description),
 		section("Usage", usage),
-		section("Commands", commandRows(cmd, commandNames(cmd))),
+		section("Commands", commandRows(cmd, CommandNames(cmd))),
 	}
 	sections = append(sections, flagSections(cmd)...)
 	sections = append(sections,
-		section("Values of --about", cmd.Annotations[aboutAnnotation]),
+		section("Values of --about", cmd.Annotations[AboutAnnotation]),
 		section("Exit status", cmd.Annotations[statusesAnnotation]),
 		section("Examples", cmd.Example))
 	return words.JoinNonEmpty("\n", sections...)
@@ -76,7 +77,7 @@ func help(cmd *cobra.Command) string {
 
 // programHelp returns the top-level help, which fits on one screen.
 func programHelp(root *cobra.Command) string {
-	own := slices.DeleteFunc(commandNames(root), func(name string) bool { return slices.Contains(minorCommands, name) })
+	own := slices.DeleteFunc(CommandNames(root), func(name string) bool { return slices.Contains(minorCommands, name) })
 	groups := ""
 	for _, audience := range audiences {
 		groups += section(audience.title, commandRows(root, audience.commands))
@@ -100,11 +101,11 @@ func scenarioHelp(root *cobra.Command, sc scenarios.Scenario) string {
 	}
 
 	rows := [][2]string{{"  " + program + " " + sc.Name, "open it in a window"}}
-	if slices.Contains(commandNames(root), "web") {
+	if slices.Contains(CommandNames(root), "web") {
 		rows = append(rows, [2]string{"  " + program + " web " + sc.Name, "open it in a browser"})
 	}
 	rows = append(rows, [2]string{"  " + program + " run " + sc.Name, "check it in the terminal"})
-	return description + "\n" + section("Usage", twoColumns(rows))
+	return description + "\n" + section("Usage", TwoColumns(rows))
 }
 
 // commandRows formats the named subcommands in the given order, skipping any that are unavailable.
@@ -114,7 +115,7 @@ func commandRows(parent *cobra.Command, names []string) string {
 	for _, name := range names {
 		for _, c := range parent.Commands() {
 			if c.Name() == name && c.IsAvailableCommand() {
-				rows.WriteString(hangingIndent(fmt.Sprintf("  %-*s ", nameColumns, name), c.Short))
+				rows.WriteString(HangingIndent(fmt.Sprintf("  %-*s ", nameColumns, name), c.Short))
 			}
 		}
 	}
@@ -139,7 +140,7 @@ func reflow(text string) string {
 			continue
 		}
 		if paragraph != "" {
-			out.WriteString(hangingIndent("", paragraph))
+			out.WriteString(HangingIndent("", paragraph))
 			paragraph = ""
 		}
 		out.WriteString(line)
@@ -147,9 +148,43 @@ func reflow(text string) string {
 	return strings.TrimSuffix(out.String(), "\n")
 }
 
-// hangingIndent returns label followed by text, wrapped so that continuation lines start where the label ends.
-func hangingIndent(label, text string) string {
+// HangingIndent returns label followed by text, wrapped so that continuation lines start where the label ends.
+func HangingIndent(label, text string) string {
 	indent := words.Width(label)
-	rows := failure.Wrap(strings.Join(strings.Fields(text), " "), helpColumns-indent)
+	rows := failure.Wrap(strings.Join(strings.Fields(text), " "), HelpColumns-indent)
 	return label + strings.Join(rows, "\n"+strings.Repeat(" ", indent)) + "\n"
+}
+
+// findForHelp looks up a built-in scenario in order to describe it.
+func findForHelp(name string) (scenarios.Scenario, bool) {
+	for _, file := range SuggestedScenarios(name) {
+		if strings.EqualFold(file.Name, name) {
+			return file, true
+		}
+	}
+	return scenarios.Find(name)
+}
+
+// SuggestedScenarios returns the built-in scenarios that an unfinished or misspelled name may refer to. The
+// demonstrations would crowd out the library, so they count only if the name starts like theirs.
+func SuggestedScenarios(typed string) []scenarios.Scenario {
+	if strings.HasPrefix(strings.ToLower(typed), "wi") {
+		return append(scenarios.All(), rulelesson.Files()...)
+	}
+	return scenarios.All()
+}
+
+const ScenariosCommand = "scenarios"
+
+// TwoColumns formats rows as an aligned table, wrapping the second column.
+func TwoColumns(rows [][2]string) string {
+	width := 0
+	for _, row := range rows {
+		width = max(width, len(row[0]))
+	}
+	var out strings.Builder
+	for _, row := range rows {
+		out.WriteString(HangingIndent(fmt.Sprintf("%-*s  ", width, row[0]), row[1]))
+	}
+	return out.String()
 }

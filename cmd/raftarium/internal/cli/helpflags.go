@@ -51,7 +51,7 @@ func flagRows(flags *pflag.FlagSet, names []string) string {
 			shown.AddFlag(flagForHelp(*f))
 		}
 	}
-	return shown.FlagUsagesWrapped(helpColumns)
+	return shown.FlagUsagesWrapped(HelpColumns)
 }
 
 // flagForHelp returns a copy of f for display. It upper-cases the placeholder and hides any default that just means

@@ -11,14 +11,14 @@ import (
 // gracePeriod is how long a computation gets to finish after an interrupt.
 const gracePeriod = time.Second
 
-var errInterrupted = errors.New("interrupted")
+var ErrInterrupted = errors.New("interrupted")
 
-// await runs work in a goroutine and returns its result. If ctx is cancelled and work doesn't finish within
-// gracePeriod, await abandons it and returns errInterrupted. If work calls runtime.Goexit, the error names that line.
+// Await runs work in a goroutine and returns its result. If ctx is cancelled and work doesn't finish within
+// gracePeriod, await abandons it and returns ErrInterrupted. If work calls runtime.Goexit, the error names that line.
 //
 // Use it for anything that may be slow: even cloning a user's machine can take seconds. Abandoned work keeps running,
 // so it must not print anything or write to variables that the caller still uses.
-func await[T any](ctx context.Context, work func() (T, error)) (T, error) {
+func Await[T any](ctx context.Context, work func() (T, error)) (T, error) {
 	return awaitUnless(ctx, nil, work)
 }
 
@@ -43,12 +43,12 @@ func awaitUnless[T any](ctx context.Context, abandon <-chan error, work func() (
 	case err := <-done:
 		return result, err
 	case <-time.After(gracePeriod):
-		return none, errInterrupted
+		return none, ErrInterrupted
 	}
 }
 
-// awaitInput calls read, but abandons it as soon as ctx is cancelled. kind names the input in that error.
-func awaitInput(ctx context.Context, kind string, read func() error) error {
+// AwaitInput calls read, but abandons it as soon as ctx is cancelled. kind names the input in that error.
+func AwaitInput(ctx context.Context, kind string, read func() error) error {
 	done := make(chan error, 1)
 	go func() { done <- read() }()
 	select {

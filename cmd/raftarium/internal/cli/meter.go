@@ -29,8 +29,16 @@ const (
 	meterInterval = 100 * time.Millisecond
 )
 
-// due reports whether it's time to redraw the line, and if so, assumes that the caller will.
-func (m *meter) due(now time.Time) bool {
+// NewMeter starts a meter, which shows nothing unless s.Err is a terminal. prefix is printed before the numbers.
+func NewMeter(s Streams, prefix string) *meter {
+	return &meter{w: s.Err, enabled: s.Terminal, prefix: prefix, start: time.Now()}
+}
+
+// Running reports whether the meter may still show anything.
+func (m *meter) Running() bool { return m.enabled }
+
+// Due reports whether it's time to redraw the line, and if so, assumes that the caller will.
+func (m *meter) Due(now time.Time) bool {
 	if !m.enabled || now.Sub(m.start) < meterDelay || now.Sub(m.lastUpdate) < meterInterval {
 		return false
 	}
@@ -38,17 +46,19 @@ func (m *meter) due(now time.Time) bool {
 	return true
 }
 
-// show redraws the line if an update is due.
-func (m *meter) show(now time.Time, at, end netsim.Time, events netsim.EventID) {
-	if !m.due(now) {
+// Show redraws the line if an update is due.
+func (m *meter) Show(now time.Time, at, end netsim.Time, events netsim.EventID) {
+	if !m.Due(now) {
 		return
 	}
 	took := now.Sub(m.start)
 	ShowProgress(m.w, fmt.Sprintf("%s%s of %s, %d events, %.0f times real time",
-		m.prefix, at.Duration().Round(chunkDuration), end, events, at.Duration().Seconds()/took.Seconds()))
+		m.prefix, at.Duration().Round(ChunkDuration), end, events, at.Duration().Seconds()/took.Seconds()))
 }
 
-func (m *meter) clear() {
+// Stop erases the line for good.
+func (m *meter) Stop() {
+	m.enabled = false
 	if !m.lastUpdate.IsZero() {
 		ClearProgress(m.w)
 		m.lastUpdate = time.Time{}
@@ -95,3 +105,10 @@ func fitRow(line string, width int) string {
 	}
 	return row.String()
 }
+
+// A simulation checks its context and the wall clock after every ChunkDuration of virtual time or ChunkEvents events,
+// whichever comes first. Without the event limit, one chunk could take minutes on a fast network with many clients.
+const (
+	ChunkDuration = 100 * time.Millisecond
+	ChunkEvents   = 10_000
+)

@@ -20,10 +20,10 @@ func TestProgressAppearsOnTerminalsOnlyAndIsRemoved(t *testing.T) {
 	run := func(on bool, after time.Duration) string {
 		var b strings.Builder
 		m := meter{w: &b, enabled: on, start: start}
-		m.show(start.Add(after), 90e9, 600e9, 1234)
-		m.show(start.Add(after+meterInterval/2), 91e9, 600e9, 1235) // too soon for an update
-		m.clear()
-		m.clear()
+		m.Show(start.Add(after), 90e9, 600e9, 1234)
+		m.Show(start.Add(after+meterInterval/2), 91e9, 600e9, 1235) // too soon for an update
+		m.Stop()
+		m.Stop()
 		return b.String()
 	}
 	expect.Equal(t, "progress without a terminal", run(false, time.Hour), "")

@@ -16,7 +16,7 @@ func AcceptSingleDash(cmd *cobra.Command) { annotate(cmd, singleDashAnnotation, 
 // withDoubleDashes rewrites flags such as -run to --run, if args starts with a command marked by AcceptSingleDash.
 func withDoubleDashes(root *cobra.Command, args []string) []string {
 	commands := root.Commands()
-	named := slices.IndexFunc(commands, func(c *cobra.Command) bool { return c.Name() == first(args) })
+	named := slices.IndexFunc(commands, func(c *cobra.Command) bool { return c.Name() == First(args) })
 	if named < 0 || commands[named].Annotations[singleDashAnnotation] == "" {
 		return args
 	}

@@ -2,97 +2,75 @@ package cli
 
 import (
 	"errors"
-	"slices"
-
-	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
+	"fmt"
 )
 
-// isWorse reports whether exit status a takes precedence over b. Any failure is worse than StatusOK. Among failures,
-// the lower number is worse: StatusUnsafe (3) takes precedence over StatusNoProgress (5).
-func isWorse(a, b int) bool { return a != StatusOK && (b == StatusOK || a < b) }
+// Exit statuses. If more than one status above StatusMisuse applies, the lowest wins.
+const (
+	StatusOK = 0
+	// StatusFailed covers other errors, such as a missing display, an interrupt or a wrong `bug answer`.
+	StatusFailed       = 1
+	StatusMisuse       = 2
+	StatusUnsafe       = 3 // a safety or exactly-once violation
+	StatusNotLinear    = 4
+	StatusNoProgress   = 5
+	StatusLinearUnsure = 6
+	StatusExpectation  = 7  // an "expect" or "solution" line failed
+	StatusCourseTest   = 8  // lab: a course test failed, but no checker did
+	StatusMaybe        = 9  // kv: the operation may have taken effect
+	StatusMismatch     = 10 // kv cas: the key holds a different value
+)
 
-func worseStatus(a, b int) int {
-	if isWorse(a, b) {
-		return a
-	}
-	return b
+// usageError wraps a mistake in a command's arguments or input.
+type usageError struct{ err error }
+
+func (e usageError) Error() string { return e.err.Error() }
+
+func (e usageError) Unwrap() error { return e.err }
+
+// Misuse marks err as a usage error, which exits with StatusMisuse.
+func Misuse(err error) error { return usageError{err} }
+
+// Status returns an error that sets the exit status without printing anything, for a command that has already reported
+// its result.
+func Status(status int) error { return statusError(status) }
+
+// IsMisuse reports whether err is or wraps a usage error.
+func IsMisuse(err error) bool {
+	_, ok := errors.AsType[usageError](err)
+	return ok
 }
 
-// statusForProperty returns the exit status for a violation of p.
-func statusForProperty(p check.Property) int {
-	switch p {
-	case check.Linearizability:
-		return StatusNotLinear
-	case check.Progress, check.ChangeEnds:
-		return StatusNoProgress
-	}
-	return StatusUnsafe
-}
+// Misusef is like [Misuse], but formats the error.
+func Misusef(format string, args ...any) error { return usageError{fmt.Errorf(format, args...)} }
 
-// expectedViolations reports, for each violation in list, whether the scenario expects it. One violation usually causes
-// others, so an expected violation also covers any that are no earlier and no worse. For example, an expected
-// linearizability violation at event 50 covers a stall at event 80, but not a stall at event 40 or a safety violation
-// at event 80.
-func expectedViolations(list []check.Violation, results []cluster.Expectation) []bool {
-	covered := make([]bool, len(list))
-	for _, cause := range list {
-		isExpected := slices.ContainsFunc(results, func(e cluster.Expectation) bool {
-			return e.OK && !e.Fact.Not && e.Fact.Property == string(cause.Property)
-		})
-		if !isExpected {
-			continue
+// statusError is an exit status passed as an error. Main prints no message for it.
+type statusError int
+
+func (e statusError) Error() string { return fmt.Sprintf("the verdict has status %d", int(e)) }
+
+// splitStatus separates the first statusError in err's tree from the errors that still need printing. Any wrappers
+// around a statusError are discarded.
+func splitStatus(err error) (found *statusError, rest error) {
+	var wrapped []error
+	switch e := err.(type) {
+	case statusError:
+		return &e, nil
+	case interface{ Unwrap() []error }:
+		wrapped = e.Unwrap()
+	case interface{ Unwrap() error }:
+		wrapped = []error{e.Unwrap()}
+	}
+	var others []error
+	for _, inner := range wrapped {
+		v, other := splitStatus(inner)
+		others = append(others, other)
+		if found == nil {
+			found = v
 		}
-		for i, x := range list {
-			if x.Event >= cause.Event && !isWorse(statusForProperty(x.Property), statusForProperty(cause.Property)) {
-				covered[i] = true
-			}
-		}
 	}
-	return covered
-}
-
-// worstUnexpected returns v's exit status, ignoring expected violations, and the violation responsible for it, if any.
-func worstUnexpected(v *check.Verdict, results []cluster.Expectation) (status int, worst *check.Violation) {
-	covered := expectedViolations(v.Violations, results)
-	for i := range v.Violations {
-		if s := statusForProperty(v.Violations[i].Property); !covered[i] && isWorse(s, status) {
-			status, worst = s, &v.Violations[i]
-		}
+	if found == nil {
+		return nil, err
 	}
-	if !slices.Contains(covered, true) {
-		status = statusForVerdict(v)
-	}
-	return status, worst
-}
-
-func statusForVerdict(v *check.Verdict) int {
-	switch {
-	case !v.Safety || !v.ExactlyOnce:
-		return StatusUnsafe
-	case v.Linearizable == check.No:
-		return StatusNotLinear
-	case v.Progress == check.No:
-		return StatusNoProgress
-	case v.Linearizable == check.Unknown && v.Judges(check.Linearizability):
-		return StatusLinearUnsure
-	}
-	return StatusOK
-}
-
-// ignoreUndecided treats unknown linearizability as success, for a run whose history wasn't fully searched.
-func ignoreUndecided(status int) int {
-	if status == StatusLinearUnsure {
-		return StatusOK
-	}
-	return status
-}
-
-// commandError joins a verdict's exit status with the command's other errors. It ignores unknown linearizability after
-// an interrupt, which may be the cause.
-func commandError(status int, interrupted bool, err error) error {
-	if status == StatusOK || (interrupted && status == StatusLinearUnsure) {
-		return err
-	}
-	return errors.Join(statusError(status), err)
+	return found, errors.Join(others...)
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -82,73 +81,19 @@ func unknownFlag(cmd *cobra.Command, name string) error {
 		suggestion = "`--" + header + "`"
 	}
 	if suggestion != "" {
-		return usageErrorf("there is no flag --%s; use %s", script.Visible(name), suggestion)
+		return Misusef("there is no flag --%s; use %s", script.Visible(name), suggestion)
 	}
 	if cmd.Name() == "hunt" && isRandomizedHeader(name) {
-		return usageErrorf("found --%s, but %s chooses that setting randomly for each seed; to set it yourself, use `%s run`", name, cmd.CommandPath(), cmd.Root().CommandPath())
+		return Misusef("found --%s, but %s chooses that setting randomly for each seed; to set it yourself, use `%s run`", name, cmd.CommandPath(), cmd.Root().CommandPath())
 	}
 	if near := script.Nearest(name, flagNames(cmd)); near != "" {
-		return usageErrorf("there is no flag --%s; did you mean --%s?", script.Visible(name), near)
+		return Misusef("there is no flag --%s; did you mean --%s?", script.Visible(name), near)
 	}
-	return usageErrorf("there is no flag --%s", script.Visible(name))
+	return Misusef("there is no flag --%s", script.Visible(name))
 }
 
-// guess is the answer to words that newcomers try as commands.
-type guess struct {
-	words  []string
-	needs  string // a command that the program must have for the advice to work
-	advice string // a format for the program's name
-}
-
-var guesses = []guess{
-	{[]string{"test", "tests"}, "hunt", "`%[1]s run` checks one run, and `%[1]s hunt` searches many for a failure. In the source folder, `go test ./...` runs the test suite"},
-	{[]string{"demo"}, "web", "`%[1]s web` opens the visualizer in your browser"},
-	{[]string{"book"}, "web", "run `%[1]s web`, and click \"Read the book\""},
-	{[]string{"manual", "docs"}, "web", "run `%[1]s web`, and choose \"Manual\" in the menu"},
-	{[]string{"tutorial"}, scenariosCommand, "`%[1]s intro` opens a short introduction to Raft"},
-	{[]string{"exercises", "exercise"}, "handout", "`%[1]s handout FOLDER` writes the exercises into a new folder"},
-	{[]string{"list", "lessons"}, scenariosCommand, "`%[1]s scenarios` lists the lessons and scenarios"},
-}
-
-// answerGuess returns an error that names the right command if word is a common guess, and nil otherwise.
-func answerGuess(root *cobra.Command, word string) error {
-	for _, g := range guesses {
-		if slices.Contains(g.words, strings.ToLower(word)) && slices.Contains(commandNames(root), g.needs) {
-			return usageErrorf("there is no command %q; %s", word, fmt.Sprintf(g.advice, root.CommandPath()))
-		}
-	}
-	return nil
-}
-
-// suggestCommand returns an error that names the right command if the first argument resembles one, and nil otherwise.
-// Nested commands such as "get" must match exactly, because their names are short.
-func suggestCommand(root *cobra.Command, args []string) error {
-	word := first(args)
-	if isFile(word) || isCourse(word) {
-		return nil
-	}
-	if err := answerGuess(root, word); err != nil {
-		return err
-	}
-
-	for _, parent := range root.Commands() {
-		if !parent.IsAvailableCommand() || !slices.Contains(commandNames(parent), word) {
-			continue
-		}
-		line := parent.CommandPath()
-		for _, arg := range args {
-			line += " " + Quote(arg)
-		}
-		return usageErrorf("there is no command %q; did you mean `%s`?", word, script.Visible(line))
-	}
-	if near := script.Nearest(word, commandNames(root)); near != "" {
-		return usageErrorf("there is no command or scenario %q; did you mean `%s`?", word, near)
-	}
-	return nil
-}
-
-// commandNames lists cmd's visible subcommands.
-func commandNames(cmd *cobra.Command) (names []string) {
+// CommandNames lists cmd's visible subcommands.
+func CommandNames(cmd *cobra.Command) (names []string) {
 	for _, c := range cmd.Commands() {
 		if c.IsAvailableCommand() {
 			names = append(names, c.Name())
@@ -157,9 +102,9 @@ func commandNames(cmd *cobra.Command) (names []string) {
 	return names
 }
 
-// rejectUnknownNames makes cobra's built-in help and completion commands fail on unknown names. By default they print
+// RejectUnknownNames makes cobra's built-in help and completion commands fail on unknown names. By default they print
 // their own help and succeed.
-func rejectUnknownNames(root *cobra.Command) {
+func RejectUnknownNames(root *cobra.Command) {
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	for _, c := range root.Commands() {
@@ -181,7 +126,7 @@ func rejectUnknownNames(root *cobra.Command) {
 		case "completion":
 			c.Args = func(cmd *cobra.Command, args []string) error {
 				if len(args) > 0 {
-					return unknownCommand(cmd, args[0])
+					return UnknownCommand(cmd, args[0])
 				}
 				return nil
 			}
@@ -202,17 +147,17 @@ func helpFor(root *cobra.Command, args []string) (string, error) {
 	if sc, ok := findForHelp(rest[0]); ok && cmd == root {
 		return scenarioHelp(root, sc), nil
 	}
-	return "", unknownCommand(cmd, rest[0])
+	return "", UnknownCommand(cmd, rest[0])
 }
 
-// unknownCommand returns the error for a word that isn't one of cmd's subcommands.
-func unknownCommand(cmd *cobra.Command, word string) error {
-	names := commandNames(cmd)
+// UnknownCommand returns the error for a word that isn't one of cmd's subcommands.
+func UnknownCommand(cmd *cobra.Command, word string) error {
+	names := CommandNames(cmd)
 	switch near := script.Nearest(word, names); {
 	case len(names) == 0:
-		return usageErrorf("found %q, but %s has no commands", word, cmd.CommandPath())
+		return Misusef("found %q, but %s has no commands", word, cmd.CommandPath())
 	case near != "":
-		return usageErrorf("found %q, but %s has no such command; did you mean %q?", word, cmd.CommandPath(), near)
+		return Misusef("found %q, but %s has no such command; did you mean %q?", word, cmd.CommandPath(), near)
 	}
-	return usageErrorf("found %q, but %s has no such command; it has %s", word, cmd.CommandPath(), strings.Join(names, ", "))
+	return Misusef("found %q, but %s has no such command; it has %s", word, cmd.CommandPath(), strings.Join(names, ", "))
 }

@@ -15,7 +15,7 @@ func rejectSwallowedFlags(cmd *cobra.Command) (err error) {
 		kind, _ := pflag.UnquoteUsage(f)
 		takesPath := slices.Contains([]string{"file", "folder", "directory"}, kind)
 		if takesPath && isFlagOf(cmd, f.Value.String()) {
-			err = usageErrorf("--%[1]s needs a %[3]s name, but the flag %[2]s follows it. If that is the %[3]s's name, write ./%[2]s",
+			err = Misusef("--%[1]s needs a %[3]s name, but the flag %[2]s follows it. If that is the %[3]s's name, write ./%[2]s",
 				f.Name, f.Value.String(), kind)
 		}
 	})

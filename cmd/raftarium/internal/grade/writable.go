@@ -10,7 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/output"
 	"raftarium/internal/host/fileutil"
 	"raftarium/internal/host/outfile"
 )
@@ -48,7 +48,7 @@ func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
 func tryWriting(name string) error {
 	info, err := os.Stat(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return fileutil.TryCreatingIn(filepath.Dir(cli.FollowLinks(name)))
+		return fileutil.TryCreatingIn(filepath.Dir(output.FollowLinks(name)))
 	}
 	if err != nil {
 		return err

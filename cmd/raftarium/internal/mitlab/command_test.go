@@ -13,12 +13,13 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/root"
 	"raftarium/internal/testutil/expect"
 )
 
 func command(t *testing.T, args ...string) (status int, output string) {
 	var out strings.Builder
-	status = cli.Main(t.Context(), cli.Program{More: []*cobra.Command{Command()}}, append([]string{"lab"}, args...), cli.Streams{Out: &out, Err: &out})
+	status = root.Main(t.Context(), cli.Program{More: []*cobra.Command{Command()}}, append([]string{"lab"}, args...), cli.Streams{Out: &out, Err: &out})
 	return status, out.String()
 }
 

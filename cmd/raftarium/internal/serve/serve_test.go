@@ -21,6 +21,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/root"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/kv"
@@ -28,7 +29,7 @@ import (
 )
 
 func execute(ctx context.Context, args []string, out, errs io.Writer) int {
-	return cli.Main(ctx, cli.Program{More: []*cobra.Command{Command(), KVCommand()}}, args, cli.Streams{In: os.Stdin, Out: out, Err: errs})
+	return root.Main(ctx, cli.Program{More: []*cobra.Command{Command(), KVCommand()}}, args, cli.Streams{In: os.Stdin, Out: out, Err: errs})
 }
 
 // With the argument "serve", the test binary is the command.
@@ -70,7 +71,7 @@ func TestExitStatusSaysWhetherTheOperationTookEffect(t *testing.T) {
 	for err, want := range map[error]int{nil: 0, io.EOF: 1, kv.ErrMaybe: 9} {
 		var out strings.Builder
 		cmd := &cobra.Command{Use: "op", RunE: func(*cobra.Command, []string) error { return (&kvOptions{json: true}).report(&out, result{}, err) }}
-		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{cmd}}, []string{"op"}, cli.Streams{Out: &out, Err: io.Discard})
+		got := root.Main(t.Context(), cli.Program{More: []*cobra.Command{cmd}}, []string{"op"}, cli.Streams{Out: &out, Err: io.Discard})
 		var r result
 		name := fmt.Sprintf("after the error %v", err)
 		if err := json.Unmarshal([]byte(out.String()), &r); err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/root"
 	"raftarium/internal/testutil/expect"
 )
 
@@ -24,7 +25,7 @@ func TestReplayExitStatusPrefersTheVerdictToAWriteError(t *testing.T) {
 		t.Helper()
 		var errs strings.Builder
 		args := []string{"replay", folder, "--out", filepath.Join(folder, "missing", "run.rec.txt")}
-		got := cli.Main(t.Context(), cli.Program{More: []*cobra.Command{ReplayCommand()}}, args, cli.Streams{Out: io.Discard, Err: &errs})
+		got := root.Main(t.Context(), cli.Program{More: []*cobra.Command{ReplayCommand()}}, args, cli.Streams{Out: io.Discard, Err: &errs})
 		expect.Equal(t, records+" records: exit status with an unwritable --out (1 is failed, 6 is undecided)", got, want)
 		expect.Contains(t, records+" records: the write error on stderr", errs.String(), "run.rec.txt")
 	}

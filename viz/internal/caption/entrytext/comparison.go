@@ -75,7 +75,7 @@ func (c *Comparison) String() string {
 	for i, sign := range c.Signs {
 		parts = append(parts, c.Sides[0].Lines[i]+" "+spokenSigns[sign]+" "+c.Sides[1].Lines[i])
 	}
-	answer := cmp.Or(c.Answer, "No answer yet") + either(c.Forbidden, ", which is forbidden", "")
+	answer := cmp.Or(c.Answer, "No answer yet") + words.Either(c.Forbidden, ", which is forbidden", "")
 	return strings.Join(parts, "; ") + ". " + c.Question.Full + " " + answer + "."
 }
 
@@ -104,7 +104,7 @@ func CompareRequest(v *cluster.View, d *cluster.RequestDecision) (c *Comparison,
 		c.Question = Heading{"Does " + server + " accept?", "Accepts?"}
 	}
 	if d.Replied {
-		c.Answer = either(d.Yes, Yes, No)
+		c.Answer = words.Either(d.Yes, Yes, No)
 	}
 
 	var found finding
@@ -143,7 +143,7 @@ func (c *Comparison) addOtherVote(d *cluster.RequestDecision) finding {
 		{Heading{fmt.Sprintf("%s's vote in term %d", server, d.Term), server + "'s vote"}, []string{chosen}, d.Term},
 	}
 	c.Signs = []string{"≠"}
-	fact := server + " had already voted for " + either(d.OtherVote == d.Server, "itself", chosen)
+	fact := server + " had already voted for " + words.Either(d.OtherVote == d.Server, "itself", chosen)
 	return finding{fact, "a server has only one vote in each term", Yes}
 }
 
@@ -152,7 +152,7 @@ func (c *Comparison) addLastEntries(v *cluster.View, d *cluster.RequestDecision)
 	add := func(id raft.ID, index raft.Index, term raft.Term) {
 		name := words.Name(id)
 		unchanged := c.addCell(v, Subject{id, index, term}) || index == 0
-		tense := either(unchanged && v.Server(id).Raft.Last() == index, "", " was")
+		tense := words.Either(unchanged && v.Server(id).Raft.Last() == index, "", " was")
 		side := termSide(name+"'s last entry"+tense, name+"'s last"+tense, term)
 		side.Lines = append(side.Lines, fmt.Sprint("index ", index))
 		if index == 0 {
@@ -182,7 +182,7 @@ func compareLogs(d *cluster.RequestDecision) finding {
 	refused := words.Name(d.Server) + " refused. "
 	switch {
 	case d.OwnIndex == 0:
-		return finding{agreed + "Its log was empty", either(d.Index == 0, "two empty logs are equally up to date", emptyLoses), No}
+		return finding{agreed + "Its log was empty", words.Either(d.Index == 0, "two empty logs are equally up to date", emptyLoses), No}
 	case d.Index == 0:
 		return finding{refused + "Its log had entries, but the request showed none", emptyLoses, Yes}
 	case d.OwnLogTerm > d.LogTerm:
@@ -201,10 +201,10 @@ func compareLogs(d *cluster.RequestDecision) finding {
 func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecision) finding {
 	add := func(id raft.ID, term raft.Term) {
 		name := words.Name(id)
-		tense := either(c.addCell(v, Subject{id, d.Index, term}) || d.Index == 0 || d.Compacted, "", " was")
+		tense := words.Either(c.addCell(v, Subject{id, d.Index, term}) || d.Index == 0 || d.Compacted, "", " was")
 		side := termSide(fmt.Sprint(name, "'s entry ", d.Index, tense), fmt.Sprint(name, " at ", d.Index, tense), term)
 		if term == 0 {
-			side.Lines[0] = either(d.Index == 0, "log start", "no entry")
+			side.Lines[0] = words.Either(d.Index == 0, "log start", "no entry")
 		}
 		c.Sides = append(c.Sides, side)
 	}
@@ -216,7 +216,7 @@ func (c *Comparison) addPreviousEntries(v *cluster.View, d *cluster.RequestDecis
 		c.Sides[1].Lines[0] = "snapshot"
 		return finding{fact: fmt.Sprint(server, "'s snapshot already included entry ", d.Index), rule: "a snapshot contains only committed entries"}
 	}
-	c.Signs = []string{either(d.LogTerm == d.OwnLogTerm, "=", "≠")}
+	c.Signs = []string{words.Either(d.LogTerm == d.OwnLogTerm, "=", "≠")}
 
 	const rule = "a follower needs the leader's previous entry"
 	ownEntry := fmt.Sprintf("%s's entry %d was from term %d", server, d.Index, d.OwnLogTerm)
@@ -244,7 +244,7 @@ func CompareCount(v *cluster.View, leader raft.ID, index raft.Index) *Comparison
 	if command := facts.CommandOf(counted); facts.IsFromClient(&command) && count.Index == index {
 		entry = Name(&command.Op)
 	}
-	c := &Comparison{Name: "Count", Answer: either(count.Committed, Yes, No)}
+	c := &Comparison{Name: "Count", Answer: words.Either(count.Committed, Yes, No)}
 	c.Question = Heading{"Has " + server + " committed " + entry + "?", "Committed?"}
 	c.Forbidden = isForbiddenCommit(v, &count)
 
@@ -289,7 +289,7 @@ func groupOf(count *cluster.Count, voters []raft.ID, prefix Heading) Group {
 	copy(g.Slots, confirmed)
 	share := fmt.Sprintf(" %d of %d", len(confirmed), len(voters))
 	g.Short = prefix.Short + share
-	g.Full = prefix.Full + share + either(len(confirmed) >= majority, ", a majority", ", no majority")
+	g.Full = prefix.Full + share + words.Either(len(confirmed) >= majority, ", a majority", ", no majority")
 	return g
 }
 
@@ -307,11 +307,4 @@ func (c *Comparison) addCell(v *cluster.View, entry Subject) (unchanged bool) {
 
 func termSide(full, short string, term raft.Term) Side {
 	return Side{Heading{full, short}, []string{fmt.Sprint("term ", term)}, term}
-}
-
-func either(condition bool, then, otherwise string) string {
-	if condition {
-		return then
-	}
-	return otherwise
 }

@@ -348,7 +348,7 @@ func (d *describer) overwrittenInRow() string {
 // removalClause starts a sentence about an entry that is no longer in its server's log. A conflict also deletes all
 // later entries, so it only says "overwritten" if another entry took this one's place.
 func (d *describer) removalClause() string {
-	verb := either(d.entry.Index <= d.server.Raft.Last(), "overwritten", "removed")
+	verb := words.Either(d.entry.Index <= d.server.Raft.Last(), "overwritten", "removed")
 	return fmt.Sprintf("%s was %s at index %d", capitalize(d.noun(d.entry)), verb, d.entry.Index)
 }
 

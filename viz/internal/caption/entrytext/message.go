@@ -85,7 +85,7 @@ func (t *Text) addDecision(v *cluster.View, m *cluster.MessageView) {
 // RequestIcon returns the icon for a client request, labelled with its letter or else its sequence number.
 func RequestIcon(op *kv.Op, seq uint64) Icon {
 	const longestNumber = 99
-	return Icon{Shape: Disc, Label: cmp.Or(Label(op), either(seq <= longestNumber, fmt.Sprint("#", seq), "#"))}
+	return Icon{Shape: Disc, Label: cmp.Or(Label(op), words.Either(seq <= longestNumber, fmt.Sprint("#", seq), "#"))}
 }
 
 // replyIcon returns the icon for a reply. Replies don't include the operation, so the letter comes from the client.
@@ -123,15 +123,15 @@ func replyFormat(q *kv.Reply) string {
 func raftFormat(m raft.Message) string {
 	switch q := m.(type) {
 	case *raft.AppendEntriesReply:
-		return either(q.Success, "%s accepts %s's AppendEntries", "%s refuses %s's AppendEntries")
+		return words.Either(q.Success, "%s accepts %s's AppendEntries", "%s refuses %s's AppendEntries")
 	case *raft.RequestVote:
 		return "%s asks %s for its vote in a RequestVote"
 	case *raft.RequestVoteReply:
-		return either(q.Granted, "%s votes for %s", "%s refuses to vote for %s")
+		return words.Either(q.Granted, "%s votes for %s", "%s refuses to vote for %s")
 	case *raft.PreVote:
 		return "%s asks whether %s would vote for it"
 	case *raft.PreVoteReply:
-		return either(q.Granted, "%s would vote for %s", "%s would not vote for %s")
+		return words.Either(q.Granted, "%s would vote for %s", "%s would not vote for %s")
 	case *raft.TimeoutNow:
 		return "%s asks %s to take over as the leader"
 	case *raft.InstallSnapshot:

@@ -44,7 +44,7 @@ func AccountOf(in In) Account {
 			onCommit:  fmt.Sprint("keeps its commitIndex at ", st.Commit),
 			onService: "applies nothing",
 			toClients: "doesn't answer " + waitingClient(e) + " yet",
-			toServers: either(slices.ContainsFunc(s.sent, s.isReply), "sends only its reply", "sends nothing to the other servers yet"),
+			toServers: words.Either(slices.ContainsFunc(s.sent, s.isReply), "sends only its reply", "sends nothing to the other servers yet"),
 		},
 	}
 }

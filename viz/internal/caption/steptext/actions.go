@@ -104,7 +104,7 @@ func tellCrashLoss(l *line, d *difference) {
 	case first == last && d.was.lastEntry.Index == last:
 		l.state("It loses the rest, including %s, which wasn't on its disk yet", entryNoun(d.view, &d.was.lastEntry))
 	default:
-		l.state("It loses the rest, including %s, which %s on its disk yet", rangeNoun(first, last), either(first == last, "wasn't", "weren't"))
+		l.state("It loses the rest, including %s, which %s on its disk yet", rangeNoun(first, last), words.Either(first == last, "wasn't", "weren't"))
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftarium/internal/rulename"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/rule"
@@ -18,7 +19,7 @@ func tellAppend(s *serverStep, m *raft.AppendEntries) {
 	if !replied {
 		return
 	}
-	s.setAnswer(either(d.Yes, "accepts", "refuses"))
+	s.setAnswer(words.Either(d.Yes, "accepts", "refuses"))
 	s.showDecision(&d)
 
 	passes := !s.tellOldTerm(&d) && tellCheck(s, &d)
@@ -45,7 +46,7 @@ func tellExtraEntries(s *serverStep, m *raft.AppendEntries) bool {
 		return false
 	}
 	extra := rangeNoun(first, last)
-	s.because("Nothing conflicts with "+extra, "keeps "+either(s.spellsOut, extra, either(first == last, "it", "them")))
+	s.because("Nothing conflicts with "+extra, "keeps "+words.Either(s.spellsOut, extra, words.Either(first == last, "it", "them")))
 	s.markCells(first, last)
 	return true
 }

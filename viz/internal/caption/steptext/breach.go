@@ -2,6 +2,7 @@ package steptext
 
 import (
 	"raftarium/internal/rulename"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/rule"
 )
@@ -27,7 +28,7 @@ func (b breach) isForbiddenIn(v *cluster.View) bool {
 
 // objection says what Raft requires of the named server, and which rule is off.
 func (b breach) objection(v *cluster.View, server string) string {
-	text := "Raft requires " + either(b.noun != "", b.noun, server+" to "+b.duty)
+	text := "Raft requires " + words.Either(b.noun != "", b.noun, server+" to "+b.duty)
 	if off := rule.FirstOff(v, b.rules...); off != "" {
 		text += ", but " + off + " is off"
 	}

@@ -78,7 +78,7 @@ func Write(subject string, clauses []Clause) string {
 		case first.joint != opens:
 			text.WriteString(string(first.joint) + joinPredicates(phrase))
 		case first.IsPredicate:
-			text.WriteString(either(followsSubject, "It", subject) + " " + joinPredicates(phrase))
+			text.WriteString(words.Either(followsSubject, "It", subject) + " " + joinPredicates(phrase))
 			followsSubject = true
 		default:
 			text.WriteString(words.Capitalize(first.Text))

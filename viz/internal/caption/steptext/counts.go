@@ -110,7 +110,7 @@ func tellCount(s *serverStep, index raft.Index) {
 	case termDecides && slices.ContainsFunc(s.view.Servers, knowsCommit): // the logs show the entry as committed
 		s.state("Entry %d is from an earlier term, so counting can't tell %s that it's already committed", index, s.name)
 	case termDecides:
-		copies := either(c.isMajority(), "a majority", c.share("server"))
+		copies := words.Either(c.isMajority(), "a majority", c.share("server"))
 		s.state("Entry %d is confirmed on %s, but it's from an earlier term, so counting doesn't commit it", index, copies)
 	case !c.isMajority():
 		s.state("Entry %d is confirmed on %s", index, c.progress("server"))
@@ -128,7 +128,7 @@ func tellCommit(s *serverStep) {
 	}
 	committed := s.entries(s.was.commit+1, commit)
 	if committed == s.stored && !s.spellsOut {
-		committed = either(commit == s.was.commit+1, "it", "them")
+		committed = words.Either(commit == s.was.commit+1, "it", "them")
 	}
 
 	// The leader may have compacted the entry already. The narration saw the count before that.
@@ -142,12 +142,12 @@ func tellCommit(s *serverStep) {
 	hadMajority := !hasCount && because == cluster.BecauseMajorityStored
 	hasMajority := followsRule || hadMajority || hadBothMajorities
 	isFalseCount := hasCount && c.isMajority() && !c.actual.isMajority()
-	s.addOutcome(and, "commits "+committed+either(isFalseCount, " on a false count", ""))
+	s.addOutcome(and, "commits "+committed+words.Either(isFalseCount, " on a false count", ""))
 
 	raises := s.untold.take(onCommit)
 	switch {
 	case hasMajority:
-		majority := either(c.isJoint() || hadBothMajorities, "both majorities", "a majority")
+		majority := words.Either(c.isJoint() || hadBothMajorities, "both majorities", "a majority")
 		s.state("%s counts %s for entry %d, from the current term, so commitIndex becomes %[3]d", s.name, majority, commit)
 	case !hasCount:
 		s.does(raises...)

@@ -114,7 +114,7 @@ func (d *difference) effects() effects {
 		all[onVote] = []string{"forgets " + voteNoun(d.now.ID, d.was.vote)}
 	}
 	if commit := d.now.Raft.Commit; commit != d.was.commit {
-		all[onCommit] = []string{fmt.Sprint(either(commit > d.was.commit, "raises", "lowers"), " its commitIndex to ", commit)}
+		all[onCommit] = []string{fmt.Sprint(words.Either(commit > d.was.commit, "raises", "lowers"), " its commitIndex to ", commit)}
 	}
 	all[toClients] = replyEffects(d.view, d.sent)
 	all[toServers] = sendEffects(d)
@@ -127,7 +127,7 @@ func (d *difference) roleEffects() (predicates []string) {
 	case d.wins():
 		return []string{fmt.Sprint("becomes the leader of term ", st.Term)}
 	case d.startsElection():
-		start := either(d.was.role == raft.Candidate, "starts another election", "becomes a candidate")
+		start := words.Either(d.was.role == raft.Candidate, "starts another election", "becomes a candidate")
 		predicates = append(predicates, fmt.Sprint(start, " in term ", st.Term))
 		if st.Vote == st.ID {
 			predicates = append(predicates, "votes for itself")

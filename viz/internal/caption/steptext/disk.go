@@ -21,7 +21,7 @@ func tellWrite(s *serverStep) {
 	commits := s.now.Raft.Commit > s.was.commit
 	if s.was.role == raft.Leader && (commits || s.spellsOut) {
 		s.stored = words.List(stored)
-		s.setBold("%s %s", s.name, either(len(stored) == 0, "completes a write", "stores "+s.stored))
+		s.setBold("%s %s", s.name, words.Either(len(stored) == 0, "completes a write", "stores "+s.stored))
 	}
 
 	// A message whose cause is an earlier event was waiting for this write.
@@ -49,7 +49,7 @@ func tellWrite(s *serverStep) {
 	case countsOwnCopy && len(released) == 0: // it may have counted its copy all along
 		tellCount(s, durable)
 	case s.followsRaft():
-		s.because(either(isPlural, "They now survive a crash", "That now survives a crash"), released...)
+		s.because(words.Either(isPlural, "They now survive a crash", "That now survives a crash"), released...)
 	default: // the server may not read its disk after a restart
 		s.because("The write is complete", released...)
 	}

@@ -62,10 +62,3 @@ func (l *line) despite(fact string, results ...string) {
 func (l *line) hasRoomFor(predicates []string) bool {
 	return len(strings.Fields(l.String()+" It "+joinPredicates(predicates))) <= comfortableWords
 }
-
-func either(condition bool, then, otherwise string) string {
-	if condition {
-		return then
-	}
-	return otherwise
-}

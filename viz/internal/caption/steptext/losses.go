@@ -1,6 +1,7 @@
 package steptext
 
 import (
+	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/names"
@@ -18,7 +19,7 @@ func describeLoss(e *event) Card {
 	case netsim.LostDown:
 		reason.state("%s is down", receiver)
 	case netsim.LostCut:
-		tense := either(e.view.IsCut(e.sender(), e.owner()), "is", "was")
+		tense := words.Either(e.view.IsCut(e.sender(), e.owner()), "is", "was")
 		reason.state("The link from %s to %s %s cut", sender, receiver, tense)
 	case netsim.LostDropped:
 		reason.state("An action has dropped it")

@@ -64,12 +64,12 @@ func someEntriesNoun(indexes []raft.Index) string {
 
 // voteNoun returns "its vote for S2" or "its vote for itself".
 func voteNoun(voter, candidate raft.ID) string {
-	return "its vote for " + either(candidate == voter, "itself", words.Name(candidate))
+	return "its vote for " + words.Either(candidate == voter, "itself", words.Name(candidate))
 }
 
 // roleNoun returns "the leader", "a candidate" or "a follower".
 func roleNoun(role raft.Role) string {
-	return either(role == raft.Leader, "the ", "a ") + role.String()
+	return words.Either(role == raft.Leader, "the ", "a ") + role.String()
 }
 
 // batchNoun names the entries in an AppendEntries, which must have some.
@@ -86,7 +86,7 @@ func messageNoun(payload any) string {
 	case *kv.Request:
 		return "request"
 	case *raft.AppendEntries:
-		return either(isHeartbeat(payload), "heartbeat", "AppendEntries")
+		return words.Either(isHeartbeat(payload), "heartbeat", "AppendEntries")
 	case *raft.RequestVote:
 		return "RequestVote"
 	case *raft.PreVote:
@@ -133,7 +133,7 @@ func receiversNoun(v *cluster.View, messages []*cluster.MessageView) string {
 	case betweenServers && len(receivers) > 1 && len(receivers) == len(v.Servers)-1:
 		return "the others"
 	case len(receivers) > maxNamed:
-		return words.Count(len(receivers), either(toServers, "server", "client"))
+		return words.Count(len(receivers), words.Either(toServers, "server", "client"))
 	}
 
 	var named []string

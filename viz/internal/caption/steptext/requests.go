@@ -27,7 +27,7 @@ func tellRequest(s *serverStep, request *kv.Request) {
 	case reply == nil:
 		tellSilence(s, request)
 	case reply.Status != kv.OK:
-		s.addOutcome(and, "refuses "+either(s.spellsOut, operation, "it"))
+		s.addOutcome(and, "refuses "+words.Either(s.spellsOut, operation, "it"))
 		tellRefusedRequest(s, reply)
 	case reply.Duplicate:
 		s.addOutcome(and, "recognizes a duplicate")
@@ -79,7 +79,7 @@ func tellProposal(s *serverStep) {
 	}
 	newest := s.view.Leader()
 	isReplaced := newest != nil && newest.Raft.Term > st.Term
-	s.becauseIt(either(isReplaced, "still believes that it leads", "is the leader"), results...)
+	s.becauseIt(words.Either(isReplaced, "still believes that it leads", "is the leader"), results...)
 	tellCommit(s)
 
 	isLeftOut := func(p raft.PeerStatus) bool {

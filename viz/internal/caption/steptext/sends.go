@@ -39,7 +39,7 @@ func sendEffects(d *difference) []string {
 		case len(batches) > maxBatches:
 			return "sends entries to %s"
 		case len(batches) == 1 && !d.spellsOut && sendsNewEntries(d, request):
-			return either(len(request.Entries) == 1, "sends it to %s", "sends them to %s")
+			return words.Either(len(request.Entries) == 1, "sends it to %s", "sends them to %s")
 		case len(request.Entries) > 1: // "entries 2 to 5 to S1" is hard to read
 			return "sends %s " + batchNoun(d.view, request.Entries)
 		}
@@ -116,14 +116,14 @@ func sendFormat(payload any) string {
 	case *raft.RequestVote:
 		return "sends RequestVote to %s"
 	case *raft.RequestVoteReply:
-		return either(m.Granted, "sends its vote to %s", "sends its refusal to %s")
+		return words.Either(m.Granted, "sends its vote to %s", "sends its refusal to %s")
 	case *raft.AppendEntriesReply:
-		return either(m.Success, "sends its confirmation to %s", "sends its refusal to %s")
+		return words.Either(m.Success, "sends its confirmation to %s", "sends its refusal to %s")
 	case *raft.PreVote:
 		return fmt.Sprintf("asks %%s for a pre-vote for term %d", m.Term+1)
 	case *raft.InstallSnapshot:
 		isWhole := uint64(len(m.Data)) == m.Size
-		return either(isWhole, "sends its snapshot to %s", "sends part of its snapshot to %s")
+		return words.Either(isWhole, "sends its snapshot to %s", "sends part of its snapshot to %s")
 	case *raft.TimeoutNow:
 		return "tells %s to start an election"
 	}

@@ -130,14 +130,14 @@ func (s *serverStep) setAnswer(verb string) {
 // ignores tells that the server did nothing, and why. It says nothing if the server did act.
 func (s *serverStep) ignores(reason string) {
 	if s.isIdle {
-		s.because(reason, "ignores the "+either(isReplyType(s.Payload), "reply", "request"))
+		s.because(reason, "ignores the "+words.Either(isReplyType(s.Payload), "reply", "request"))
 	}
 }
 
 // ignoresAs is like ignores, but the reason is a predicate.
 func (s *serverStep) ignoresAs(reason string) {
 	if s.isIdle {
-		s.becauseIt(reason, "ignores the "+either(isReplyType(s.Payload), "reply", "request"))
+		s.becauseIt(reason, "ignores the "+words.Either(isReplyType(s.Payload), "reply", "request"))
 	}
 }
 
@@ -178,7 +178,7 @@ func (s *serverStep) showDecision(d *cluster.RequestDecision) {
 	s.compare(c)
 
 	if slices.ContainsFunc(s.sent, s.isReply) {
-		s.reply = either(s.spellsOut, "replies at once", "replies")
+		s.reply = words.Either(s.spellsOut, "replies at once", "replies")
 	} else if s.now.Writing > 0 {
 		s.reply = "waits for its disk before replying"
 	}
@@ -190,7 +190,7 @@ func (s *serverStep) tellOldTerm(d *cluster.RequestDecision) (isOld bool) {
 		return false
 	}
 	s.state("Term %d is old: %s is in term %d", d.Term, s.name, d.OwnTerm)
-	s.pointOutMissingRefusal(d, either(d.Kind == raft.KindAppendEntries, rulename.RefuseStaleAppends, ""))
+	s.pointOutMissingRefusal(d, words.Either(d.Kind == raft.KindAppendEntries, rulename.RefuseStaleAppends, ""))
 	return true
 }
 

@@ -3,6 +3,7 @@ package steptext
 import (
 	"fmt"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 )
@@ -12,7 +13,7 @@ import (
 func tellSnapshot(s *serverStep, m *raft.InstallSnapshot) {
 	s.notInFigure2 = "snapshots"
 	isWhole := uint64(len(m.Data)) == m.Size
-	s.setBold("%s gets %s%s's snapshot", s.name, either(isWhole, "", "part of "), s.peer)
+	s.setBold("%s gets %s%s's snapshot", s.name, words.Either(isWhole, "", "part of "), s.peer)
 	tellLeader(s, m.Term)
 
 	d, replied := s.decision()

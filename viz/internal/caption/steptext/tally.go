@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
 )
@@ -36,7 +37,9 @@ func (t tally) isMajority() bool {
 }
 
 // majorityNoun names what isMajority asks for.
-func (t tally) majorityNoun() string { return either(t.isJoint(), "both majorities", "a majority") }
+func (t tally) majorityNoun() string {
+	return words.Either(t.isJoint(), "both majorities", "a majority")
+}
 
 // share returns "2 of 5 votes", or "2 of 3 old and 1 of 3 new votes".
 func (t tally) share(noun string) string {
@@ -48,5 +51,5 @@ func (t tally) share(noun string) string {
 
 // progress is like share, but also says if that's too few.
 func (t tally) progress(noun string) string {
-	return t.share(noun) + either(t.isMajority(), "", ", not yet a majority")
+	return t.share(noun) + words.Either(t.isMajority(), "", ", not yet a majority")
 }

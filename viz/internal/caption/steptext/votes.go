@@ -21,13 +21,13 @@ func tellVoteRequest(s *serverStep, term raft.Term) {
 	if !replied {
 		return
 	}
-	s.setAnswer(either(d.Yes, "grants", "refuses"))
+	s.setAnswer(words.Either(d.Yes, "grants", "refuses"))
 	s.showDecision(&d)
 
 	switch {
 	case s.tellOldTerm(&d):
 	case d.OtherVote != raft.None:
-		rival := either(d.OtherVote == d.Server, "itself", words.Name(d.OtherVote))
+		rival := words.Either(d.OtherVote == d.Server, "itself", words.Name(d.OtherVote))
 		s.does(fmt.Sprintf("has already voted for %s in term %d", rival, d.Term))
 		s.pointOutMissingRefusal(&d, rulename.OneVotePerTerm)
 	case tellBetterLog(s, &d):
@@ -74,7 +74,7 @@ func tellStickiness(s *serverStep, d *cluster.RequestDecision, replied bool) boo
 		return false
 	}
 	s.setAnswer("ignores")
-	s.does(either(s.was.role == raft.Leader, "is the leader", "believes that a leader may be alive"))
+	s.does(words.Either(s.was.role == raft.Leader, "is the leader", "believes that a leader may be alive"))
 	s.notInFigure2 = "such rule (leader stickiness)"
 	return true
 }
@@ -88,7 +88,7 @@ func tellPreVoteRequest(s *serverStep) {
 	if !replied {
 		return
 	}
-	s.setAnswer(either(d.Yes, "grants", "refuses"))
+	s.setAnswer(words.Either(d.Yes, "grants", "refuses"))
 	s.showDecision(&d)
 
 	if !s.tellOldTerm(&d) && !tellBetterLog(s, &d) && d.Yes {
@@ -164,7 +164,7 @@ func tellWin(s *serverStep, granted bool) {
 }
 
 func tellPreVoteReply(s *serverStep, m *raft.PreVoteReply) {
-	s.setBold("%s hears that %s %s vote for it", s.name, s.peer, either(m.Granted, "would", "wouldn't"))
+	s.setBold("%s hears that %s %s vote for it", s.name, s.peer, words.Either(m.Granted, "would", "wouldn't"))
 	s.notInFigure2 = "pre-votes"
 	if s.tellTerm(m.Term) {
 		return
@@ -179,7 +179,7 @@ func tellPreVoteReply(s *serverStep, m *raft.PreVoteReply) {
 		s.ignores("That pre-vote is over")
 		s.routine = true
 	case len(st.PreVotes) > 0:
-		s.does(either(len(st.PreVotes) > len(s.was.preVotes), "now has ", "still has ") + tallyOf(s, st.PreVotes).progress("pre-vote"))
+		s.does(words.Either(len(st.PreVotes) > len(s.was.preVotes), "now has ", "still has ") + tallyOf(s, st.PreVotes).progress("pre-vote"))
 	}
 }
 

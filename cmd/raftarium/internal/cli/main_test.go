@@ -1,9 +1,0 @@
-package cli
-
-import (
-	"testing"
-
-	"raftarium/internal/testutil/slow"
-)
-
-func TestMain(m *testing.M) { slow.Main(m) }

@@ -1,0 +1,167 @@
+package practice
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/cli/clitest"
+	"raftarium/internal/testutil/expect"
+)
+
+// questionFiles saves the texts as q1.txt, q2.txt and so on. It returns their paths, and a path for the sheet.
+func questionFiles(t *testing.T, texts ...string) (files []string, sheet string) {
+	t.Helper()
+	dir := t.TempDir()
+	for i, text := range texts {
+		files = append(files, filepath.Join(dir, fmt.Sprintf("q%d.txt", i+1)))
+		if err := os.WriteFile(files[i], []byte(text), 0o644); err != nil {
+			t.Fatalf("saving a question: %v", err)
+		}
+	}
+	return files, filepath.Join(dir, "exam.html")
+}
+
+// printExam returns the exam for the texts as plain text and as HTML.
+func printExam(t *testing.T, title string, texts ...string) (text, page string) {
+	t.Helper()
+	files, sheet := questionFiles(t, texts...)
+	args := append([]string{"practice", "--title", title}, files...)
+	r := clitest.Invoke(t, "", args...)
+	r.WantStatus(cli.StatusOK)
+	clitest.Invoke(t, "", append(args, "--sheet", sheet)...).WantStatus(cli.StatusOK)
+	data, err := os.ReadFile(sheet)
+	if err != nil {
+		t.Fatalf("reading the sheet: %v", err)
+	}
+	return r.Stdout, string(data)
+}
+
+const labelledRows = "A (crashed): 1 1 3\nB: 1 1\nC: 1\n"
+
+func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
+	for _, c := range []struct {
+		name, file string
+		front, key []string
+	}{
+		{"labels", "# about: electable:c\n# About: electable:B\n" + labelledRows,
+			[]string{"1. Can C win", "2. Can B win", "A (crashed) 1 1 3", "No running server is a leader."},
+			[]string{"logs? No. C gets 1 of 3", "logs? Yes. B gets 2 of 3", "C votes yes"}},
+		{"restart", "# about: electable:a\n" + labelledRows, nil, []string{"Yes, after a restart of A."}},
+		{"all servers", "# about: electable\n" + labelledRows, nil, []string{"logs? A and B.\n", "C: no, with 1 of 3 votes (C)."}},
+		{"equal reasons", "# about: safe\nS1: 1 1 2 2 2\nS2: 1 1\nS3: 1 1", nil,
+			[]string{"lost? Entries 1 and 2 of term 1.\n", "Entries 1 and 2 of term 1: can't be lost", "Entries 3, 4 and 5 of term 2: can be lost"}},
+		{"committable", "# about: committable\nS1: 1 3\nS2: 1 3\nS3: 1 2", nil, []string{"already are? Entry 1 of term 1; entry 2 of term 3.\n"}},
+		{"impossible logs", "# about: possible\nAnn: 1 3 2\nBob: 1\nCy: 1", []string{"Ann    1 3 2", "may send just part of its log"}, []string{"logs? No.", "Ann"}},
+		{"commands", "# about: possible\nS1: 1(x=1) 1(x=2)\nS2: 1(x=1) 1(x=3)\nS3: 1(x=1)", []string{"1(x=1) 1(x=3)"}, []string{"logs? No."}},
+		{"equal labels", "# about: electable:s3\nLeader: 1 1\nFollower: 1 1\nFollower: 1", []string{"Can Follower S3 win"}, nil},
+		{"scenario lines", "# about: safe:2\nservers 3\nlog s1 1 1\nlog s2 1 1\nterm s1 2\ncommitted 2\nat 0s crash s1",
+			[]string{"S1 (term 2, crashed) 1 1", "\n   S3\n", "up to index 2"}, []string{"lost? No."}},
+		{"Markdown", "# about: possible\n| Server | 1 |\n|---|---|\n| A (term 4) | 1 |\n| B (term 4) | 1 |", []string{"B (term 4) 1"}, nil},
+		{"spreadsheet", "\ufeff# about: possible,,,\r\nServer,1,2\r\nS1,1,1\r\nS2,1,\r\nS3,1,\r\n", nil, []string{"logs? Yes."}},
+		{"brackets that change nothing", "# about: possible\nA: [1] [1] 1\nB: [1] 1\nC: 1", nil, []string{"logs? Yes."}},
+		{"lists", "# about: possible\nA: [1, 1]\nB: [2]\nC: []", nil, []string{"logs? Yes."}},
+		{"default remarks", "# about: electable\nA (follower, term 1): 1\nB: 1\nC: (empty)", []string{"A (term 1) 1"}, nil},
+		{"stale leader", "# about: possible\nLeader (term 1): 1 1\nFollower A: 1 2\nFollower B: 1", nil, []string{"logs? Yes.", "Leader leads term 1"}},
+		{"crashed voter", "# about: electable\n# about: electable:a\nA: 1 2 2 4\nB: 1 2 2\nC (crashed): 1 2\nD: 1 2 3\nE: 1", nil,
+			[]string{"A: yes, with 5 of 5 votes", "B: yes, with 3 of 5 votes (B, C and E), after a restart of C.", "D and E).\n", "Yes. A gets 5 of 5"}},
+		{"history", "initial x 0\nP1 0 5 put x 1\nP2 1 - get x\nP3 3 4 get x -> ?",
+			[]string{"x starts as 0", "with no reply", "Get(x)=?"}, []string{"1. The result of P3's Get(x) can be 0 or 1."}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			text, _ := printExam(t, "Midterm", c.file)
+			front, key, _ := strings.Cut(text, "Key for Midterm")
+			expect.Contains(t, "the students' part", front, append(c.front, "Midterm\n")...)
+			expect.Contains(t, "the key", key, append(c.key, "1. ")...)
+		})
+	}
+}
+
+func TestASheetDeniesNoLeaderThatItsFigureShows(t *testing.T) {
+	text, _ := printExam(t, "Quiz", "# about: safe:1\nA (leader, term 2): 1 2\nB: 1\nC: 1")
+	expect.Contains(t, "the sheet", text, "A (leader, term 2) 1 2")
+	expect.Equal(t, "the sheet says that nobody leads", strings.Contains(text, "No running server"), false)
+}
+
+func TestAKeyRefersToTheSheetAndNotToTheFile(t *testing.T) {
+	text, _ := printExam(t, "Quiz", "C1: |--Wx1--|\nC2:   |--Wx2--X\nC3:            |--Rx?--|", "C1: |--Wx1--| |--Wx2--|\nC2:                     |--Rx1--|")
+	expect.Contains(t, "the key", text, "At time ", "from time ")
+	for _, word := range []string{"column", "in line"} {
+		expect.Equal(t, "the key says "+word, strings.Contains(text, word), false)
+	}
+}
+
+func TestStudentsSeeOnlyTheMarkedTextOfAFile(t *testing.T) {
+	text, page := printExam(t, "<i>Quiz</i>",
+		"# secret 1\n# text: Look <b>closely</b>. # secret 2\n# about: electable # secret 3\nThe solution stays a secret\na<u>: 1 1 # secret\nBob: 1\nCy: 1\n",
+		"# secret 4\nThe solution stays a secret\nc1 0 1 put x <s> # secret 5\nc2 2 3 get x -> <s>\n",
+		"# secret 6\nC1: |--Wx1--|  # secret 7\nC2:    |--Rx1--|\n")
+	for name, document := range map[string]string{"text": text, "page": page} {
+		if front, _, _ := strings.Cut(document, "Key for"); strings.Contains(front, "secret") {
+			t.Errorf("the students' %s shows a remark, want only the marked text:\n%s", name, front)
+		}
+	}
+	expect.Contains(t, "the page", page, "Look &lt;b&gt;closely", "<h1>&lt;i&gt;Quiz", "<h1>Key for &lt;i&gt;Quiz", "<title>&lt;i&gt;")
+	for _, tag := range []string{"<i>", "<u>", "<s>"} {
+		expect.Equal(t, "the page has the teacher's "+tag, strings.Contains(page, tag), false)
+	}
+}
+
+func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
+	for _, c := range []struct{ file, want string }{
+		{labelledRows, "q2.txt:1: these logs have no question"},
+		{"", "q2.txt:1:"},
+		{"# about:\n" + labelledRows, `q2.txt:1: found ""`},
+		{"\n# about: electable:d\n" + labelledRows, `q2.txt:2: found "electable:d"`},
+		{"# about: safe:9\n" + labelledRows, "q2.txt:1: no log has an entry at index 9"},
+		{"# about: safe\nS1: 1 x\nS2: 1", "q2.txt:2:"},
+		{"# about: safe\nS1: 2 1\nS2: 1", "impossible"},
+		{"# about: safe\nS1: 1 2\nS2: 1 4\nS3: 1 3 5", "q2.txt:1: these logs are impossible"},
+		{"# about: safe\n" + labelledRows + "Entry 3 is committed.", `q2.txt:5: found "Entry 3 is committed."`},
+		{"# about: safe\n# text: Entry 3 is committed.\n" + labelledRows, "q2.txt:2: this text says"},
+		{"# about: safe\n# text: B is the leader.\n" + labelledRows, "q2.txt:2: this text names a leader"},
+		{"# about: safe\nlog s1 1 1\nlog s2 1", "`servers 2`"},
+		{"# about: possible\nservers 3\nlog s1 1,,2", "q2.txt:3:"},
+		{"# about: safe\nS1: 1\nS2: 1\nat 1s crash s1", "q2.txt:4: a figure can't show this step"},
+		{"# about: safe\nwithout election-restriction\nS1: 1\nS2: 1", "q2.txt:2: a figure can't show the setting"},
+		{"# about: safe:2\nS1 (term 4): 1 2\nS2 (term 4): 1 2\nS3 (leader, term 3): 1", "q2.txt:1: the key would have no answer"},
+		{"# about: safe\nS1:" + strings.Repeat(" 1", 20+1) + "\nS2: 1", "at most 9 servers and 20 entries"},
+		{strings.Repeat("# about: safe\n", maxOwnQuestions) + labelledRows, "at most 100 questions"},
+		{"# about: possible\nA: [1] [1]\nB: [1]\nC: [1]", `q2.txt:2: found "A: [1] [1]", but its brackets could mark`},
+		{"# about: safe\nA: 1\nB: [1 1] 2\nC: 1", `q2.txt:3: found "B: [1 1] 2", but its brackets`},
+		{"# about: possible\nA: [1]\nB: 2\nC: 2", `q2.txt:2: found "A: [1]", but its brackets`},
+		{"# about: safe\nservers 3\nlog s1 [1][1]", `q2.txt:3: found "log s1 [1][1]", but its brackets`},
+		{"Ann:         |--Wx1--|\nBob (stale):           |--Rx1--|", `q2.txt:2: students would see the label "Bob (stale)"`},
+		{"Bob(wrong): |--Wx1--|", "q2.txt:1: students would see"},
+		{"Bob: wrong |--Wx1--|", "q2.txt:1: students would see"},
+		{"# about: electable\nA (partitioned): 1 1 3\nB: 1 1\nC: 1", `q2.txt:2: a figure can't show the remark "(partitioned)"`},
+		{"# about: electable\nA: 1 1\nB (candidate, term 4): 1 1\nC: 1", `q2.txt:3: a figure can't show the remark "(candidate)"`},
+		{"# about: electable\nA (candidate in term 4): 1\nB: 1", `q2.txt:2: a figure can't show the remark "(candidate)"`},
+		{"# about: electable\nA: 1\nB: 1\nC (voted for B): 1", "q2.txt:4: a figure can't show the remark"},
+		{"# about: electable\nservers 3\nS1: 1 (disk lost)", "q2.txt:3: a figure can't show the remark"},
+		{"# about: possible\nLeader: 1 1\nFollower A: 1 2\nFollower B: 1", `q2.txt:1: the key needs the term of the leader "Leader"`},
+		{"# about: electable\nA: 1 1 3   <- answer\nB: 1 1\nC: 1", "q2.txt:2:1: a log can hold only terms"},
+		{"# about: electable\nA: 1\nB: 1 1\nC: 1 1 3 <- answer", `q2.txt:4: found "C: 1 1 3 <- answer", but a log can hold only terms`},
+		{"# about: possible\nA: 1\nB: 1 1\nC: 1\nB was just elected.", "election that counts is its leader"},
+		{"# about: safe\nc1 0 1 put x 1", "q2.txt:1: a history is a question by itself"},
+		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", "q2.txt: line 2"},
+	} {
+		t.Run(c.want, func(t *testing.T) {
+			files, sheet := questionFiles(t, "# about: possible\n"+labelledRows, c.file)
+			r := clitest.Invoke(t, "", append([]string{"practice", "--sheet", sheet}, files...)...)
+			r.WantStatus(2)
+			r.WantInOutput(c.want)
+			if _, err := os.Stat(sheet); err == nil {
+				t.Errorf("%q: the sheet was written, want none", c.file)
+			}
+		})
+	}
+
+	r := clitest.Invoke(t, "", append([]string{"practice"}, slices.Repeat([]string{"q.txt"}, maxOwnQuestions+1)...)...)
+	r.WantStatus(2)
+	r.WantInOutput("found 101 files")
+}

@@ -1,0 +1,269 @@
+package exam
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/internal/words"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// logExam words and answers a teacher's questions about one set of logs.
+type logExam struct {
+	code     cluster.Code
+	scenario *script.Scenario
+	rows     []script.FigureRow
+}
+
+// listQuestions words the questions about all servers or entries. listed is the decision that puts one on the list.
+var listQuestions = map[string]struct {
+	text   string
+	listed cluster.Decision
+}{
+	aboutElectable:   {"Which servers can win an election with the current logs?", cluster.Yes},
+	aboutSafe:        {"Which entries can no longer be lost?", cluster.No},
+	aboutCommittable: {"Which entries can end up committed, including any that already are?", cluster.Yes},
+}
+
+// question returns the question for a value of "# about:", without its table.
+func (e *logExam) question(ctx context.Context, about string) (SheetQuestion, error) {
+	q, err := e.parse(about)
+	if err != nil {
+		return SheetQuestion{}, err
+	}
+	asked, answers, err := e.answer(ctx, q)
+	if err != nil {
+		return SheetQuestion{}, err
+	}
+	for _, a := range answers {
+		if a.Decision == cluster.NotDecided {
+			return SheetQuestion{}, fmt.Errorf("the key would have no answer. %s", e.relabel(a.Question+" "+a.String()))
+		}
+	}
+
+	out := SheetQuestion{setting: e.assumptions(q), IsOpen: q.All}
+	if q.All {
+		out.Question = listQuestions[q.Kind].text
+		out.verdict, out.Proof = listKey(q.Kind, asked, answers)
+	} else {
+		a := &answers[0]
+		out.Question = a.Question
+		out.verdict = words.Capitalize(string(a.Decision)) + restartClause(a) + "."
+		out.Proof = proofLines(a)
+	}
+	if q.Kind == aboutElectable && slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return r.Down }) {
+		out.Proof[0] += " Crashed servers vote too, because they may restart."
+	}
+	out.Question = e.relabel(out.Question)
+	out.verdict = e.relabel(out.verdict)
+	for i, line := range out.Proof {
+		out.Proof[i] = e.relabel(line)
+	}
+	return out, nil
+}
+
+// parse is like ParseQuestion, but also accepts the teacher's labels, as in "electable:b".
+func (e *logExam) parse(about string) (Question, error) {
+	bare := func(name string) string { return strings.ToLower(strings.Trim(name, " ().")) }
+	kind, server, _ := strings.Cut(about, ":")
+	var names []string
+	for i, row := range e.rows {
+		if bare(kind) == aboutElectable && bare(server) == bare(row.Name) {
+			about = fmt.Sprintf("%s:s%d", aboutElectable, i+1)
+		}
+		names = append(names, row.Name)
+	}
+	if IsQuestion(about) {
+		if q, err := ParseQuestion(about); err == nil {
+			return q, nil
+		}
+	}
+	return Question{}, fmt.Errorf("found %q, but expected possible, electable, safe or committable, or a question like safe:4:2 "+
+		"(index 4, term 2) or electable:%s. The servers are %s", about, names[0], words.List(names))
+}
+
+// answer expands q, and answers each part. Only AboutPossible accepts logs that a run rejects.
+func (e *logExam) answer(ctx context.Context, q Question) (asked []Question, answers []cluster.Answer, err error) {
+	if q.Kind == AboutPossible {
+		a, err := cluster.Possible(e.code, e.scenario)
+		a.Reason = strings.TrimSuffix(a.Reason, cluster.NoDemo)
+		i := slices.IndexFunc(e.rows, func(r script.FigureRow) bool { return r.Leader && !r.HasTerm })
+		if i >= 0 && a.Decision == cluster.Yes { // the key's run could end with another leader
+			err = fmt.Errorf("the key needs the term of the leader %q: write it like `S1 (leader, term 3): 1 1 2`", e.rows[i].Name)
+		}
+		return nil, []cluster.Answer{a}, err
+	}
+	s, err := cluster.Open(e.code, e.scenario, cluster.Options{Trace: -1})
+	if err != nil {
+		return nil, nil, err
+	}
+	if origin, err := e.scenario.Origin(); err == nil && origin.Impossible {
+		return nil, nil, fmt.Errorf("these logs are impossible, so ask only `# about: possible`. %s", e.relabel(origin.Reason))
+	}
+
+	var v cluster.View
+	s.View(&v)
+	asked = q.Expand(&v)
+	var allUp []cluster.Answer // so that every candidate's count includes the crashed servers
+	if q.Kind == aboutElectable {
+		if allUp, err = askEach(ctx, s, asked); err != nil {
+			return nil, nil, err
+		}
+	}
+	for len(s.Ahead()) > 0 {
+		s.Perform() // a crash
+	}
+	if answers, err = askEach(ctx, s, asked); err != nil {
+		return nil, nil, err
+	}
+	for i, a := range allUp {
+		answers[i].Votes = a.Votes
+		answers[i].Reason = a.Reason
+	}
+	return asked, answers, nil
+}
+
+func askEach(ctx context.Context, s *cluster.Session, asked []Question) (answers []cluster.Answer, err error) {
+	for _, part := range asked {
+		a, err := part.Ask(s)
+		if err := cmp.Or(err, ctx.Err()); err != nil {
+			return nil, err
+		}
+		answers = append(answers, a)
+	}
+	return answers, nil
+}
+
+// restartClause returns a phrase like ", after a restart of S2" if a yes needs that, or "".
+func restartClause(a *cluster.Answer) string {
+	if a.WhileDown != cluster.No {
+		return ""
+	}
+	return ", after a restart of " + words.Names(a.Down)
+}
+
+// assumptions states what q's answer depends on, apart from the figure.
+func (e *logExam) assumptions(q Question) string {
+	var text []string
+	add := func(holds bool, sentence string) {
+		if holds {
+			text = append(text, sentence)
+		}
+	}
+	some := func(fits func(script.FigureRow) bool) bool { return slices.ContainsFunc(e.rows, fits) }
+	given := e.scenario.Config.Given
+	add(given.Committed > 0, fmt.Sprintf("The entries up to index %d of the most up-to-date log are committed.", given.Committed))
+
+	if q.Kind == AboutPossible {
+		lacksTerm := some(func(r script.FigureRow) bool { return !r.HasTerm })
+		leaderHasTerm := some(func(r script.FigureRow) bool { return r.Leader && r.HasTerm })
+		add(lacksTerm && leaderHasTerm, "A server whose current term isn't shown has seen no term above those of the leaders and entries.")
+		add(lacksTerm && !leaderHasTerm, "A current term that isn't shown may have any value.")
+		return strings.Join(append(text, "A leader may send just part of its log. The membership is fixed, and no disk fails."), " ")
+	}
+
+	mayLead := slices.ContainsFunc(e.scenario.Premises().Leaders, func(id raft.ID) bool { return !e.rows[id-1].Down })
+	add(!mayLead, "No running server is a leader.")
+	return strings.Join(append(text, "No message is in flight. Any server may crash or restart, and links may fail, but no disk fails."), " ")
+}
+
+var serverName = regexp.MustCompile(`\bS\d+\b`)
+
+// relabel replaces S1, S2 and so on with the teacher's labels.
+func (e *logExam) relabel(text string) string {
+	return serverName.ReplaceAllStringFunc(text, func(name string) string {
+		if n, _ := strconv.Atoi(name[1:]); n >= 1 && n <= len(e.rows) {
+			return e.rows[n-1].Name
+		}
+		return name
+	})
+}
+
+// listKey returns the answer to a question about all servers or entries. Its proof has a line for each distinct reason.
+func listKey(kind string, asked []Question, answers []cluster.Answer) (verdict string, proof []string) {
+	var listed []script.Fact
+	var reasons []string
+	subjects := map[string][]script.Fact{}
+	for i, a := range answers {
+		fact := asked[i].fact
+		if a.Decision == listQuestions[kind].listed {
+			listed = append(listed, fact)
+		}
+		reason := reasonInList(kind, fact, &a)
+		if subjects[reason] == nil {
+			reasons = append(reasons, reason)
+		}
+		subjects[reason] = append(subjects[reason], fact)
+	}
+
+	if kind == aboutElectable {
+		proof = []string{"A voter refuses a log that is less up to date than its own (election restriction, §5.4.1)."}
+	}
+	for _, reason := range reasons {
+		proof = append(proof, "  "+nameSubjects(subjects[reason])+": "+reason)
+	}
+	return cmp.Or(nameSubjects(listed), "None") + ".", proof
+}
+
+// reasonInList returns a's decision and reason without naming its subject, so that equal reasons have equal texts.
+func reasonInList(kind string, subject script.Fact, a *cluster.Answer) string {
+	if kind == aboutElectable {
+		return fmt.Sprintf("%s, with %s%s.", a.Decision, describeVotes(a.Votes), restartClause(a))
+	}
+	outcome := "can be committed"
+	switch {
+	case kind == aboutSafe && a.Decision == cluster.Yes:
+		outcome = "can be lost"
+	case kind == aboutSafe:
+		outcome = "can't be lost"
+	case a.Decision == cluster.No:
+		outcome = "can't be committed"
+	}
+	entry := fmt.Sprintf("ntry %d of term %d ", subject.N, subject.Term)
+	return outcome + restartClause(a) + ". " + strings.NewReplacer("E"+entry, "The entry ", "e"+entry, "the entry ").Replace(a.Reason)
+}
+
+// describeVotes returns a phrase like "2 of 3 votes (S1 and S3)".
+func describeVotes(votes []cluster.Vote) string {
+	var granted []raft.ID
+	for _, vote := range votes {
+		if vote.Granted {
+			granted = append(granted, vote.Server)
+		}
+	}
+	return fmt.Sprintf("%d of %s (%s)", len(granted), words.Count(len(votes), "vote"), words.Names(granted))
+}
+
+// nameSubjects lists servers, or entries as in "Entries 1 and 2 of term 1; entry 3 of term 2".
+func nameSubjects(facts []script.Fact) string {
+	var servers []raft.ID
+	var terms []raft.Term
+	indexes := map[raft.Term][]string{}
+	for _, f := range facts {
+		if f.Kind == script.FactElectable {
+			servers = append(servers, f.Server)
+			continue
+		}
+		if indexes[f.Term] == nil {
+			terms = append(terms, f.Term)
+		}
+		indexes[f.Term] = append(indexes[f.Term], strconv.Itoa(f.N))
+	}
+	if servers != nil {
+		return words.Names(servers)
+	}
+
+	var parts []string
+	for _, term := range terms {
+		noun := words.ByCount(len(indexes[term]), "entry", "entries")
+		parts = append(parts, fmt.Sprintf("%s %s of term %d", noun, words.List(indexes[term]), term))
+	}
+	return words.Capitalize(strings.Join(parts, "; "))
+}
