@@ -13,21 +13,49 @@ import (
 // same name represent one lock. The probe records these calls as remarks. This file defines the decoded remarks, and
 // the calls that readLockHistory assembles from them.
 
+type lockStepKind int
+
+const (
+	callBegins   lockStepKind = iota // MakeLock, Acquire or Release is called
+	callOperates                     // that call issues the next operation on the tape
+	callReturns
+	callHangs // the probe ends the run, because the call does not return
+)
+
 // lockStep is a decoded remark about a Lock.
 type lockStep struct {
-	event     *tape.Event
-	pos       int    // the event's tape position
-	lockID    int    // identifies the Lock object
-	kind      string // job.LockOperation, job.LockReturns, job.LockHangs, or the method that begins
-	detail    string // for job.LockOperation, where the Lock calls the Clerk; otherwise the lock's name
-	operation int    // for job.LockOperation: an index into history.operations
+	kind   lockStepKind
+	event  *tape.Event
+	pos    int // the event's tape position
+	lockID int // identifies the Lock object
+
+	method string // for callBegins: job.MakeLock, job.AcquireLock or job.ReleaseLock
+	name   string // for callBegins: the lock's name
+
+	operation int    // for callOperates: an index into history.operations
+	site      string // for callOperates: where the Lock calls the Clerk
 }
 
 // decodeLockStep decodes the job.LockRemark at tape position pos. operationsBefore is the number of Call events before
 // it.
 func decodeLockStep(e *tape.Event, pos, operationsBefore int) lockStep {
-	kind, detail, _ := strings.Cut(strings.TrimPrefix(e.Text, job.LockRemark), " ")
-	return lockStep{event: e, pos: pos, lockID: e.N, kind: kind, detail: detail, operation: operationsBefore}
+	step := lockStep{event: e, pos: pos, lockID: e.N}
+	word, rest, _ := strings.Cut(strings.TrimPrefix(e.Text, job.LockRemark), " ")
+	switch word {
+	case job.LockOperation:
+		step.kind = callOperates
+		step.operation = operationsBefore
+		step.site = rest
+	case job.LockReturns:
+		step.kind = callReturns
+	case job.LockHangs:
+		step.kind = callHangs
+	default:
+		step.kind = callBegins
+		step.method = word
+		step.name = rest
+	}
+	return step
 }
 
 // lockObject is one of the student's Locks.
@@ -60,7 +88,7 @@ func newLockCall(step lockStep, previous *lockCall) *lockCall {
 	if previous != nil {
 		object = previous.object
 	}
-	return &lockCall{object: object, method: step.kind, name: step.detail, begin: step.event}
+	return &lockCall{object: object, method: step.method, name: step.name, begin: step.event}
 }
 
 // String formats c like `C2's Acquire("lock")`.

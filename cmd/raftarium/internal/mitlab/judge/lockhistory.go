@@ -33,18 +33,18 @@ func readLockHistory(h *history) *lockHistory {
 	for _, step := range h.lockSteps {
 		call := latest[step.lockID]
 		switch step.kind {
-		case job.MakeLock, job.AcquireLock, job.ReleaseLock:
+		case callBegins:
 			call = newLockCall(step, call)
 			latest[step.lockID] = call
 			locks.calls = append(locks.calls, call)
 			holders.onBegin(call)
-		case job.LockOperation:
+		case callOperates:
 			if step.operation < len(h.operations) { // the history can end between the remark and its Call
-				call.addOperation(h.operations[step.operation], step.detail)
+				call.addOperation(h.operations[step.operation], step.site)
 			}
-		case job.LockHangs:
+		case callHangs:
 			locks.hanging = call
-		case job.LockReturns:
+		case callReturns:
 			call.end = step.event
 			if holder := holders.conflictWith(call); holder != nil {
 				locks.holder = holder
