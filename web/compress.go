@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -110,13 +109,13 @@ func (e Effort) cached(dir string) compressor {
 		name := filepath.Join(dir, fmt.Sprintf("%s.%s%d", hex.EncodeToString(sum[:16]), to, e.level(to)))
 		if kept, err := os.ReadFile(name); err == nil && len(kept) > 0 {
 			now := time.Now()
-			_ = os.Chtimes(name, now, now) // mark it as recently used: see evict
+			_ = os.Chtimes(name, now, now) // mark it as recently used: see pruneCompressed
 			return kept, nil
 		}
 
 		out, err := e.compress(data, to)
 		if err == nil && out != nil && fileutil.Replace(name, out) == nil {
-			evict(dir, maxCachedFiles, "*.br[0-9]*", "*.gzip[0-9]*")
+			pruneCompressed(dir, maxCachedFiles)
 		}
 		return out, err
 	}
@@ -125,21 +124,30 @@ func (e Effort) cached(dir string) compressor {
 // maxCachedFiles is how many compressed files the cache keeps, at about 4 MB each.
 const maxCachedFiles = 8
 
-// evict removes the least recently used of dir's entries that match any of the patterns, until only keep are left.
-func evict(dir string, keep int, patterns ...string) {
-	used := map[string]time.Time{}
-	for _, pattern := range patterns {
-		matches, _ := filepath.Glob(filepath.Join(dir, pattern)) // the pattern is valid
-		for _, name := range matches {
+// pruneCompressed evicts the least recently used compressed files from dir.
+func pruneCompressed(dir string, keep int) {
+	var files []cacheEntry
+	for _, to := range []contentCoding{brotliCoding, gzipCoding} {
+		names, _ := filepath.Glob(filepath.Join(dir, "*."+string(to)+"[0-9]*")) // the pattern is valid
+		for _, name := range names {
 			if info, err := os.Stat(name); err == nil {
-				used[name] = info.ModTime()
+				files = append(files, cacheEntry{name, info.ModTime()})
 			}
 		}
 	}
+	keepNewest(files, keep, os.Remove)
+}
 
-	names := slices.Sorted(maps.Keys(used))
-	slices.SortStableFunc(names, func(a, b string) int { return used[b].Compare(used[a]) })
-	for _, name := range names[min(keep, len(names)):] {
-		_ = os.RemoveAll(name) // failure is harmless
+// cacheEntry is a cached file or directory.
+type cacheEntry struct {
+	name string
+	used time.Time
+}
+
+// keepNewest keeps the n most recently used entries, and removes the rest.
+func keepNewest(entries []cacheEntry, n int, remove func(name string) error) {
+	slices.SortFunc(entries, func(a, b cacheEntry) int { return b.used.Compare(a.used) })
+	for _, e := range entries[min(n, len(entries)):] {
+		_ = remove(e.name) // failure is harmless
 	}
 }

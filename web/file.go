@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"hash"
 	"path"
 	"sync"
 )
@@ -79,8 +80,11 @@ func digest(parts ...[]byte) string {
 	for _, p := range parts {
 		h.Write(p)
 	}
-	return hex.EncodeToString(h.Sum(nil)[:8])
+	return shortSum(h)
 }
+
+// shortSum returns the first 8 bytes of h's sum, in hexadecimal.
+func shortSum(h hash.Hash) string { return hex.EncodeToString(h.Sum(nil)[:8]) }
 
 // mimeType returns the MIME type for a file's extension. It does not use the system's table, which differs between
 // machines and often lacks WebAssembly.

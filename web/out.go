@@ -47,8 +47,12 @@ const (
 func CheckOut(dir string) (err error) {
 	info, err := os.Stat(dir)
 	if errors.Is(err, fs.ErrNotExist) {
-		err = os.MkdirAll(dir, 0o755)
-	} else if err == nil && !info.IsDir() {
+		if err := os.MkdirAll(dir, 0o755); err != nil {
+			return cannotWrite(err)
+		}
+		return nil
+	}
+	if err == nil && !info.IsDir() {
 		err = errors.New(dir + " is a file: choose a new or empty directory")
 	}
 	if err != nil {
