@@ -25,7 +25,10 @@ func Module() string {
 
 // Name returns the module path in dir's go.mod, or "" if there is none.
 func Name(dir string) string {
-	text, _ := os.ReadFile(filepath.Join(dir, "go.mod")) // an unreadable file names no module
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	if err != nil {
+		return ""
+	}
 	return modfile.ModulePath(text)
 }
 
@@ -88,7 +91,10 @@ func nearestFile(dir, base string) string {
 
 // workspaceModules returns the module directories that a go.work file lists, or nil if it can't be read.
 func workspaceModules(goWork string) (dirs []string) {
-	text, _ := os.ReadFile(goWork) // an unreadable file lists no modules
+	text, err := os.ReadFile(goWork)
+	if err != nil {
+		return nil
+	}
 	work, err := modfile.ParseWork(goWork, text, nil)
 	if err != nil {
 		return nil

@@ -327,7 +327,13 @@ func (r *Run) NoEntryOfItsOwn() string {
 }
 
 // Names formats servers for an action: "s1 s2".
-func Names(ids ...raft.ID) string { return strings.Trim(fmt.Sprint(ids), "[]") }
+func Names(ids ...raft.ID) string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = id.String()
+	}
+	return strings.Join(names, " ")
+}
 
 // Numbers returns the value of x after the first n [Run.Appends], such as "0.1.2.".
 func Numbers(n int) string {

@@ -116,7 +116,11 @@ func unrequestedExercise(dir string, requested []string) string {
 
 // isExam reports whether the file is part of an exercise's tests.
 func (f looseFile) isExam() bool {
-	file, err := parser.ParseFile(token.NewFileSet(), f.path, readSource(f.path), parser.PackageClauseOnly)
+	info, err := os.Lstat(f.path)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSource {
+		return false
+	}
+	file, err := parser.ParseFile(token.NewFileSet(), f.path, nil, parser.PackageClauseOnly)
 	return err == nil && file.Name.Name == "exam"
 }
 
@@ -141,16 +145,13 @@ func (t *task) leaveUngraded(reason string) []lab.Result {
 var declaresSolution = regexp.MustCompile(`(?m)^(func (Node|Server|Client)\(\)|var answers )`)
 
 // hasSolution reports whether a file declares an exercise's entry point: Node, Server, Client or answers.
-func hasSolution(path string) bool { return declaresSolution.Match(readSource(path)) }
-
-// readSource returns a student's file, or nil if it's unreadable, too large or not a regular file.
-func readSource(path string) []byte {
+func hasSolution(path string) bool {
 	info, err := os.Lstat(path)
 	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSource {
-		return nil
+		return false
 	}
-	text, _ := os.ReadFile(path)
-	return text
+	text, err := os.ReadFile(path)
+	return err == nil && declaresSolution.Match(text)
 }
 
 // straySolution looks for a solution file outside the exercise folders, in each folder from root down to exercises. It
