@@ -19,9 +19,12 @@ const (
 // ParseDrift parses a drift from -90% to +900%, with at most four decimals, such as
 // "+10%", "-0.5%" or "0%".
 func ParseDrift(s string) (d Drift, ok bool) {
+	if s == "0" {
+		return 0, true
+	}
 	number, hasUnit := strings.CutSuffix(s, "%")
 	if !hasUnit {
-		return 0, s == "0"
+		return 0, false
 	}
 
 	sign := int64(1)

@@ -44,9 +44,12 @@ const percentDecimals = 4
 // ParseRatio parses a percentage from 0% to 100%, with at most four decimals, such as
 // "5%", "0.25%" or "0".
 func ParseRatio(s string) (r Ratio, ok bool) {
+	if s == "0" {
+		return 0, true
+	}
 	number, hasUnit := strings.CutSuffix(s, "%")
 	if !hasUnit {
-		return 0, s == "0"
+		return 0, false
 	}
 	perMillion, ok := parseDecimal(number, percentDecimals)
 	if !ok || perMillion > int64(Always) {

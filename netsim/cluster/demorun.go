@@ -123,7 +123,7 @@ func (run *demoRun) healLinks() {
 // cutLinks separates all servers, which also drops the messages in flight.
 func (run *demoRun) cutLinks() {
 	if len(run.session.servers.ids()) > 1 {
-		run.connectOnly(nil)
+		run.connectOnly(nil) // isolates every server
 		run.addToCaption("The links between the servers fail.")
 	}
 }

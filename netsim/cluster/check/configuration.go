@@ -59,6 +59,11 @@ func (cfg *configuration) equals(c *raft.Config) bool {
 	return setOf(c.Voters) == cfg.voters && setOf(c.Outgoing) == cfg.outgoing && setOf(c.Learners) == cfg.learners
 }
 
+// hasSameServers is like equals, but takes a configuration.
+func (cfg *configuration) hasSameServers(other *configuration) bool {
+	return cfg.voters == other.voters && cfg.outgoing == other.outgoing && cfg.learners == other.learners
+}
+
 // members returns all voters and learners.
 func (cfg *configuration) members() uint32 { return cfg.allVoters() | cfg.learners }
 

@@ -12,8 +12,14 @@ import (
 // which is easier to read than a dozen cuts.
 
 // membersOf returns the IDs in one of the tape's bitmasks, ignoring bits beyond the given cluster size.
-func membersOf(mask, servers int) []raft.ID {
-	return slices.Collect(script.ServerSet(mask & (1<<servers - 1)).All())
+func membersOf(mask, servers int) (ids []raft.ID) {
+	set := script.ServerSet(mask)
+	for i := range servers {
+		if id := serverID(i); set.Has(id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // links converts network changes into actions.

@@ -52,10 +52,12 @@ func (s ServerSet) Size() int { return bits.OnesCount32(uint32(s)) }
 // First returns the lowest ID. The set must not be empty.
 func (s ServerSet) First() raft.ID { return raft.ID(bits.TrailingZeros32(uint32(s)) + 1) }
 
+func (s ServerSet) withoutFirst() ServerSet { return s & (s - 1) }
+
 // All yields the servers in ID order.
 func (s ServerSet) All() iter.Seq[raft.ID] {
 	return func(yield func(raft.ID) bool) {
-		for rest := s; !rest.IsEmpty(); rest &= rest - 1 {
+		for rest := s; !rest.IsEmpty(); rest = rest.withoutFirst() {
 			if !yield(rest.First()) {
 				return
 			}
