@@ -373,13 +373,17 @@ func leadsUnchallenged(run *diagnosis.Run, id raft.ID, term raft.Term) bool {
 		return false
 	}
 
-	return !slices.ContainsFunc(run.Servers, func(other cluster.ServerView) bool {
+	for i := range run.Servers {
+		other := &run.Servers[i]
 		// A pre-vote does not raise the term yet, but it can succeed if its server reaches a majority.
 		challenges := other.Quorum && other.Raft.Term == term && len(other.Raft.PreVotes) > 0
 		// A later term is harmless as long as its server is cut off.
 		spreadsLaterTerm := other.Raft.Term > term && (other.Quorum || run.LinkWorks(other.ID, id))
-		return other.Up && (spreadsLaterTerm || challenges)
-	})
+		if other.Up && (spreadsLaterTerm || challenges) {
+			return false
+		}
+	}
+	return true
 }
 
 // tellStepDown announces that a leader has stepped down.

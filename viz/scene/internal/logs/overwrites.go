@@ -56,11 +56,13 @@ func (g *overwriteGroup) hasEntries(entries []raft.Entry) bool {
 
 // isReplacedByNoOp reports whether g is a single entry that all its servers have replaced with a no-op.
 func (g *overwriteGroup) isReplacedByNoOp(v *cluster.View) bool {
-	lacksNoOp := func(s cluster.ServerView) bool {
-		e := s.Raft.Entry(g.from())
-		return g.has(s.ID) && (e == nil || e.Kind != raft.EntryNoOp)
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if e := s.Raft.Entry(g.from()); g.has(s.ID) && (e == nil || e.Kind != raft.EntryNoOp) {
+			return false
+		}
 	}
-	return len(g.entries) == 1 && !slices.ContainsFunc(v.Servers, lacksNoOp)
+	return len(g.entries) == 1
 }
 
 // committedCopy returns the execution of g's only command, if a later leader appended that command again and committed
