@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -30,7 +31,7 @@ type campaign struct {
 // election outnumber the elections, and the real votes otherwise.
 func newCampaign(ev *evidence, s *cluster.ServerView, from netsim.Time) campaign {
 	votes, preVotes := roundsOf(ev.messages, s.ID, from, is[*raft.RequestVote]), roundsOf(ev.messages, s.ID, from, is[*raft.PreVote])
-	failed := filter(preVotes, func(m *message) bool { return len(votes) == 0 || m.Cause > votes[len(votes)-1].Cause })
+	failed := sliceutil.Filter(preVotes, func(m message) bool { return len(votes) == 0 || m.Cause > votes[len(votes)-1].Cause })
 	if len(failed) > len(votes) {
 		return campaign{evidence: ev, server: s, config: ev.config(s), from: from, preVote: true, rounds: preVotes, elections: len(votes)}
 	}
@@ -38,8 +39,8 @@ func newCampaign(ev *evidence, s *cluster.ServerView, from netsim.Time) campaign
 }
 
 // roundsOf returns one matching request for each round that the server has sent since the given time.
-func roundsOf(messages []message, id raft.ID, from netsim.Time, isRequest func(*message) bool) []message {
-	requests := filter(messages, func(m *message) bool { return m.Peer == serverNode(id) && m.Sent >= from && isRequest(m) })
+func roundsOf(messages []message, id raft.ID, from netsim.Time, isRequest func(message) bool) []message {
+	requests := sliceutil.Filter(messages, func(m message) bool { return m.Peer == serverNode(id) && m.Sent >= from && isRequest(m) })
 	slices.SortStableFunc(requests, func(x, y message) int { return cmp.Compare(x.Cause, y.Cause) })
 	return slices.CompactFunc(requests, func(x, y message) bool { return x.Cause == y.Cause })
 }
@@ -77,11 +78,11 @@ func (c *campaign) voteExchange(voter raft.ID) exchange {
 	if c.preVote {
 		isRequest, isReply = is[*raft.PreVote], is[*raft.PreVoteReply]
 	}
-	inCampaign := func(m *message) bool { return m.Sent >= c.from && isRequest(m) }
+	inCampaign := func(m message) bool { return m.Sent >= c.from && isRequest(m) }
 	return c.evidence.exchange(serverNode(c.server.ID), serverNode(voter), inCampaign, isReply)
 }
 
-func isGrant(m *message) bool {
+func isGrant(m message) bool {
 	switch reply := m.Payload.(type) {
 	case *raft.RequestVoteReply:
 		return reply.Granted
@@ -103,7 +104,7 @@ func (c *campaign) contestedTerms(rival raft.ID) []raft.Term {
 
 // hasMajority reports whether grants plus the candidate's own vote make a majority.
 func (c *campaign) hasMajority(grants []message) bool {
-	voters, _ := tally(grants, func(m *message) raft.ID { return raft.ID(m.Peer) })
+	voters, _ := tally(grants, func(m message) raft.ID { return raft.ID(m.Peer) })
 	return isMajority(c.config, append(voters, c.server.ID))
 }
 
@@ -111,9 +112,9 @@ func (c *campaign) hasMajority(grants []message) bool {
 // round, a grant counts towards the first if it arrived in events 11 to 30.
 func (c *campaign) roundsWon(grants []message) (won int) {
 	for i, round := range c.rounds {
-		inTime := filter(grants, func(m *message) bool {
+		inTime := sliceutil.Filter(grants, func(m message) bool {
 			beforeNextRound := i == len(c.rounds)-1 || m.ID <= c.rounds[i+1].Cause
-			return m.ID > round.Cause && beforeNextRound && grantedTerm(m) == termOf(&round)
+			return m.ID > round.Cause && beforeNextRound && grantedTerm(m) == termOf(round)
 		})
 		if c.hasMajority(inTime) {
 			won++
@@ -123,14 +124,14 @@ func (c *campaign) roundsWon(grants []message) (won int) {
 }
 
 // grantedTerm returns the term that a grant applies to.
-func grantedTerm(m *message) raft.Term {
+func grantedTerm(m message) raft.Term {
 	if reply, ok := m.Payload.(*raft.PreVoteReply); ok {
 		return reply.Asked
 	}
 	return termOf(m)
 }
 
-func termOf(m *message) raft.Term { return m.Payload.(raft.Message).MessageTerm() }
+func termOf(m message) raft.Term { return m.Payload.(raft.Message).MessageTerm() }
 
 // logMayHaveChanged reports whether the candidate may have stored entries since its latest request. A correct request
 // could then differ from the log.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -75,13 +76,13 @@ func (c waitingClients) unserved() Section {
 	var statements []statement
 	var results []message
 	attempts := sequenceNumbers(w.attempts(requests))
-	isResult := func(m *message) bool {
+	isResult := func(m message) bool {
 		reply := m.Payload.(*kv.Reply)
 		return hasArrived(m) && reply.Status == kv.OK && attempts[reply.Seq]
 	}
 	for _, id := range c.receivers(requests) {
 		e := c.requestExchange(w, id, requests)
-		results = append(results, filter(e.replies, isResult)...)
+		results = append(results, sliceutil.Filter(e.replies, isResult)...)
 		st := statement{server: id}
 		e.describe(&st, replyOutcomes(e.replies, requests))
 		if s := c.view.Server(id); s != nil && s.Paused {
@@ -124,13 +125,13 @@ func formatOp(op kv.Op) string {
 	return string(words.AppendOperation(nil, &op))
 }
 
-func request(m *message) *kv.Request { return m.Payload.(*kv.Request) }
+func request(m message) *kv.Request { return m.Payload.(*kv.Request) }
 
-func isRegistration(m *message) bool { return request(m).Op.Kind == kv.Register }
+func isRegistration(m message) bool { return request(m).Op.Kind == kv.Register }
 
 // requests returns the requests sent for w since the given time, including session registrations.
 func (c waitingClients) requests(w *clientWait, from netsim.Time) []message {
-	return filter(c.messages, func(m *message) bool {
+	return sliceutil.Filter(c.messages, func(m message) bool {
 		if m.Peer != script.ClientNode(w.Client) || m.Sent < from {
 			return false
 		}
@@ -141,7 +142,7 @@ func (c waitingClients) requests(w *clientWait, from netsim.Time) []message {
 // receivers returns the servers that the requests went to. Unless there are none, the leader is listed first, even if
 // it wasn't asked.
 func (c waitingClients) receivers(requests []message) []raft.ID {
-	ids, _ := tally(requests, func(m *message) raft.ID { return raft.ID(m.Node) })
+	ids, _ := tally(requests, func(m message) raft.ID { return raft.ID(m.Node) })
 	slices.Sort(ids)
 	if c.leader == nil || len(ids) == 0 {
 		return ids
@@ -152,7 +153,7 @@ func (c waitingClients) receivers(requests []message) []raft.ID {
 func sequenceNumbers(requests []message) map[uint64]bool {
 	numbers := map[uint64]bool{}
 	for i := range requests {
-		numbers[request(&requests[i]).Seq] = true
+		numbers[request(requests[i]).Seq] = true
 	}
 	return numbers
 }
@@ -161,14 +162,14 @@ func sequenceNumbers(requests []message) map[uint64]bool {
 // count, because a wrong sequence number may be the bug.
 func (c waitingClients) requestExchange(w *clientWait, server raft.ID, requests []message) exchange {
 	numbers := sequenceNumbers(requests)
-	isRequest := func(m *message) bool { return m.Sent >= requests[0].Sent && numbers[request(m).Seq] }
-	isReply := func(m *message) bool { return !c.hasWindow || numbers[m.Payload.(*kv.Reply).Seq] }
+	isRequest := func(m message) bool { return m.Sent >= requests[0].Sent && numbers[request(m).Seq] }
+	isReply := func(m message) bool { return !c.hasWindow || numbers[m.Payload.(*kv.Reply).Seq] }
 	return c.exchange(script.ClientNode(w.Client), serverNode(server), isRequest, isReply)
 }
 
 // replyOutcomes returns a classifier for one server's replies.
-func replyOutcomes(replies, requests []message) func(*message) outcome {
-	numbers, registrations := sequenceNumbers(requests), sequenceNumbers(filter(requests, isRegistration))
+func replyOutcomes(replies, requests []message) func(message) outcome {
+	numbers, registrations := sequenceNumbers(requests), sequenceNumbers(sliceutil.Filter(requests, isRegistration))
 	var hints []raft.ID
 	for _, m := range replies {
 		if reply := m.Payload.(*kv.Reply); reply.Status == kv.NotLeader && reply.Leader != raft.None {
@@ -178,7 +179,7 @@ func replyOutcomes(replies, requests []message) func(*message) outcome {
 	slices.Sort(hints)
 	naming := ", naming " + words.List(serverNames(slices.Compact(hints)))
 
-	return func(m *message) outcome {
+	return func(m message) outcome {
 		reply := m.Payload.(*kv.Reply)
 		switch {
 		case !numbers[reply.Seq]:
@@ -200,12 +201,12 @@ func replyOutcomes(replies, requests []message) func(*message) outcome {
 
 // attempts returns the requests that carry w's operation.
 func (w *clientWait) attempts(requests []message) []message {
-	return filter(requests, func(m *message) bool { return m.Sent >= w.Invoked && request(m).Op == w.Op })
+	return sliceutil.Filter(requests, func(m message) bool { return m.Sent >= w.Invoked && request(m).Op == w.Op })
 }
 
 // remarkOnRequests says what the client itself has done or failed to do.
 func (c waitingClients) remarkOnRequests(section *Section, w *clientWait, requests []message, from netsim.Time) {
-	if n := len(filter(requests, isRegistration)); n > 0 {
+	if n := len(sliceutil.Filter(requests, isRegistration)); n > 0 {
 		section.remark(fmt.Sprintf("%d of the requests asked for a session", n))
 	}
 	if n := len(sequenceNumbers(w.attempts(requests))); n > 1 {

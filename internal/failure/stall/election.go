@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -52,7 +53,7 @@ func (el elections) attempts(from netsim.Time, intro, period string) Section {
 	for _, id := range el.otherVoters(candidate) {
 		e := c.voteExchange(id)
 		wasRefused = wasRefused || e.hasRefusal()
-		grants = append(grants, filter(e.replies, func(m *message) bool { return isGrant(m) && hasArrived(m) })...)
+		grants = append(grants, sliceutil.Filter(e.replies, func(m message) bool { return isGrant(m) && hasArrived(m) })...)
 		statements = append(statements, el.voter(c, id, &e))
 	}
 	statements = append(statements, el.outsiders(candidate, from)...)
@@ -111,14 +112,14 @@ func (el elections) voter(c *campaign, id raft.ID, e *exchange) statement {
 	if st.addAbsence(s) {
 		return st
 	}
-	e.describe(&st, func(m *message) outcome {
+	e.describe(&st, func(m message) outcome {
 		if isGrant(m) {
 			return outcome{verb: "granted"}
 		}
 		return outcome{verb: "refused"}
 	})
 
-	grantedAll := len(filter(e.replies, isGrant)) >= len(filter(e.requests, hasArrived))
+	grantedAll := len(sliceutil.Filter(e.replies, isGrant)) >= len(sliceutil.Filter(e.requests, hasArrived))
 	hadLeader := slices.ContainsFunc(el.leaderships, func(l leadership) bool { return l.won > c.from })
 	switch {
 	case grantedAll: // there is nothing to explain
@@ -185,7 +186,7 @@ func (el elections) addElectionTimer(st *statement, s *cluster.ServerView, after
 		st.add("its election timer is set to %s ms", st.count(int(timer.Total.Milliseconds())))
 	default:
 		st.add("hasn't timed out since then")
-		events := filter(el.records, func(r *message) bool {
+		events := sliceutil.Filter(el.records, func(r message) bool {
 			return r.Node == serverNode(s.ID) && r.At == started && r.Kind != 0 && r.Kind != netsim.Lost // Kind 0 means still in flight
 		})
 		if triggers, _ := tally(events, trigger); len(triggers) == 1 {

@@ -3,6 +3,7 @@ package stall
 import (
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -81,15 +82,15 @@ func (ev *evidence) otherVoters(s *cluster.ServerView) []raft.ID {
 // exchange selects the requests from one node to another, and the replies that the receiver has sent
 // since the first of them arrived. It does not pair them, because a machine may reply in a later step,
 // twice, or once for several requests.
-func (ev *evidence) exchange(from, to netsim.NodeID, isRequest, isReply func(*message) bool) exchange {
+func (ev *evidence) exchange(from, to netsim.NodeID, isRequest, isReply func(message) bool) exchange {
 	e := exchange{now: ev.view.Now}
-	e.requests = filter(ev.messages, func(m *message) bool { return m.Peer == from && m.Node == to && isRequest(m) })
-	arrived := filter(e.requests, hasArrived)
+	e.requests = sliceutil.Filter(ev.messages, func(m message) bool { return m.Peer == from && m.Node == to && isRequest(m) })
+	arrived := sliceutil.Filter(e.requests, hasArrived)
 	if len(arrived) == 0 {
 		return e
 	}
 	first := slices.MinFunc(arrived, byArrival).ID
-	e.replies = filter(ev.messages, func(m *message) bool { return m.Peer == to && m.Node == from && m.Cause >= first && isReply(m) })
+	e.replies = sliceutil.Filter(ev.messages, func(m message) bool { return m.Peer == to && m.Node == from && m.Cause >= first && isReply(m) })
 	return e
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim"
 )
 
@@ -15,42 +16,35 @@ type exchange struct {
 	now               netsim.Time
 }
 
-func filter(list []message, wanted func(*message) bool) (matches []message) {
-	for i := range list {
-		if wanted(&list[i]) {
-			matches = append(matches, list[i])
-		}
-	}
-	return matches
-}
-
 // is reports whether m's payload has type T.
-func is[T any](m *message) bool {
+func is[T any](m message) bool {
 	_, ok := m.Payload.(T)
 	return ok
 }
 
-func hasArrived(m *message) bool { return m.Kind == netsim.Delivery }
+func hasArrived(m message) bool { return m.Kind == netsim.Delivery }
 
 func byArrival(x, y message) int { return cmp.Compare(x.ID, y.ID) }
 
-func hasNotArrived(m *message) bool { return !hasArrived(m) }
+func hasNotArrived(m message) bool { return !hasArrived(m) }
 
 // isMissing reports whether m was lost or has been in flight for at least slowTime.
-func (e *exchange) isMissing(m *message) bool {
+func (e *exchange) isMissing(m message) bool {
 	isLate := hasNotArrived(m) && e.now.Sub(m.Sent) >= slowTime
 	return m.Kind == netsim.Lost || isLate
 }
 
-func (e *exchange) hasRefusal() bool { return len(filter(e.replies, isGrant)) < len(e.replies) }
+func (e *exchange) hasRefusal() bool {
+	return len(sliceutil.Filter(e.replies, isGrant)) < len(e.replies)
+}
 
 // outcome is a category of reply. Its count goes between verb and detail: "refused" 5 times ` as "busy"`.
 type outcome struct{ verb, detail string }
 
 // describe adds to st what happened to the requests and what the replies said.
-func (e *exchange) describe(st *statement, outcomeOf func(*message) outcome) {
+func (e *exchange) describe(st *statement, outcomeOf func(message) outcome) {
 	sent := len(e.requests)
-	missing := filter(e.requests, hasNotArrived)
+	missing := sliceutil.Filter(e.requests, hasNotArrived)
 	outcomes, counts := tally(e.replies, outcomeOf)
 	switch {
 	case sent == 0:
@@ -72,7 +66,7 @@ func (e *exchange) describe(st *statement, outcomeOf func(*message) outcome) {
 }
 
 // describeReplies counts the replies by outcome. At least one request must have arrived.
-func (e *exchange) describeReplies(st *statement, outcomeOf func(*message) outcome) {
+func (e *exchange) describeReplies(st *statement, outcomeOf func(message) outcome) {
 	if len(e.replies) == 0 {
 		st.extend(", and never replied")
 	}
@@ -84,16 +78,16 @@ func (e *exchange) describeReplies(st *statement, outcomeOf func(*message) outco
 
 // describeNetwork adds clauses about missing replies and slow messages.
 func (e *exchange) describeNetwork(st *statement) {
-	switch missing := filter(e.replies, e.isMissing); {
+	switch missing := sliceutil.Filter(e.replies, e.isMissing); {
 	case len(missing) == 0:
-	case !slices.ContainsFunc(e.replies, func(m message) bool { return hasArrived(&m) }):
+	case !slices.ContainsFunc(e.replies, hasArrived):
 		st.add("no reply arrived (%s)", whyMissing(missing))
 	default:
 		st.add("%s did not arrive (%s)", st.plural(len(missing), "reply", "replies"), whyMissing(missing))
 	}
 
 	var longest time.Duration
-	for _, m := range filter(slices.Concat(e.requests, e.replies), hasArrived) {
+	for _, m := range sliceutil.Filter(slices.Concat(e.requests, e.replies), hasArrived) {
 		longest = max(longest, m.At.Sub(m.Sent))
 	}
 	if longest >= slowTime {
@@ -102,10 +96,10 @@ func (e *exchange) describeNetwork(st *statement) {
 }
 
 // tally counts messages by class, listing the classes in order of first appearance.
-func tally[Class comparable](list []message, classOf func(*message) Class) (classes []Class, counts []int) {
+func tally[Class comparable](list []message, classOf func(message) Class) (classes []Class, counts []int) {
 	indexes := map[Class]int{}
 	for i := range list {
-		class := classOf(&list[i])
+		class := classOf(list[i])
 		if _, seen := indexes[class]; !seen {
 			indexes[class] = len(classes)
 			classes = append(classes, class)
@@ -118,7 +112,7 @@ func tally[Class comparable](list []message, classOf func(*message) Class) (clas
 
 // whyMissing lists the reasons why the messages haven't arrived.
 func whyMissing(missing []message) string {
-	reasons, _ := tally(missing, func(m *message) string {
+	reasons, _ := tally(missing, func(m message) string {
 		switch {
 		case m.Kind != netsim.Lost:
 			return "still in flight"

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -57,8 +58,7 @@ func (c currentLeader) uncommitted() Section {
 func (c currentLeader) acknowledgedByMajority() (highest raft.Index) {
 	var stored [raft.MaxServers + 1]raft.Index
 	stored[c.leader.ID] = c.leader.Durable
-	for i := range c.messages {
-		m := &c.messages[i]
+	for _, m := range c.messages {
 		reply, ok := m.Payload.(*raft.AppendEntriesReply)
 		if ok && reply.Success && reply.Term == c.leader.Raft.Term && m.Node == serverNode(c.leader.ID) && hasArrived(m) {
 			stored[m.Peer] = max(stored[m.Peer], min(reply.Index, c.leader.Raft.Last()))
@@ -117,13 +117,13 @@ func (c currentLeader) idle() Section {
 func (c currentLeader) transfer(from netsim.Time) string {
 	target := c.leader.Raft.Transferee
 	text := fmt.Sprintf("It reports a transfer of leadership to %s, ", words.Upper(target))
-	isRequest := func(m *message) bool { return m.Sent >= from && is[*raft.TimeoutNow](m) }
+	isRequest := func(m message) bool { return m.Sent >= from && is[*raft.TimeoutNow](m) }
 	requests := c.exchange(serverNode(c.leader.ID), serverNode(target), isRequest, is[*raft.RequestVote]).requests
 	if len(requests) == 0 {
 		return text + "and has sent it no TimeoutNow since " + Time(from)
 	}
 	text += fmt.Sprintf("and has sent it TimeoutNow %s since %s", words.Times(len(requests)), Time(from))
-	if missing := filter(requests, hasNotArrived); len(missing) > 0 {
+	if missing := sliceutil.Filter(requests, hasNotArrived); len(missing) > 0 {
 		text += fmt.Sprintf("; %d did not arrive (%s)", len(missing), whyMissing(missing))
 	}
 	return text
@@ -134,7 +134,7 @@ func (c currentLeader) majorityReplies(from netsim.Time) bool {
 	repliers := []raft.ID{c.leader.ID}
 	for _, id := range c.otherVoters(c.leader) {
 		e := replication{c.evidence, c.leadership(), from}.appendExchange(id)
-		if slices.ContainsFunc(e.replies, func(m message) bool { return hasArrived(&m) && isAcknowledgement(&m) }) {
+		if slices.ContainsFunc(e.replies, func(m message) bool { return hasArrived(m) && isAcknowledgement(m) }) {
 			repliers = append(repliers, id)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/netsim"
 	"raftarium/raft"
@@ -33,8 +34,8 @@ func (r replication) section(followers []raft.ID) (section Section) {
 			describeAppends(&st, &e, l, s.Raft.Last() < leader.Raft.Last())
 			st.addDisk(s)
 			isBehind := s.Raft.Commit < leader.Raft.Commit
-			refuses := len(filter(e.replies, isRefusal)) > 1
-			getsChunks := len(filter(e.requests, is[*raft.InstallSnapshot])) > 0
+			refuses := len(sliceutil.Filter(e.replies, isRefusal)) > 1
+			getsChunks := len(sliceutil.Filter(e.requests, is[*raft.InstallSnapshot])) > 0
 			if example == "" && (refuses || getsChunks || (isBehind && len(followers) == 1)) {
 				example = lastRequest(&e, id)
 			}
@@ -51,18 +52,18 @@ func (r replication) section(followers []raft.ID) (section Section) {
 // lastRequest describes the last snapshot chunk that reached the follower. Failing that, it describes the last
 // AppendEntries, plus the conflict hint if the last reply was a refusal. It returns "" if nothing arrived.
 func lastRequest(e *exchange, follower raft.ID) string {
-	arrived := filter(e.requests, hasArrived)
+	arrived := sliceutil.Filter(e.requests, hasArrived)
 	if len(arrived) == 0 {
 		return ""
 	}
-	if chunks := filter(arrived, is[*raft.InstallSnapshot]); len(chunks) > 0 {
+	if chunks := sliceutil.Filter(arrived, is[*raft.InstallSnapshot]); len(chunks) > 0 {
 		chunk := slices.MaxFunc(chunks, byArrival).Payload.(*raft.InstallSnapshot)
 		return fmt.Sprintf("The last chunk to reach %s had offset %d", words.Upper(follower), chunk.Offset)
 	}
 
 	request := slices.MaxFunc(arrived, byArrival).Payload.(*raft.AppendEntries)
 	text := fmt.Sprintf("The last AppendEntries to reach %s had prevLogIndex %d and leaderCommit %d", words.Upper(follower), request.PrevIndex, request.Commit)
-	if n := len(e.replies); n > 0 && isRefusal(&e.replies[n-1]) {
+	if n := len(e.replies); n > 0 && isRefusal(e.replies[n-1]) {
 		if hint := e.replies[n-1].Payload.(*raft.AppendEntriesReply).ConflictIndex; hint != 0 {
 			text += fmt.Sprintf(". The last refusal suggested index %d", hint)
 		}
@@ -79,37 +80,37 @@ func (r replication) appendExchange(follower raft.ID) exchange {
 	if i := slices.IndexFunc(r.leaderships, func(next leadership) bool { return next.server == l.server && next.from > l.from }); i >= 0 {
 		until = r.leaderships[i].from
 	}
-	isRequest := func(m *message) bool {
+	isRequest := func(m message) bool {
 		isRecent := m.Sent >= r.from || (hasArrived(m) && m.At >= r.from)
 		return (is[*raft.AppendEntries](m) || is[*raft.InstallSnapshot](m)) && isRecent && m.Sent < until
 	}
-	isReply := func(m *message) bool {
+	isReply := func(m message) bool {
 		return (is[*raft.AppendEntriesReply](m) || is[*raft.InstallSnapshotReply](m)) && m.Sent < until
 	}
 	return r.exchange(serverNode(l.server), serverNode(follower), isRequest, isReply)
 }
 
-func isAcknowledgement(m *message) bool {
+func isAcknowledgement(m message) bool {
 	reply, ok := m.Payload.(*raft.AppendEntriesReply)
 	return ok && reply.Success
 }
 
 // isRefusal reports whether m rejects an AppendEntries because of a log mismatch.
-func isRefusal(m *message) bool {
+func isRefusal(m message) bool {
 	reply, ok := m.Payload.(*raft.AppendEntriesReply)
 	return ok && !reply.Success && !reply.RefusesTerm()
 }
 
-func isHeartbeat(m *message) bool {
+func isHeartbeat(m message) bool {
 	request, ok := m.Payload.(*raft.AppendEntries)
 	return ok && len(request.Entries) == 0
 }
 
-func hasEntries(m *message) bool { return is[*raft.AppendEntries](m) && !isHeartbeat(m) }
+func hasEntries(m message) bool { return is[*raft.AppendEntries](m) && !isHeartbeat(m) }
 
 // describeAppends adds what a follower got from its leader, and what it replied.
 func describeAppends(st *statement, e *exchange, l *leadership, lacksEntries bool) {
-	arrived, missing := filter(e.requests, hasArrived), filter(e.requests, e.isMissing)
+	arrived, missing := sliceutil.Filter(e.requests, hasArrived), sliceutil.Filter(e.requests, e.isMissing)
 	switch {
 	case len(e.requests) == 0:
 		st.add("was sent no AppendEntries")
@@ -117,16 +118,16 @@ func describeAppends(st *statement, e *exchange, l *leadership, lacksEntries boo
 		st.add("got none of %s (%s)", st.plural(len(e.requests), "message", "messages"), whyMissing(e.requests))
 	default:
 		st.add("got %s", summarizeRequests(st, arrived))
-		if lacksEntries && len(filter(arrived, isHeartbeat)) == len(arrived) {
+		if lacksEntries && len(sliceutil.Filter(arrived, isHeartbeat)) == len(arrived) {
 			st.extend(" but no entry")
 		}
 		e.describeReplies(st, appendOutcomes(e.replies, l.term))
-		chunks, chunkReplies := filter(arrived, is[*raft.InstallSnapshot]), filter(e.replies, is[*raft.InstallSnapshotReply])
+		chunks, chunkReplies := sliceutil.Filter(arrived, is[*raft.InstallSnapshot]), sliceutil.Filter(e.replies, is[*raft.InstallSnapshotReply])
 		if len(chunks) > 0 && len(chunkReplies) == 0 && len(e.replies) > 0 && lacksEntries {
 			st.add("sent no InstallSnapshotReply")
 		}
-		inTime := func(m message) bool { return hasArrived(&m) && m.ID <= l.endEvent.ID }
-		if l.ended && len(filter(e.replies, hasArrived)) > 0 && !slices.ContainsFunc(e.replies, inTime) {
+		inTime := func(m message) bool { return hasArrived(m) && m.ID <= l.endEvent.ID }
+		if l.ended && len(sliceutil.Filter(e.replies, hasArrived)) > 0 && !slices.ContainsFunc(e.replies, inTime) {
 			st.add("no reply arrived before %s stepped down", words.Upper(l.server))
 		}
 		if len(missing) > 0 {
@@ -139,10 +140,10 @@ func describeAppends(st *statement, e *exchange, l *leadership, lacksEntries boo
 // summarizeRequests counts a leader's messages by kind.
 func summarizeRequests(st *statement, requests []message) string {
 	var items []string
-	if heartbeats := filter(requests, isHeartbeat); len(heartbeats) > 0 {
+	if heartbeats := sliceutil.Filter(requests, isHeartbeat); len(heartbeats) > 0 {
 		items = append(items, st.plural(len(heartbeats), "heartbeat", "heartbeats"))
 	}
-	if appends := filter(requests, hasEntries); len(appends) > 0 {
+	if appends := sliceutil.Filter(requests, hasEntries); len(appends) > 0 {
 		var indexes []raft.Index
 		for _, m := range appends {
 			request := m.Payload.(*raft.AppendEntries)
@@ -150,7 +151,7 @@ func summarizeRequests(st *statement, requests []message) string {
 		}
 		items = append(items, fmt.Sprintf("%s AppendEntries with %s", st.count(len(appends)), words.Span(slices.Min(indexes), slices.Max(indexes))))
 	}
-	if chunks := filter(requests, is[*raft.InstallSnapshot]); len(chunks) > 0 {
+	if chunks := sliceutil.Filter(requests, is[*raft.InstallSnapshot]); len(chunks) > 0 {
 		items = append(items, st.plural(len(chunks), "chunk", "chunks")+" of "+describeSnapshots(chunks))
 	}
 	return words.List(items)
@@ -158,12 +159,12 @@ func summarizeRequests(st *statement, requests []message) string {
 
 // describeSnapshots says which snapshots the chunks belong to and, if there is only one, how many bytes they cover.
 func describeSnapshots(chunks []message) string {
-	indexes, _ := tally(chunks, func(m *message) raft.Index { return m.Payload.(*raft.InstallSnapshot).LastIndex })
+	indexes, _ := tally(chunks, func(m message) raft.Index { return m.Payload.(*raft.InstallSnapshot).LastIndex })
 	if len(indexes) > 1 {
 		return fmt.Sprintf("%d different snapshots", len(indexes))
 	}
 	type span struct{ offset, length uint64 }
-	spans, _ := tally(chunks, func(m *message) span {
+	spans, _ := tally(chunks, func(m message) span {
 		chunk := m.Payload.(*raft.InstallSnapshot)
 		return span{chunk.Offset, uint64(len(chunk.Data))}
 	})
@@ -179,13 +180,13 @@ func describeSnapshots(chunks []message) string {
 
 // appendOutcomes returns a classifier for the replies to the given term's leader. Each outcome's detail summarizes all
 // its replies, so that differing indexes don't split them into separate outcomes.
-func appendOutcomes(replies []message, term raft.Term) func(*message) outcome {
+func appendOutcomes(replies []message, term raft.Term) func(message) outcome {
 	var acknowledged raft.Index
 	var refused []raft.Index
 	var otherTerms []raft.Term
 	var bytes []uint64
 	for _, m := range replies {
-		if t := termOf(&m); t != term {
+		if t := termOf(m); t != term {
 			otherTerms = append(otherTerms, t)
 			continue
 		}
@@ -205,7 +206,7 @@ func appendOutcomes(replies []message, term raft.Term) func(*message) outcome {
 	chunkReply := outcome{"replied", " that it has " + valueRange(bytes) + " bytes"}
 	acknowledgement := outcome{"acknowledged", fmt.Sprintf(", up to index %d", acknowledged)}
 	refusal := outcome{"refused", ", at index " + valueRange(refused)}
-	return func(m *message) outcome {
+	return func(m message) outcome {
 		switch {
 		case termOf(m) != term:
 			return otherTerm

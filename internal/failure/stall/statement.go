@@ -198,7 +198,7 @@ func countedSince(from, named netsim.Time) string {
 }
 
 // trigger describes an event at a server: "on AppendEntries from S1".
-func trigger(r *netsim.Record) string {
+func trigger(r netsim.Record) string {
 	switch r.Kind {
 	case netsim.Delivery:
 		if m, ok := r.Payload.(raft.Message); ok {

@@ -118,8 +118,8 @@ var floatNames = []string{"ParseFloat", "FormatFloat", "AppendFloat", "Seconds",
 
 // simulatedFolders hold the code that decides a run, a verdict or an answer.
 var simulatedFolders = []string{
-	"raft", "kv", "netsim", "internal/plaintext", "internal/rulename", "internal/words", "internal/teach/bug",
-	"internal/teach/history", "internal/teach/lecture", "internal/teach/practice", "internal/teach/puzzle", "internal/teach/rulelesson",
+	"raft", "kv", "netsim", "internal/plaintext", "internal/rulename", "internal/sliceutil", "internal/words",
+	"internal/teach/bug", "internal/teach/history", "internal/teach/lecture", "internal/teach/practice", "internal/teach/puzzle", "internal/teach/rulelesson",
 }
 
 // A run is a pure function of its configuration, its seed and its actions. Simulated code therefore

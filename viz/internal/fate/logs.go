@@ -3,6 +3,7 @@ package fate
 import (
 	"sort"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/facts"
@@ -92,15 +93,6 @@ func firstUncommitted(v *cluster.View, s *cluster.ServerView) *raft.Entry {
 	return nil
 }
 
-func filter(ids []raft.ID, keep func(raft.ID) bool) (found []raft.ID) {
-	for _, id := range ids {
-		if keep(id) {
-			found = append(found, id)
-		}
-	}
-	return found
-}
-
 // membershipIsChanging reports whether an election might depend on voters other than v.Config.Voters.
 func membershipIsChanging(v *cluster.View) bool {
 	for i := range v.Servers {
@@ -147,7 +139,7 @@ func winsElection(v *cluster.View, candidate *cluster.ServerView, config *raft.C
 		voter := v.Server(id)
 		return voter != nil && !endOnDisk(v, voter).isAfter(endOnDisk(v, candidate))
 	}
-	hasMajority := func(voters []raft.ID) bool { return len(filter(voters, grants)) >= raft.Quorum(len(voters)) }
+	hasMajority := func(voters []raft.ID) bool { return len(sliceutil.Filter(voters, grants)) >= raft.Quorum(len(voters)) }
 	oldVotersAgree := len(config.Outgoing) == 0 || hasMajority(config.Outgoing)
 	return config.IsVoter(candidate.ID) && hasMajority(config.Voters) && oldVotersAgree
 }

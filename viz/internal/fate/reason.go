@@ -3,6 +3,7 @@ package fate
 import (
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -70,7 +71,7 @@ func whySafe(v *cluster.View, entry EntryID) Reason {
 	voters := v.Config.Voters
 	anchor := anchorOf(v, entry)
 	holders := func(p EntryID) []raft.ID {
-		return filter(voters, func(id raft.ID) bool { return hasOnDisk(v, id, p) })
+		return sliceutil.Filter(voters, func(id raft.ID) bool { return hasOnDisk(v, id, p) })
 	}
 	othersAreMajority := len(voters)-len(holders(anchor)) >= raft.Quorum(len(voters))
 
@@ -119,10 +120,10 @@ func someLogOvertakes(v *cluster.View, entry, anchor EntryID) bool {
 func whyAtRisk(v *cluster.View, entry EntryID) Reason {
 	voters := v.Config.Voters
 	winner := electableWithout(v, entry) // non-nil by the definition of CanBeLost
-	lacking := filter(voters, func(id raft.ID) bool { return v.Server(id) != nil && !hasOnDisk(v, id, entry) })
+	lacking := sliceutil.Filter(voters, func(id raft.ID) bool { return v.Server(id) != nil && !hasOnDisk(v, id, entry) })
 
 	// MajorityLacksIt only applies if the winner needs no vote from a server that has the entry.
-	supporters := filter(lacking, func(id raft.ID) bool { return !endOnDisk(v, v.Server(id)).isAfter(endOnDisk(v, winner)) })
+	supporters := sliceutil.Filter(lacking, func(id raft.ID) bool { return !endOnDisk(v, v.Server(id)).isAfter(endOnDisk(v, winner)) })
 	last := endOfLog(winner)
 	switch {
 	case len(supporters) >= raft.Quorum(len(voters)):

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftarium/internal/rulename"
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/raft"
 )
@@ -62,7 +63,7 @@ func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 // votesFor returns how each voter in config would vote.
 func (c *Cluster) votesFor(candidate *Server, config raft.Config, down []raft.ID) (votes []Vote) {
 	candidateEnd := c.Log(candidate.ID).End()
-	for _, id := range filter(config.Members(), config.IsVoter) {
+	for _, id := range sliceutil.Filter(config.Members(), config.IsVoter) {
 		var v Vote
 		switch {
 		case slices.Contains(down, id):

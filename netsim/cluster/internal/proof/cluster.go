@@ -12,6 +12,7 @@ import (
 	"iter"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -66,12 +67,12 @@ func (c *Cluster) everJoined() (ids []raft.ID) {
 // onNetwork returns the servers that haven't left the network, whether up or down. These are the only ones the user
 // sees, so questions and answers refer to their entries.
 func (c *Cluster) onNetwork() []raft.ID {
-	return filter(c.everJoined(), func(id raft.ID) bool { return !c.server(id).Away })
+	return sliceutil.Filter(c.everJoined(), func(id raft.ID) bool { return !c.server(id).Away })
 }
 
 // Down returns the servers on the network that are down.
 func (c *Cluster) Down() []raft.ID {
-	return filter(c.onNetwork(), func(id raft.ID) bool { return !c.server(id).Up })
+	return sliceutil.Filter(c.onNetwork(), func(id raft.ID) bool { return !c.server(id).Up })
 }
 
 // anyLeadsOrCampaigns reports whether ids includes a running leader or candidate.
@@ -120,11 +121,6 @@ func (c *Cluster) pendingTerms() (terms []raft.Term) {
 	return terms
 }
 
-// filter returns a new slice of the IDs that satisfy keep.
-func filter(ids []raft.ID, keep func(raft.ID) bool) []raft.ID {
-	return slices.DeleteFunc(slices.Clone(ids), func(id raft.ID) bool { return !keep(id) })
-}
-
 // Doubt explains why the paper's proofs don't apply to this run, or returns "" if they do.
 func (c *Cluster) Doubt() string {
 	if text := cmp.Or(c.CodeDoubt, c.Judge.BrokenAssumptions()); text != "" {
@@ -142,7 +138,7 @@ func (c *Cluster) Doubt() string {
 
 // Holders returns the servers on the network that hold e in memory or on disk.
 func (c *Cluster) Holders(e Position) []raft.ID {
-	return filter(c.onNetwork(), func(id raft.ID) bool {
+	return sliceutil.Filter(c.onNetwork(), func(id raft.ID) bool {
 		return c.Log(id).Has(e) || c.DurableLog(id).Has(e)
 	})
 }
@@ -150,7 +146,7 @@ func (c *Cluster) Holders(e Position) []raft.ID {
 // Keepers returns the voters that hold e now, and would still hold it after crashing at any point in their pending
 // writes.
 func (c *Cluster) Keepers(e Position, voters []raft.ID) []raft.ID {
-	return filter(voters, func(id raft.ID) bool {
+	return sliceutil.Filter(voters, func(id raft.ID) bool {
 		s := c.server(id)
 		overwrites := func(sv raft.Save) bool { return sv.From != 0 && sv.From <= e.Index }
 		return c.DurableLog(s.ID).Has(e) && c.Log(s.ID).Has(e) && !slices.ContainsFunc(s.Saves, overwrites)

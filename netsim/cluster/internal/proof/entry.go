@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/raft"
 )
@@ -113,7 +114,7 @@ func (c *Cluster) threatFrom(s *Server, a anchorCandidate) string {
 		return ""
 	}
 	mayVote := func(id raft.ID) bool { return !slices.Contains(a.keepers, id) || mayHaveVoted(c.server(id), s) }
-	mayWin := len(filter(a.voters, mayVote)) >= raft.Quorum(len(a.voters))
+	mayWin := len(sliceutil.Filter(a.voters, mayVote)) >= raft.Quorum(len(a.voters))
 	if s.leading() || mayWin {
 		return fmt.Sprintf("%s lacks %v, and may still append entries of term %d", words.Name(s.ID), a.entry, s.Status.Term)
 	}
@@ -201,7 +202,7 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 
 	servers := c.everJoined()
 	holdersEnd := c.mostUpToDateEnd(holders)
-	ahead := filter(servers, func(id raft.ID) bool { return c.Log(id).End().isMoreUpToDate(holdersEnd) })
+	ahead := sliceutil.Filter(servers, func(id raft.ID) bool { return c.Log(id).End().isMoreUpToDate(holdersEnd) })
 	if len(servers)-len(ahead) >= raft.Quorum(len(servers)) {
 		return false, "a server with the entry may get a majority of votes"
 	}
@@ -232,7 +233,7 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 // upServers returns the running servers. provable is false if the proofs below don't apply, because Doubt reports a
 // problem or the membership has changed.
 func (c *Cluster) upServers() (ids []raft.ID, provable bool) {
-	ids = filter(c.everJoined(), func(id raft.ID) bool { return c.server(id).Up })
+	ids = sliceutil.Filter(c.everJoined(), func(id raft.ID) bool { return c.server(id).Up })
 	return ids, c.Doubt() == "" && !c.hasReconfigured()
 }
 
@@ -241,7 +242,7 @@ func (c *Cluster) upServers() (ids []raft.ID, provable bool) {
 func (c *Cluster) SafeWhileDown(e Position) bool {
 	up, provable := c.upServers()
 	keepers := c.Keepers(e, up)
-	others := filter(up, func(id raft.ID) bool { return !slices.Contains(keepers, id) })
+	others := sliceutil.Filter(up, func(id raft.ID) bool { return !slices.Contains(keepers, id) })
 	if !provable || c.Judge.CommittedTerm(e.Index) != 0 {
 		return false
 	}

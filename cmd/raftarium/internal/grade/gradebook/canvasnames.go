@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"raftarium/internal/sliceutil"
 )
 
 // canvasIDs matches the user ID and upload ID that follow the name in leeann_LATE_101_2002_work.zip.
@@ -102,14 +104,14 @@ func mayBeSameUpload(a, b string) bool {
 
 // choose determines a name's owner from its readings, which must not be empty.
 func (f *canvasFolder) choose(name string, readings []reading) Owner {
-	possible := filter(readings, func(r reading) bool { return f.rival(name, r) == "" })
+	possible := sliceutil.Filter(readings, func(r reading) bool { return f.rival(name, r) == "" })
 	if len(possible) == 0 {
 		return Owner{Doubt: fmt.Sprintf("its file name doesn't identify a student, because %q has the same numbers", f.rival(name, readings[0]))}
 	}
 	if len(readings) == 1 {
 		return f.ownerOf(readings[0])
 	}
-	if known := filter(possible, f.hasKnownOwner); len(known) == 1 {
+	if known := sliceutil.Filter(possible, f.hasKnownOwner); len(known) == 1 {
 		return f.ownerOf(known[0])
 	}
 
@@ -117,7 +119,7 @@ func (f *canvasFolder) choose(name string, readings []reading) Owner {
 	// names, so a group name can contribute at most one number, at its end.
 	first := readings[0]
 	mayBeGroupUpload := func(r reading) bool { return r.position == 0 || (r.position == 1 && r.Name == first.Prefix) }
-	listed := filter(filter(possible, mayBeGroupUpload), f.hasListedUser)
+	listed := sliceutil.Filter(sliceutil.Filter(possible, mayBeGroupUpload), f.hasListedUser)
 	if len(listed) == 1 {
 		return f.ownerOf(listed[0])
 	}
@@ -160,9 +162,4 @@ func (f *canvasFolder) hasKnownOwner(r reading) bool {
 
 func (f *canvasFolder) hasListedUser(r reading) bool {
 	return f.book != nil && len(f.book.studentsWithID(r.ID)) > 0
-}
-
-// filter returns the matching elements in a new slice.
-func filter[E any](all []E, passes func(E) bool) []E {
-	return slices.DeleteFunc(slices.Clone(all), func(e E) bool { return !passes(e) })
 }

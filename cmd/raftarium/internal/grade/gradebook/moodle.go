@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"raftarium/internal/sliceutil"
 )
 
 // The Moodle worksheet's English headings. In every language, the identifier and name come first, and the maximum
@@ -168,6 +170,6 @@ func (b *Book) HasUnreadableDate(s *Student) bool {
 		return false
 	}
 	// The submission's date and the grade's date both follow the maximum. A file of feedback alone sets the latter.
-	dates := filter(s.row.cells[b.gradeColumn+2:], func(cell string) bool { return strings.ContainsFunc(cell, unicode.IsDigit) })
+	dates := sliceutil.Filter(s.row.cells[b.gradeColumn+2:], func(cell string) bool { return strings.ContainsFunc(cell, unicode.IsDigit) })
 	return b.Grade(s) != "" || len(dates) > 1
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -130,7 +131,7 @@ func (a *applies) onApply(e *tape.Event) {
 	ch := &a.channels[e.Server]
 	ch.gapExplained = ch.droppedBefore(e.N) != nil || ch.overtakenBy(e.N) != nil
 	ch.appliedUpTo = max(ch.appliedUpTo, e.N)
-	ch.unsent = filter(ch.unsent, func(remark *tape.Event) bool { return remark.N > ch.appliedUpTo })
+	ch.unsent = sliceutil.Filter(ch.unsent, func(remark *tape.Event) bool { return remark.N > ch.appliedUpTo })
 	ch.commands++
 	ch.lastApply = e
 }

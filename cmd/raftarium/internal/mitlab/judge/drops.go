@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -55,7 +56,7 @@ func likeliestDrop(drops []drop, server *incarnation, ops []*operation) (best dr
 	if len(drops) == 0 {
 		return drop{}, false
 	}
-	if local := filter(drops, func(d drop) bool { return d.server == server }); len(local) > 0 {
+	if local := sliceutil.Filter(drops, func(d drop) bool { return d.server == server }); len(local) > 0 {
 		drops = local
 	}
 	for _, d := range drops {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -92,7 +93,7 @@ func (f *findings) warn(warnings ...*tape.Finding) {
 // covers the relevant ones. The exceptions are a falling commitIndex and the missteps, which no evidence mentions, and
 // an unused majority if a course test has failed, because that test may have waited for the leader.
 func (f *findings) finalWarnings() []tape.Finding {
-	return filter(f.warnings, func(w tape.Finding) bool {
+	return sliceutil.Filter(f.warnings, func(w tape.Finding) bool {
 		_, isMisstep := consequences[w.Rule]
 		if f.failure == nil || w.Rule == FallingCommit || isMisstep {
 			return true

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -90,7 +91,7 @@ func (h *history) operationReturningAt(pos int) *operation {
 
 // operationsOn returns the operations on key, in call order.
 func (h *history) operationsOn(key string) []*operation {
-	return filter(h.operations, func(op *operation) bool { return op.call.Op.Key == key })
+	return sliceutil.Filter(h.operations, func(op *operation) bool { return op.call.Op.Key == key })
 }
 
 // mayHaveEntry reports whether t's server appended an untraced entry while t's handler was running.
@@ -184,14 +185,4 @@ func (h *history) crashOfGroup(group int) (last *tape.Event) {
 		}
 	}
 	return last
-}
-
-// filter returns a new slice of the elements that satisfy keep.
-func filter[T any](list []T, keep func(T) bool) (kept []T) {
-	for _, element := range list {
-		if keep(element) {
-			kept = append(kept, element)
-		}
-	}
-	return kept
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -66,7 +67,7 @@ const manyRepeats = 4
 
 // lastingPast returns the leaderships that lasted until the given time or later.
 func (ls *leaderships) lastingPast(at time.Duration) []*leadership {
-	return filter(ls.all, func(l *leadership) bool { return l.end == nil || l.end.At >= at })
+	return sliceutil.Filter(ls.all, func(l *leadership) bool { return l.end == nil || l.end.At >= at })
 }
 
 func (ls *leaderships) onEvent(e *tape.Event) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -174,8 +175,8 @@ func searchWithPorcupine(list []access) porcupine.CheckResult {
 // findLaterGets sets each Append's laterGetValue from the first Get that starts after it returns, unless a Put could
 // come between them.
 func findLaterGets(list []access) {
-	gets := filter(list, func(a access) bool { return a.call.Method == tape.Get })
-	puts := filter(list, func(a access) bool { return a.call.Method == tape.Put })
+	gets := sliceutil.Filter(list, func(a access) bool { return a.call.Method == tape.Get })
+	puts := sliceutil.Filter(list, func(a access) bool { return a.call.Method == tape.Put })
 	slices.SortFunc(gets, func(a, b access) int { return a.callPos - b.callPos })
 
 	for i := range list {
@@ -200,7 +201,7 @@ func firstWrong(operations []*operation) (wrong *operation, decided bool) {
 	}
 
 	// Later results can't repair a history, so binary search for the shortest bad prefix.
-	returned := filter(operations, func(op *operation) bool { return op.result != nil })
+	returned := sliceutil.Filter(operations, func(op *operation) bool { return op.result != nil })
 	slices.SortFunc(returned, func(a, b *operation) int { return a.returnPos - b.returnPos })
 	searchUpTo := func(i int) porcupine.CheckResult {
 		return checkLinearizable(accesses(operations, returned[i].returnPos))

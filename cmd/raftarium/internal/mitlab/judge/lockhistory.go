@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/sliceutil"
 )
 
 // This file checks mutual exclusion: at most one client holds a lock, from when its Acquire returns until it calls
@@ -76,7 +77,7 @@ func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
 		if call.name != name {
 			continue
 		}
-		for _, put := range filter(call.operations, (*operation).isWrite) {
+		for _, put := range sliceutil.Filter(call.operations, (*operation).isWrite) {
 			for _, t := range put.committedAttempts() {
 				handled = append(handled, handledAttempt{put, t.index()})
 			}

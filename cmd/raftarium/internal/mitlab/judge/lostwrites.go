@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -55,7 +56,7 @@ func findSkippedWrite(s *symptom) *operation {
 		if len(attempts) == 0 || !server.hasApplied(attempts[0]) {
 			continue
 		}
-		others := filter(list, func(e execution) bool { return e.op != op })
+		others := sliceutil.Filter(list, func(e execution) bool { return e.op != op })
 		if s.wrong.resultFits(stateAfter(others)) {
 			return op
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -89,7 +90,7 @@ func (op *operation) importantAttempts() []*attempt {
 		attempts = attempts[:min(len(attempts), 3)]
 	} else if waitsForShard {
 		first := attempts[0]
-		attempts = filter(attempts, func(t *attempt) bool { return t == first || !t.wrongGroup() })
+		attempts = sliceutil.Filter(attempts, func(t *attempt) bool { return t == first || !t.wrongGroup() })
 	}
 
 	if !hangs && op.answeredAttempt != nil {

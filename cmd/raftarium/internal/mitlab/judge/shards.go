@@ -3,6 +3,7 @@ package judge
 import (
 	"fmt"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -36,7 +37,7 @@ func explainLostInMove(s *symptom) *diagnosis {
 		if witness == nil || !canShowLossInMove(s.history, witness) {
 			continue
 		}
-		list := filter(s.executionsBefore(witness), func(e execution) bool { return e.attempt != nil && !e.attempt.wrongGroup() })
+		list := sliceutil.Filter(s.executionsBefore(witness), func(e execution) bool { return e.attempt != nil && !e.attempt.wrongGroup() })
 		lost, found := findWriteLostInMove(witness, list)
 		if !found || mayBeTakenForDuplicate(s.history, lost, witness) {
 			continue

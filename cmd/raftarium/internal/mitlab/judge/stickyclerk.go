@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -15,7 +16,7 @@ const minStickyAttempts = 10
 func StickyClerk(events []tape.Event) *tape.Finding {
 	h := readHistory(events)
 	for i, op := range h.operations {
-		laterWrites := filter(h.operations[i+1:], func(other *operation) bool {
+		laterWrites := sliceutil.Filter(h.operations[i+1:], func(other *operation) bool {
 			return other.isWrite() && other.result != nil && other.answeredAttempt != nil
 		})
 		if op.result != nil || len(laterWrites) == 0 {
@@ -23,7 +24,7 @@ func StickyClerk(events []tape.Event) *tape.Finding {
 		}
 
 		served := laterWrites[0].answeredAttempt.reply
-		retries := filter(op.attempts, func(t *attempt) bool { return t.arrival != nil && t.request.At > served.At })
+		retries := sliceutil.Filter(op.attempts, func(t *attempt) bool { return t.arrival != nil && t.request.At > served.At })
 		if len(retries) < minStickyAttempts {
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -45,7 +46,7 @@ func (s *symptom) executionsBefore(op *operation) []execution {
 	if t == nil || !t.isCommitted() {
 		return s.log
 	}
-	return filter(s.log, func(e execution) bool { return e.order < t.order() || e.order == never })
+	return sliceutil.Filter(s.log, func(e execution) bool { return e.order < t.order() || e.order == never })
 }
 
 // lastWrite returns the last write that returned OK before s.wrong was called, or nil.
@@ -96,7 +97,7 @@ func makeUndecided(a *access) {
 // plainly a lost Append, it discards the suspects' results cumulatively, newest first, and returns the one at which the
 // history becomes linearizable, or nil if it never does.
 func (s *symptom) findConflictingWrite(suspicious func(*operation) bool) *operation {
-	suspects := filter(s.recentWrites, suspicious)
+	suspects := sliceutil.Filter(s.recentWrites, suspicious)
 	// A lost Append is obvious without a search, and many of them would exhaust its budget.
 	if i := slices.IndexFunc(suspects, s.isLostAppend); i >= 0 {
 		return suspects[i]
