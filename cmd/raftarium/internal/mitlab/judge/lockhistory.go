@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/sliceutil"
 )
 
 // This file checks mutual exclusion: at most one client holds a lock, from when its Acquire returns until it calls
@@ -33,18 +34,18 @@ func readLockHistory(h *history) *lockHistory {
 	for _, step := range h.lockSteps {
 		call := latest[step.lockID]
 		switch step.kind {
-		case job.MakeLock, job.AcquireLock, job.ReleaseLock:
+		case callBegins:
 			call = newLockCall(step, call)
 			latest[step.lockID] = call
 			locks.calls = append(locks.calls, call)
 			holders.onBegin(call)
-		case job.LockOperation:
+		case callOperates:
 			if step.operation < len(h.operations) { // the history can end between the remark and its Call
-				call.addOperation(h.operations[step.operation], step.detail)
+				call.addOperation(h.operations[step.operation], step.site)
 			}
-		case job.LockHangs:
+		case callHangs:
 			locks.hanging = call
-		case job.LockReturns:
+		case callReturns:
 			call.end = step.event
 			if holder := holders.conflictWith(call); holder != nil {
 				locks.holder = holder
@@ -76,7 +77,7 @@ func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
 		if call.name != name {
 			continue
 		}
-		for _, put := range filter(call.operations, (*operation).isWrite) {
+		for _, put := range sliceutil.Filter(call.operations, (*operation).isWrite) {
 			for _, t := range put.committedAttempts() {
 				handled = append(handled, handledAttempt{put, t.index()})
 			}
