@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/opening"
 	"raftarium/internal/teach/bug"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -44,7 +45,10 @@ error.`,
   raftarium bug answer perch --solution`,
 		Args: oneBugArg(p), ValidArgsFunction: completeBug(p),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			b, _ := p.Code.Bug(args[0]) // oneBugArg has checked the name
+			b, err := opening.FindBug(p, args[0])
+			if err != nil {
+				return err
+			}
 			if o.event == 0 && cmd.Flags().Changed("event") {
 				return cli.Misusef("--event: found 0, but events are numbered from 1: `%s bug show %s --events` shows their numbers", p.CommandName(), b.Name)
 			}

@@ -153,7 +153,10 @@ func newBugShow(p cli.Program, s cli.Streams) *cobra.Command {
 		Short: "Print a bug report and the commands to reproduce it",
 		Args:  oneBugArg(p), ValidArgsFunction: completeBug(p),
 		RunE: func(_ *cobra.Command, args []string) error {
-			b, _ := p.Code.Bug(args[0]) // oneBugArg has checked the name
+			b, err := opening.FindBug(p, args[0])
+			if err != nil {
+				return err
+			}
 			if events && (asJSON || scenario) {
 				return cli.Misusef("--events can't be combined with --json or --scenario; `%s run bug:%s --trace FILE` writes the events as JSON", p.CommandName(), b.Name)
 			}

@@ -38,7 +38,11 @@ func First(args []string) string {
 func ExpandGlobs(names []string) ([]string, error) {
 	var out []string
 	for _, name := range names {
-		if _, err := os.Lstat(name); err == nil || !strings.ContainsAny(name, "*?") {
+		if !strings.ContainsAny(name, "*?") {
+			out = append(out, name)
+			continue
+		}
+		if _, err := os.Lstat(name); err == nil {
 			out = append(out, name)
 			continue
 		}

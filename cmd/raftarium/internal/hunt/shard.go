@@ -30,9 +30,9 @@ var shardVariables = []struct {
 // seeds.
 func chooseShard(flag string, env func(string) string) (shard, error) {
 	if flag != "" {
-		i, n, _ := strings.Cut(flag, "/")
-		s, ok := parseShard(i, n, 1)
-		if !ok {
+		i, n, ok := strings.Cut(flag, "/")
+		s, err := parseShard(i, n, 1)
+		if !ok || err != nil {
 			return s, fmt.Errorf("--shard: found %q, but expected a shard from 1/n to n/n, like 2/8", flag)
 		}
 		return s, nil
@@ -45,8 +45,8 @@ func chooseShard(flag string, env func(string) string) (shard, error) {
 		if n == "" {
 			return shard{}, fmt.Errorf("%s is set, as in %s, but %s is not: set it to the number of parts, or use --shard i/n", v.index, v.who, v.of)
 		}
-		s, ok := parseShard(i, n, v.first)
-		if !ok {
+		s, err := parseShard(i, n, v.first)
+		if err != nil {
 			return s, fmt.Errorf("%s is %q and %s is %q, but they should be a shard index, counted from %d, and the number of shards", v.index, i, v.of, n, v.first)
 		}
 		s.origin = fmt.Sprintf(", chosen by %s and %s", v.index, v.of)
@@ -55,12 +55,18 @@ func chooseShard(flag string, env func(string) string) (shard, error) {
 	return shard{index: 1, total: 1}, nil
 }
 
-func parseShard(i, n string, first uint64) (s shard, ok bool) {
-	index, indexErr := strconv.ParseUint(i, 10, 32)
-	total, totalErr := strconv.ParseUint(n, 10, 32)
-	index = index - first + 1
-	if indexErr != nil || totalErr != nil || index < 1 || index > total {
-		return shard{}, false
+func parseShard(i, n string, first uint64) (shard, error) {
+	index, err := strconv.ParseUint(i, 10, 32)
+	if err != nil {
+		return shard{}, err
 	}
-	return shard{index: index, total: total}, true
+	of, err := strconv.ParseUint(n, 10, 32)
+	if err != nil {
+		return shard{}, err
+	}
+	index = index - first + 1
+	if index < 1 || index > of {
+		return shard{}, fmt.Errorf("there is no part %d of %d", index, of)
+	}
+	return shard{index: index, total: of}, nil
 }

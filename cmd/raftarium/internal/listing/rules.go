@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"text/tabwriter"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
@@ -179,27 +179,40 @@ func writeRuleList(w io.Writer, rules []raft.Rule) error {
 // writeRuleTable lists the rules for scripts.
 func writeRuleTable(w io.Writer, rules []raft.Rule) error {
 	seeds := seedsNeeded()
-	var aligned strings.Builder
-	table := tabwriter.NewWriter(&aligned, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "RULE\tKIND\tLAYER\tDEFENDS\tSEEDS\tPAPER")
-	for _, r := range rules {
+	columns := func(r raft.Rule) []string {
 		needed := "-"
 		if n := seeds[r.Name].seeds; n > 0 {
 			needed = strconv.FormatUint(n, 10)
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n", r.Name, r.Kind, r.Layer, r.Defends, needed, r.Section)
+		return []string{r.Name, string(r.Kind), r.Layer, r.Defends, needed, r.Section}
 	}
-	_ = table.Flush() // writing to a strings.Builder can't fail
-
-	// Insert the summaries only now, because a line without tabs would end the columns.
-	rows := strings.SplitAfter(aligned.String(), "\n")
-	text := rows[0]
-	for i, r := range rules {
-		text += rows[i+1] + "    " + r.Summary + "\n"
-		if m := seeds[r.Name]; m.seeds > 0 && m.violates[0] != r.Defends {
-			text += fmt.Sprintf("    (a hunt first finds a violation of %s)\n", m.violates[0])
+	lines := [][]string{{"RULE", "KIND", "LAYER", "DEFENDS", "SEEDS", "PAPER"}}
+	for _, r := range rules {
+		lines = append(lines, columns(r))
+	}
+	width := make([]int, len(lines[0]))
+	for _, l := range lines {
+		for i, cell := range l {
+			width[i] = max(width[i], utf8.RuneCountInString(cell))
 		}
 	}
-	_, err := io.WriteString(w, text)
+	var b strings.Builder
+	for i, l := range lines {
+		for j, cell := range l {
+			if j == len(l)-1 {
+				fmt.Fprintln(&b, cell)
+				break
+			}
+			fmt.Fprintf(&b, "%-*s  ", width[j], cell)
+		}
+		if i > 0 {
+			r := &rules[i-1]
+			fmt.Fprintf(&b, "    %s\n", r.Summary)
+			if m := seeds[r.Name]; m.seeds > 0 && m.violates[0] != r.Defends {
+				fmt.Fprintf(&b, "    (a hunt first finds a violation of %s)\n", m.violates[0])
+			}
+		}
+	}
+	_, err := io.WriteString(w, b.String())
 	return err
 }
