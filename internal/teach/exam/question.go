@@ -31,6 +31,7 @@ type Question struct {
 	All  bool
 }
 
+// IsPossible reports whether an --about value asks if Raft can produce the logs.
 func IsPossible(value string) bool { return strings.EqualFold(value, AboutPossible) }
 
 // IsQuestion reports whether an --about value looks like an exam question rather than a subject to explain.

@@ -17,6 +17,7 @@ import (
 // maxListedValues limits the possible values listed per result or key in text output. It doesn't apply to JSON.
 const maxListedValues = 120
 
+// HistoryText returns a history's verdict and its explanation, as lines of text.
 func HistoryText(a *history.Answer) string {
 	return a.Verdict() + "\n" + strings.Join(a.Explanation(maxListedValues), "\n") + "\n"
 }

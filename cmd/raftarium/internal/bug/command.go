@@ -19,6 +19,7 @@ import (
 // OpenWindow shows a run in the desktop window, and returns when the user closes it.
 type OpenWindow func(context.Context, cli.Program, opening.Options, cli.Streams) error
 
+// Command returns the `bug` command.
 func Command(p cli.Program, s cli.Streams, openWindow OpenWindow) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{

@@ -19,6 +19,7 @@ func ScenarioArg(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
+// NoArgs rejects any argument.
 func NoArgs(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
 		return Misusef("found %q, but %s takes no arguments", args[0], cmd.CommandPath())
@@ -26,6 +27,7 @@ func NoArgs(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
+// First returns the first of args, or "" if there is none.
 func First(args []string) string {
 	if len(args) == 0 {
 		return ""

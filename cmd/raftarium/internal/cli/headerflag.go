@@ -24,10 +24,13 @@ type HeaderFlag struct {
 	placeholder string
 }
 
+// String returns the value as it was typed.
 func (s *HeaderFlag) String() string { return s.Text }
 
+// Type returns the placeholder for the help.
 func (s *HeaderFlag) Type() string { return s.placeholder }
 
+// Set replaces the value, or extends it if the flag takes a list.
 func (s *HeaderFlag) Set(text string) error {
 	if s.isList && s.Text != "" {
 		text = s.Text + "," + text

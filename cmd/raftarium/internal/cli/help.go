@@ -14,6 +14,7 @@ import (
 	"raftarium/internal/words"
 )
 
+// HelpColumns is the width of help texts.
 const HelpColumns = failure.Columns
 
 // statusesAnnotation is the cobra annotation that holds a command's exit status table.
@@ -174,6 +175,7 @@ func SuggestedScenarios(typed string) []scenarios.Scenario {
 	return scenarios.All()
 }
 
+// ScenariosCommand is the name of the command that lists the built-in scenarios.
 const ScenariosCommand = "scenarios"
 
 // TwoColumns formats rows as an aligned table, wrapping the second column.

@@ -11,6 +11,7 @@ import (
 // gracePeriod is how long a computation gets to finish after an interrupt.
 const gracePeriod = time.Second
 
+// ErrInterrupted reports that the user stopped the command.
 var ErrInterrupted = errors.New("interrupted")
 
 // Await runs work in a goroutine and returns its result. If ctx is cancelled and work doesn't finish within

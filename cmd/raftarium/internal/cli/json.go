@@ -9,6 +9,7 @@ import (
 	"raftarium/internal/failure"
 )
 
+// PrintJSON writes v as indented JSON, with control characters escaped.
 func PrintJSON(w io.Writer, v any) error {
 	text, err := json.MarshalIndent(v, "", "  ")
 	if err != nil {

@@ -132,6 +132,7 @@ func anyMarked(chain []ChainLine) bool {
 	return slices.ContainsFunc(chain, func(line ChainLine) bool { return line.marked })
 }
 
+// MarkLegend explains the marks in a causal chain.
 const MarkLegend = "(<- without RULE: with that rule on, this event would have had a different effect)"
 
 func disablesRule(sc *script.Scenario) bool {
@@ -148,6 +149,7 @@ type ChainLine struct {
 	marked bool        // the line names a rule that would have changed the event
 }
 
+// String returns the line as it is printed.
 func (l ChainLine) String() string { return l.Text }
 
 // MarshalText returns the text.
@@ -190,6 +192,7 @@ func formatEventID(r *netsim.Record) string {
 	return fmt.Sprintf("event %d, message %d", r.ID, r.Number)
 }
 
+// CommonPrefixLen returns the number of lines with which both chains begin.
 func CommonPrefixLen(a, b []ChainLine) int {
 	n := 0
 	for n < len(a) && n < len(b) && a[n] == b[n] {

@@ -19,6 +19,7 @@ type OldTermCommitJSON struct {
 	Text    string  `json:"text"`
 }
 
+// NewOldTermCommitJSON returns the JSON form of c.
 func NewOldTermCommitJSON(c *cluster.OldTermCommit) OldTermCommitJSON {
 	return OldTermCommitJSON{Seconds: c.At.Duration().Seconds(), Event: uint64(c.Event), Server: uint16(c.Leader), Text: c.String()}
 }

@@ -22,6 +22,7 @@ func StatusForProperty(p check.Property) int {
 	return cli.StatusUnsafe
 }
 
+// StatusForVerdict returns the exit status for the worst finding in v.
 func StatusForVerdict(v *check.Verdict) int {
 	switch {
 	case !v.Safety || !v.ExactlyOnce:

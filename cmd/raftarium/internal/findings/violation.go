@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/story"
 )
 
+// ViolationJSON is a violation as `run` and `hunt` report it.
 type ViolationJSON struct {
 	Property check.Property `json:"property"`
 	Seconds  float64        `json:"at_seconds"`
@@ -24,6 +25,7 @@ type ViolationJSON struct {
 	Against *AgainstJSON `json:"against,omitempty"`
 }
 
+// ViolationsToJSON returns the JSON form of each violation, without its causes.
 func ViolationsToJSON(list []check.Violation) []ViolationJSON {
 	lines := make([]ViolationJSON, len(list))
 	for i, x := range list {
@@ -58,6 +60,7 @@ type AgainstJSON struct {
 	At netsim.Time `json:"-"`
 }
 
+// NewAgainst returns the JSON form of a, or nil if the violation contradicts no event.
 func NewAgainst(a *check.Against) *AgainstJSON {
 	if a.Event == 0 {
 		return nil

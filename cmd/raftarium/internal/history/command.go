@@ -29,6 +29,7 @@ type historyOptions struct {
 	picture output.PictureFlags
 }
 
+// Command returns the `history` command.
 func Command(p cli.Program, s cli.Streams) *cobra.Command {
 	var o historyOptions
 	cmd := &cobra.Command{

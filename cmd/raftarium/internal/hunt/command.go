@@ -47,6 +47,7 @@ const huntFaultBytes = 13_000
 // defaultSeeds makes a hunt take about a minute on two cores.
 const defaultSeeds = 1000
 
+// Command returns the `hunt` command.
 func Command(p cli.Program, s cli.Streams) *cobra.Command {
 	o := huntOptions{headerFlags: map[string]*cli.HeaderFlag{}}
 	faults := "partitions, crashes, slow disks"

@@ -18,6 +18,7 @@ import (
 	"raftarium/raft"
 )
 
+// RulesCommand returns the `rules` command.
 func RulesCommand(p cli.Program, s cli.Streams) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{

@@ -12,6 +12,7 @@ import (
 	"raftarium/internal/teach/scenarios"
 )
 
+// ScenariosCommand returns the `scenarios` command.
 func ScenariosCommand(p cli.Program, s cli.Streams) *cobra.Command {
 	return &cobra.Command{
 		Use:   cli.ScenariosCommand + " [TOPIC]",

@@ -16,6 +16,7 @@ import (
 
 const maxSearchResults = 5
 
+// SearchCommand returns the `search` command.
 func SearchCommand(p cli.Program, s cli.Streams) *cobra.Command {
 	return &cobra.Command{
 		Use:   "search [WORDS...]",

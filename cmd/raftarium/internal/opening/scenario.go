@@ -191,11 +191,13 @@ func nameOnDisk(name string) string {
 	return name
 }
 
+// IsFile reports whether name exists and isn't a folder.
 func IsFile(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && !info.IsDir()
 }
 
+// IsFolder reports whether name is an existing folder.
 func IsFolder(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && info.IsDir()

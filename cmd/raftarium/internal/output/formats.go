@@ -9,6 +9,7 @@ import (
 	"raftarium/internal/host/outfile"
 )
 
+// IsTrace recognizes a `--trace` file.
 var IsTrace = outfile.Header(`{"id":1,"at":0,"kind":`, `"text":`)
 
 // lessonSheetChecksum marks a `run --sheet` file.

@@ -21,6 +21,7 @@ import (
 // PictureFlags holds the flags for image and worksheet output.
 type PictureFlags struct{ File, View, Theme, sheet string }
 
+// AddFlags defines --picture, --view, --theme and --sheet.
 func (o *PictureFlags) AddFlags(cmd *cobra.Command, p cli.Pictures) {
 	f, views := cmd.Flags(), ""
 	if len(p.Views) > 0 {
@@ -33,6 +34,7 @@ func (o *PictureFlags) AddFlags(cmd *cobra.Command, p cli.Pictures) {
 	cli.CompleteFlag(cmd, "view", cli.CompleteWord(p.Views))
 }
 
+// Outputs lists the files that the flags name.
 func (o *PictureFlags) Outputs() []File {
 	return []File{{"--picture", o.File}, {"--sheet", o.sheet}}
 }
@@ -42,6 +44,7 @@ const lightTheme, DarkTheme = "light", "dark"
 
 var themes = []string{lightTheme, DarkTheme}
 
+// AddThemeFlag defines only --theme.
 func (o *PictureFlags) AddThemeFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&o.Theme, "theme", lightTheme, "with --picture, use this `theme`: "+words.Join(themes, "or"))
 	cli.CompleteFlag(cmd, "theme", cli.CompleteWord(themes))
@@ -50,6 +53,7 @@ func (o *PictureFlags) AddThemeFlag(cmd *cobra.Command) {
 // LogsView is the value of --view that draws only the logs.
 const LogsView = "logs"
 
+// Extension returns a file name's extension in lower case, with its dot.
 func Extension(file string) string { return strings.ToLower(filepath.Ext(file)) }
 
 // Check validates the flags before the run starts.
@@ -71,6 +75,7 @@ func (o *PictureFlags) Check(p cli.Pictures, changed func(string) bool) error {
 	return CheckSheetName(o.sheet)
 }
 
+// CheckSheetName returns a usage error unless name is empty or names an HTML file.
 func CheckSheetName(name string) error {
 	if name != "" && Extension(name) != ".html" && Extension(name) != ".htm" {
 		return cli.Misusef("--sheet: found %q, but the name must end in .html, like s.html; use a browser to print it or save it as a PDF", name)

@@ -31,6 +31,7 @@ type practiceOptions struct {
 	files               []string // the teacher's own questions
 }
 
+// Command returns the `practice` command.
 func Command(p cli.Program, s cli.Streams) *cobra.Command {
 	var o practiceOptions
 	cmd := &cobra.Command{

@@ -86,6 +86,7 @@ func (o *runOptions) overridesHeader() bool {
 	return slices.ContainsFunc(script.Headers(), func(h script.VerbInfo) bool { return o.given(h.Name) })
 }
 
+// Command returns the `run` command.
 func Command(p cli.Program, s cli.Streams) *cobra.Command {
 	o := runOptions{headerFlags: map[string]*cli.HeaderFlag{}}
 	cmd := &cobra.Command{

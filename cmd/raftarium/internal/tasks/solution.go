@@ -42,6 +42,7 @@ type moveJSON struct {
 	lines []string // Narration with timestamps
 }
 
+// IsTaskStep reports whether st is part of a turn-based task.
 func IsTaskStep(st script.Step) bool { return script.TaskLine(st.Action) }
 
 // HasTask reports whether any step in sc is part of a turn-based task.

@@ -36,6 +36,7 @@ type webOptions struct {
 	source    string
 }
 
+// Command returns the `web` command.
 func Command(p cli.Program, s cli.Streams) *cobra.Command {
 	o := webOptions{}
 	cmd := &cobra.Command{

@@ -13,6 +13,7 @@ import (
 // FullDisk is a writer that fails like a full disk.
 type FullDisk struct{}
 
+// Write always fails.
 func (FullDisk) Write([]byte) (int, error) { return 0, errors.New("no room") }
 
 // StartingClient is a client that reports the start of a run with a rule off. Its twins have all rules.
@@ -21,6 +22,7 @@ type StartingClient struct {
 	Report func()
 }
 
+// Step calls Report for the start of client 1, if a rule is off, and then passes the event on.
 func (c StartingClient) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	if start, ok := ev.(*kv.ClientStart); ok && start.ID == 1 && len(start.Without) > 0 {
 		c.Report()

@@ -24,16 +24,19 @@ func Invoke(t *testing.T, stdin string, args ...string) Invocation {
 	return InvokeWith(t.Context(), t, Program(), stdin, args...)
 }
 
+// InvokeWith is like [Invoke], but takes the context and the program.
 func InvokeWith(ctx context.Context, t *testing.T, p cli.Program, stdin string, args ...string) Invocation {
 	r := Invocation{T: t, Args: args, stdin: stdin}
 	r.Status, r.Stdout, r.Stderr = Execute(ctx, p, stdin, false, args...)
 	return r
 }
 
+// String describes the command and its output for a failed check.
 func (r Invocation) String() string {
 	return fmt.Sprintf("arguments: %q\nstdin: %q\nstdout:\n%s\nstderr:\n%s", r.Args, r.stdin, r.Stdout, r.Stderr)
 }
 
+// WantStatus checks the exit status.
 func (r Invocation) WantStatus(want int) {
 	r.T.Helper()
 	if r.Status != want {
@@ -41,16 +44,19 @@ func (r Invocation) WantStatus(want int) {
 	}
 }
 
+// WantInStdout checks that standard output contains each part.
 func (r Invocation) WantInStdout(parts ...string) {
 	r.T.Helper()
 	r.wantIn("stdout", r.Stdout, parts)
 }
 
+// WantInStderr checks that standard error contains each part.
 func (r Invocation) WantInStderr(parts ...string) {
 	r.T.Helper()
 	r.wantIn("stderr", r.Stderr, parts)
 }
 
+// WantInOutput checks that each part is in standard output or standard error.
 func (r Invocation) WantInOutput(parts ...string) {
 	r.T.Helper()
 	r.wantIn("stdout or stderr", r.Stdout+r.Stderr, parts)
@@ -65,6 +71,7 @@ func (r Invocation) wantIn(stream, text string, parts []string) {
 	}
 }
 
+// WantNotInStdout checks that standard output contains none of the parts.
 func (r Invocation) WantNotInStdout(parts ...string) {
 	r.T.Helper()
 	for _, part := range parts {
@@ -77,6 +84,7 @@ func (r Invocation) WantNotInStdout(parts ...string) {
 // NamedStatus is an exit status that prints with its meaning.
 type NamedStatus int
 
+// String returns a text like "2 (misuse)".
 func (s NamedStatus) String() string {
 	names := map[NamedStatus]string{
 		cli.StatusOK: "ok", cli.StatusFailed: "failed", cli.StatusMisuse: "misuse", cli.StatusUnsafe: "unsafe",
@@ -86,6 +94,7 @@ func (s NamedStatus) String() string {
 	return fmt.Sprintf("%d (%s)", int(s), names[s])
 }
 
+// Program returns a program with our Raft and service, but no window or graphics.
 func Program() cli.Program {
 	return cli.Program{Code: builtin.Code()}
 }
