@@ -228,3 +228,21 @@ func TestCommandsHaveNoComments(t *testing.T) {
 		t.Errorf("found %d blocks of shell commands in the docs, want at least 50", found)
 	}
 }
+
+// A longer guide has usually taken on a second job, or facts that belong in the reference.
+func TestEachGuideIsShortEnoughToFinish(t *testing.T) {
+	guides, err := filepath.Glob(root + "/docs/*.md")
+	if err != nil {
+		t.Fatalf("listing the guides: %v", err)
+	}
+	const maxWords = 2500
+	for _, guide := range guides {
+		text, err := os.ReadFile(guide)
+		if err != nil {
+			t.Fatalf("reading a guide: %v", err)
+		}
+		if words := len(strings.Fields(string(text))); words > maxWords {
+			t.Errorf("%s has %d words, want at most %d: leave out whole facts, or move them to the reference", guide, words, maxWords)
+		}
+	}
+}

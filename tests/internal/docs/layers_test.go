@@ -32,21 +32,25 @@ func layerOf(file string) string {
 func layerSizes(t *testing.T) map[string]int {
 	t.Helper()
 	sizes := map[string]int{}
-	for folder := range readPackages(t) {
-		files, err := fs.Glob(os.DirFS(root), path.Join(folder, "*.go"))
+	source := os.DirFS(root)
+	err := fs.WalkDir(source, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil {
-			t.Fatalf("listing the Go files in %s: %v", folder, err)
+			return err
 		}
-		for _, file := range files {
-			if strings.HasSuffix(file, "_test.go") {
-				continue
-			}
-			text, err := os.ReadFile(path.Join(root, file))
-			if err != nil {
-				t.Fatalf("counting a file's lines: %v", err)
-			}
-			sizes[layerOf(file)] += bytes.Count(text, []byte("\n"))
+		hidden := name != "." && strings.HasPrefix(d.Name(), ".")
+		if d.IsDir() && (hidden || d.Name() == "testdata") {
+			return fs.SkipDir
 		}
+		if d.IsDir() || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
+			return nil
+		}
+
+		text, err := fs.ReadFile(source, name)
+		sizes[layerOf(name)] += bytes.Count(text, []byte("\n"))
+		return err
+	})
+	if err != nil {
+		t.Fatalf("counting the lines of Go: %v", err)
 	}
 	return sizes
 }

@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -58,7 +59,7 @@ func keys() string {
 	return b.String()
 }
 
-// library returns the table of the lessons and scenarios. Those that open only by name come last.
+// library returns the table of the lessons and scenarios, with a row for each topic. Those that open only by name come last.
 func library() string {
 	list := scenarios.Library()
 	for _, s := range scenarios.All() {
@@ -66,10 +67,21 @@ func library() string {
 			list = append(list, s)
 		}
 	}
-	var b strings.Builder
-	b.WriteString("| name | topic | title |\n|---|---|---|\n")
+
+	var topics []string
+	links := map[string][]string{}
 	for _, s := range list {
-		fmt.Fprintf(&b, "| [%s](../scenarios/%s) | %s | %s |\n", s.Name, s.File(), cell(s.Topic()), cell(s.Title))
+		topic := cmp.Or(s.Topic(), "Only by name")
+		if links[topic] == nil {
+			topics = append(topics, topic)
+		}
+		links[topic] = append(links[topic], fmt.Sprintf("[%s](../scenarios/%s)", s.Name, s.File()))
+	}
+
+	var b strings.Builder
+	b.WriteString("| topic | names |\n|---|---|\n")
+	for _, topic := range topics {
+		fmt.Fprintf(&b, "| %s | %s |\n", cell(topic), strings.Join(links[topic], ", "))
 	}
 	return b.String()
 }
@@ -182,6 +194,10 @@ var (
 	usageIn      = regexp.MustCompile(`(?m)^  (raftarium.*?)(?: \[flags\])?$`)
 )
 
+func isSetting(name string) bool {
+	return slices.ContainsFunc(script.Headers(), func(v script.VerbInfo) bool { return v.Name == name })
+}
+
 // commands returns the table of the commands and flags, from the help of each command.
 func commands(t *testing.T) string {
 	t.Helper()
@@ -217,12 +233,15 @@ func commands(t *testing.T) string {
 		rest, _, _ = strings.Cut(rest, "\nExamples:\n")
 		rows := ""
 		for _, f := range flagIn.FindAllStringSubmatch(rest, -1) {
+			if name == "raftarium run" && isSetting(f[2]) { // the table of settings explains it
+				continue
+			}
 			// The folder for temporary files and the user differ between machines.
 			meaning := temporaryIn.ReplaceAllString(f[4], `TMPDIR/${1}UID`)
 			rows += fmt.Sprintf("| %s | %s |\n", code(strings.TrimSpace("--"+f[2]+" "+f[3])), cell(meaning))
 		}
 		if name == "raftarium run" {
-			rows += "\nA flag named after a [setting](scenarios.md#settings), such as `--seed`, overrides that line of the scenario.\n"
+			rows += "\nEach [setting](scenarios.md#settings) is a flag too, such as `--seed 7`, and overrides that line of the scenario.\n"
 		}
 		if rows != "" {
 			fmt.Fprintf(&flags, "\n## %s\n\n| flag | meaning |\n|---|---|\n%s", name, rows)

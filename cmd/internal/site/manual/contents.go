@@ -25,7 +25,8 @@ var audiences = []struct {
 		{"docs/reference/questions.md", "Short answers, each with a run that demonstrates it."},
 	}},
 	{title: "Teach", documents: []document{
-		{"docs/teaching.md", "A four-week plan, lectures, worksheets and your own lessons."},
+		{"docs/teaching.md", "A four-week plan, lectures, worksheets and handouts."},
+		{"docs/own-lessons.md", "Write a lesson or a case, and publish your own course."},
 		{"docs/grading.md", "Grade the exercises, including with Moodle, Canvas or Gradescope."},
 		{"docs/own-exercises.md", "Change an exercise's tests, or add an exercise."},
 		{"docs/exams.md", "Check and generate questions about logs and histories."},
@@ -47,14 +48,17 @@ var audiences = []struct {
 	}},
 	{title: "Debug an MIT 6.5840 lab", documents: []document{
 		{"docs/labs.md", "Test your unmodified code, and watch its failures."},
+		{"docs/reference/findings.md", "What each failure, warning and cause means."},
 	}},
 	{title: "Test an implementation", documents: []document{
 		{"docs/own-raft.md", "Put your code into the simulation and the visualizer."},
+		{"docs/own-service.md", "Replace the key-value server and client."},
 		{"docs/go-api.md", "Drive a simulated cluster from a Go test."},
 		{"docs/hunting.md", "Read a failure report, and search random runs for bugs."},
 	}},
 	{title: "Run it for real", documents: []document{
 		{"docs/serve.md", "The same Raft with sockets, disks and an HTTP API."},
+		{"docs/reference/http.md", "Conditional writes, retries, locks and health checks."},
 	}},
 	{title: "Look something up", documents: []document{
 		{"docs/troubleshooting.md", "Error messages, and what to do about them."},
@@ -63,6 +67,7 @@ var audiences = []struct {
 		{"docs/reference/notation.md", "How to write logs, histories and lessons."},
 		{"docs/reference/hunts.md", "The faults and moves in the random runs."},
 		{"docs/reference/limits.md", "Why a tool refuses something or stops early."},
+		{"docs/reference/symbols.md", "The visualizer's shapes and marks."},
 		{"docs/reference/keys.md", "The visualizer's keyboard shortcuts."},
 		{"docs/reference/commands.md", "All commands and flags, and the exit statuses."},
 		{"docs/reference/json.md", "The fields of each JSON output."},
@@ -76,7 +81,6 @@ var audiences = []struct {
 	{title: "Contribute", documents: []document{
 		{"CONTRIBUTING.md", "Report a bug, run the tests and send a fix."},
 		{"docs/design.md", "The layers, one Append from start to finish, and the rules for all code."},
-		{"docs/contributing/packages.md", "The purpose of each Go package."},
 		{"docs/contributing/recipes.md", "The files and tests to touch for each kind of change."},
 		{"docs/contributing/chapters.md", "How to write a chapter of the book, with its films, models and slides."},
 		{"docs/contributing/testing.md", "Which tests to run for a change, and their switches."},

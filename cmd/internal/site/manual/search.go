@@ -95,8 +95,8 @@ func pageRank(p *page) float64 {
 	switch p.Name {
 	case "glossary.html", "questions.html", "book.html":
 		return 1.25
-	case "contributing.html", "design.html", "packages.html", "recipes.html", "testing.html", "publishing.html",
-		"changelog.html", "upgrading.html":
+	case "contributing.html", "design.html", "recipes.html", "testing.html", "publishing.html", "changelog.html",
+		"upgrading.html":
 		return 0.6
 	}
 	if _, isChapter := lessonOf(p); isChapter {

@@ -24,11 +24,11 @@ import (
 
 // lockRecipe returns the manual's script for locks, with other addresses.
 func lockRecipe(t *testing.T, addresses ...string) string {
-	manual, err := os.ReadFile("../../../../docs/serve.md")
+	manual, err := os.ReadFile("../../../../docs/reference/http.md")
 	noError(t, "reading the manual", err)
-	found := regexp.MustCompile("(?s)### Take a lock.*?```sh\nSERVERS=[^\n]*\n(.*?)```").FindSubmatch(manual)
+	found := regexp.MustCompile("(?s)## Take a lock.*?```sh\nSERVERS=[^\n]*\n(.*?)```").FindSubmatch(manual)
 	if found == nil {
-		t.Fatal("docs/serve.md has no script starting with SERVERS= under \"Take a lock\"")
+		t.Fatal("docs/reference/http.md has no script starting with SERVERS= under \"Take a lock\"")
 	}
 	if regexp.MustCompile(`127\.0|localhost|:700`).Match(found[1]) {
 		t.Fatalf("the lock script has an address outside its SERVERS line, want none:\n%s", found[1])
