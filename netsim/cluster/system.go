@@ -135,8 +135,9 @@ func (sys *system) durableLog(s *server) proof.Log { return sys.currentLog(&serv
 // the start of the run, a proof must allow for its leading.
 func (sys *system) examCluster() *proof.Cluster {
 	c := sys.proofCluster()
+	labelled := slices.Concat(sys.Premises.Leaders, sys.Premises.OldLeaders)
 	for i := range c.Servers {
-		c.Servers[i].LabelledLeader = c.Now == 0 && slices.Contains(sys.Premises.Leaders, c.Servers[i].ID)
+		c.Servers[i].LabelledLeader = c.Now == 0 && slices.Contains(labelled, c.Servers[i].ID)
 	}
 	return c
 }

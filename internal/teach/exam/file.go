@@ -118,9 +118,6 @@ func (f *File) logQuestions(ctx context.Context, code cluster.Code, sc *script.S
 	if len(rows) > maxFigureRows || len(table[0])-1 > maxFigureColumns {
 		return nil, f.ErrorAt(0, "logs on a sheet can have at most %d servers and %d entries", maxFigureRows, maxFigureColumns)
 	}
-	if err := script.CheckCaption(f.introduction, sc.Config.Given, rows); err != nil {
-		return nil, f.ErrorAt(f.textLine, "%v", err)
-	}
 	if len(f.abouts) == 0 {
 		return nil, f.ErrorAt(1, "these logs have no question: add a line like `# about: possible` or `# about: electable:s2`")
 	}

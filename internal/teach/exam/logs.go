@@ -169,7 +169,7 @@ func (e *logExam) assumptions(q Question) string {
 		return strings.Join(append(text, "A leader may send just part of its log. The membership is fixed, and no disk fails."), " ")
 	}
 
-	mayLead := slices.ContainsFunc(e.scenario.Premises().Leaders, func(id raft.ID) bool { return !e.rows[id-1].Down })
+	mayLead := slices.ContainsFunc(slices.Concat(e.scenario.Premises().Leaders, e.scenario.Premises().OldLeaders), func(id raft.ID) bool { return !e.rows[id-1].Down })
 	add(!mayLead, "No running server is a leader.")
 	return strings.Join(append(text, "No message is in flight. Any server may crash or restart, and links may fail, but no disk fails."), " ")
 }

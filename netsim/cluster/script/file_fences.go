@@ -75,3 +75,22 @@ func (d *proseDetector) isProse(line string) bool {
 	isBlank := d.parsed.first.Kind == lex.End
 	return !valid || isBlank
 }
+
+// isBlankOrComment reports whether a line says nothing, even as a spreadsheet saves it.
+func isBlankOrComment(line string) bool {
+	content, _, _ := strings.Cut(line, "#")
+	return strings.TrimFunc(content, func(r rune) bool { return lex.IsGap(r) || strings.ContainsRune("\n\",;", r) }) == ""
+}
+
+// proseLines returns the lines that keepCodeBlocks has removed from s.
+func proseLines(s Source) (unread []UnreadLine) {
+	inBlock := false
+	for n, line := range (Source{Text: s.withProse}).numberedLines {
+		if isFence(line) {
+			inBlock = !inBlock
+		} else if !inBlock && !isBlankOrComment(line) {
+			unread = append(unread, UnreadLine{Line: n})
+		}
+	}
+	return unread
+}

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -18,7 +17,8 @@ import (
 //	S1 (leader): 1 1 2
 //	S2:          1 1
 //
-// It may also have the header lines that complete such a table: "term", "committed" and "servers".
+// It may also have the lines that complete such a table: the headers "term", "committed" and "servers", and the lines
+// about faults in given_faults.go.
 //
 // This file detects that format and converts it to a scenario, using package logrows to parse the rows.
 
@@ -29,6 +29,7 @@ const maxRowsOnlyLines = 6 * MaxServers
 type rowsOnlyFile struct {
 	logrows.LogSet
 	headers *Scenario // what the header lines say
+	faults  faultLines
 }
 
 // splitRowsOnly separates a table from its header lines, keeping the line numbers of both. ok is false if text is too
@@ -44,6 +45,9 @@ func splitRowsOnly(text string) (table, headers string, ok bool) {
 			name = words[0] // a mistyped header gets its own error
 		}
 		switch {
+		case isFaultLine(line):
+			table += "#\n"
+			headers += "\n"
 		case name == "term", name == "committed", name == "servers":
 			table += "#\n" // an empty line could be an empty log
 			headers += line + "\n"
@@ -57,18 +61,19 @@ func splitRowsOnly(text string) (table, headers string, ok bool) {
 	return table, headers, true
 }
 
-// sentenceStart matches the beginning of "At the end of the run" or "Servers and their logs".
-var sentenceStart = regexp.MustCompile(`^\p{Lu}\p{Ll}+ \pL+,? \S`)
-
-// startsLikeScenarioLine reports whether a line is a step, or seems to be a mistyped step or header.
+// startsLikeScenarioLine reports whether a line is a step, or has the form of a mistyped step or header: it begins with
+// a keyword that is in lower case or precedes a number. "For (a), give the votes" does not.
 func startsLikeScenarioLine(line string) bool {
 	if _, err := ParseStep(line); err == nil {
 		return true
 	}
 	l := lex.New(line)
-	first, second := l.Next().Lower(), l.Next().Lower()
-	setting := lookup(headers, first) != nil && (first != "log" || lex.IsName(second))
-	return (first == "at" || setting) && !sentenceStart.MatchString(line)
+	first, second := l.Next(), l.Next().Lower()
+	keyword := first.Lower()
+	setting := lookup(headers, keyword) != nil && (keyword != "log" || lex.IsName(second))
+	value := strings.TrimLeft(line[first.Offset+len(first.Text):], " \t=:")
+	hasNumber := strings.IndexAny(value, "0123456789") == 0 || lex.IsName(second)
+	return (keyword == "at" || setting) && (first.Text == keyword || hasNumber)
 }
 
 // parseRowsOnly parses a rows-only file. ok is false if text isn't one.
@@ -90,6 +95,9 @@ func parseRowsOnly(text string) (f rowsOnlyFile, ok bool, err error) {
 	}
 	if !ok || err != nil {
 		return f, ok, err
+	}
+	if f.faults, err = readFaultLines(text, f.Rows); err != nil {
+		return f, true, err
 	}
 	f.headers, err = readLines(Source{Text: headers}, nil)
 	return f, true, err
@@ -135,7 +143,8 @@ func readRowsOnlyFile(s Source) (*Scenario, error) {
 	}
 
 	sc := f.headers
-	sc.Source = Source{Name: s.Name, Text: strings.ToValidUTF8(s.Text, "\ufffd")}
+	sc.Source = s
+	sc.Source.Text = strings.ToValidUTF8(s.Text, "\ufffd")
 	given := &sc.Config.Given
 	given.Logs = f.Logs
 	for _, id := range slices.Sorted(maps.Keys(f.Terms)) {
@@ -158,6 +167,9 @@ func readRowsOnlyFile(s Source) (*Scenario, error) {
 	maps.Copy(sc.Set, map[string]bool{"servers": true, "log": true, "term": given.Terms != nil})
 	if len(f.Down) > 0 {
 		sc.Steps = []Step{{Action: crashOf(f.Down)}}
+	}
+	if f.faults.partition != nil {
+		sc.Steps = append(sc.Steps, Step{Action: partitionOf(f.faults.partition)})
 	}
 	return sc, nil
 }

@@ -5,9 +5,11 @@ import (
 	"encoding/csv"
 	"errors"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
+	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
 
@@ -24,11 +26,29 @@ func undoSpreadsheet(text string) (string, *Error) {
 		}
 		joined := t.join("")
 		if _, onlyLogs, _ := parseRowsOnly(joined); onlyLogs {
-			joined = t.join(separator) // an empty row can be an empty log, so it must stay visible
+			joined = keepLoneCell(t.join(separator), text) // an empty row can be an empty log, so it must stay visible
 		}
 		return joined, t.lostSemicolon()
 	}
 	return text, nil
+}
+
+// keepLoneCell restores the padding of a table's first line if that shows it to be a title, as in "Raft logs,,,".
+func keepLoneCell(joined, typed string) string {
+	lines := strings.Split(joined, "\n")
+	first := slices.IndexFunc(lines, func(line string) bool { return !isBlankOrComment(line) })
+	if first < 0 {
+		return joined
+	}
+	lines[first] = strings.Split(typed, "\n")[first]
+	padded := strings.Join(lines, "\n")
+
+	without, _, _ := parseRowsOnly(joined)
+	with, _, _ := parseRowsOnly(padded)
+	if logrows.IsLoneCell(lines[first]) && slices.EqualFunc(with.Logs, without.Logs, slices.Equal) {
+		return padded
+	}
+	return joined
 }
 
 // sheet is text that may be CSV, with a single-byte separator.

@@ -1,12 +1,10 @@
 package script
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
 
@@ -36,53 +34,40 @@ func newFigure(s *Scenario) ([]FigureRow, error) {
 			return refuse(n, fmt.Sprintf("a figure can't show the setting `%s`: remove it", name))
 		}
 	}
-	if extras.hole != "" {
-		return nil, s.Premises().Check(AboutEntries)
+	if premises := s.Premises(); extras.hole != "" || premises.Unread != nil {
+		return nil, premises.Check(AboutEntries)
 	}
 
 	var rows []FigureRow
 	for _, id := range FirstServers(s.Config.Servers) {
 		rows = append(rows, FigureRow{
 			Name: fmt.Sprintf("S%d", id), Log: g.Log(id),
-			Term: g.Terms[id], HasTerm: g.hasExplicitTerm(id), Leader: slices.Contains(extras.leaders, id),
+			Term: g.Terms[id], HasTerm: g.hasExplicitTerm(id),
+			Leader: slices.Contains(extras.leaders, id), Down: slices.Contains(extras.down, id),
 		})
 	}
 	for _, typed := range extras.rows {
-		if typed.Unread != "" {
-			return refuse(typed.Line, fmt.Sprintf("a figure can't show the remark %.40q: move it behind a #, "+
-				"or into a `# text:` line if students should see it", typed.Unread))
-		}
 		row := &rows[typed.ID-1]
 		if typed.Name != "" && !strings.EqualFold(typed.Name, row.Name) {
 			row.Name = typed.Name
 		}
-		for i := range typed.Log {
-			row.Commands = append(row.Commands, typed.Assignment(i))
+		for _, command := range typed.Commands {
+			row.Commands = append(row.Commands, strings.ReplaceAll(command, " = ", "="))
 		}
 	}
 	for _, step := range s.Steps {
+		if _, isPartition := step.Action.(Partition); isPartition && step.At == 0 {
+			continue // the premises state it
+		}
 		crash, _ := step.Action.(Crash)
 		if step.At != 0 || len(crash.Servers.IDs) == 0 || int(slices.Max(crash.Servers.IDs)) > len(rows) {
-			return refuse(step.Line, "a figure can't show this step: keep only crashes at the start, like `at 0s crash s1`")
+			return refuse(step.Line, "a figure can't show this step: keep only crashes and a partition at the start, like `at 0s crash s1`")
 		}
 		for _, id := range crash.Servers.IDs {
 			rows[id-1].Down = true
 		}
 	}
 	return withUniqueNames(rows), nil
-}
-
-// CheckCaption returns an error if prose that is printed beside a figure states a commit or a leader that the figure
-// lacks. Students would use that fact, but the key wouldn't.
-func CheckCaption(text string, g Given, rows []FigureRow) error {
-	commit, leader := logrows.Claims(text)
-	switch {
-	case commit && g.Committed == 0:
-		return errors.New("this text says that entries are committed: also state that in a line like `committed 2`")
-	case leader && !slices.ContainsFunc(rows, func(r FigureRow) bool { return r.Leader }):
-		return errors.New("this text names a leader: also state that in its label, like `S1 (leader, term 3): 1 1 2`")
-	}
-	return nil
 }
 
 // figureHeaders are the settings that a figure shows, or that change no answer.

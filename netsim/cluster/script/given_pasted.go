@@ -13,84 +13,104 @@ import (
 // This file extracts a set of logs from pasted text, which may be an exam table or a whole scenario. Only the disk
 // state is used, and remarks tell the user how the text was interpreted.
 
-// PastedLogs is the result of [ReadLogs].
+// PastedLogs is the result of [ReadTable].
 type PastedLogs struct {
-	Given   Given    // one log per server, or just a single row
-	Only    raft.ID  // for a single row, the server that its label names; otherwise raft.None
-	Remarks []string // notes on labels, ignored text, and how digits and terms were interpreted
+	Given    Given    // one log per server, or just a single row
+	Only     raft.ID  // for a single row, the server that its label names; otherwise raft.None
+	Premises Premises // for a single row, they call its server Only, or S1 if it names none
+	Remarks  []string // notes on labels, ignored text, and how digits and terms were interpreted
 }
 
-// ReadLogs parses either a scenario's header lines or a row of terms per server. Unlike [Parse], it accepts a single
-// row and arbitrary labels. It rejects a text that could get other answers as a file, because a [Given] has only logs and
-// terms.
-func ReadLogs(text string) (PastedLogs, error) {
-	if len(text) > logrows.MaxText || !hasHeaders(text) {
-		return readPastedRows(text)
-	}
-	return readPastedScenario(text)
-}
-
-func readPastedScenario(text string) (PastedLogs, error) {
-	sc, err := Parse(strings.NewReader(text), "")
-	if first, ok := errors.AsType[*Error](err); ok {
-		return PastedLogs{}, fmt.Errorf("line %w", first) // the error begins with the line number
-	}
-	if err != nil || len(sc.Config.Given.Logs) == 0 {
+// ReadTable parses either a scenario's header lines or a row of terms per server. Unlike [Parse], it accepts a single
+// row and arbitrary labels. It succeeds despite unread lines, which the caller must show.
+func ReadTable(text string) (PastedLogs, error) {
+	if len(text) > logrows.MaxText {
 		return PastedLogs{}, logrows.ErrNoRows
 	}
+	sc, err := Parse(strings.NewReader(text), "")
+	isTable := err == nil && len(sc.Config.Given.Logs) > 0 && !isSingleRow(text)
+	first, hasLine := errors.AsType[*Error](err)
+	switch {
+	case isTable:
+		return pastedScenario(sc), nil
+	case !hasHeaders(text):
+		return readPastedRows(text)
+	case hasLine:
+		return PastedLogs{}, fmt.Errorf("line %w", first) // the error begins with the line number
+	}
+	return PastedLogs{}, logrows.ErrNoRows
+}
 
+// isSingleRow reports whether text has one server's row, and no header line.
+func isSingleRow(text string) bool {
+	p, _ := logrows.Read(text)
+	return len(p.Logs) == 1 && !hasHeaders(text)
+}
+
+func pastedScenario(sc *Scenario) PastedLogs {
 	// The result doesn't record the cluster size, so pad it with empty logs.
 	given := sc.Config.Given
 	for sc.Set["servers"] && len(given.Logs) < sc.Config.Servers {
 		given.Logs = append(given.Logs, nil)
 	}
 	extras := readRowExtras(sc.Source, given)
-	if err := checkPasted(sc.Source, given, extras); err != nil {
-		return PastedLogs{}, err
-	}
-	if len(sc.Steps) > 0 || len(sc.Config.Without) > 0 {
+	premises := newPremises(sc.Source, given, len(given.Logs), extras)
+	if otherSteps := premises.readSteps(sc.Steps); otherSteps || len(sc.Config.Without) > 0 {
 		extras.remarks = append(extras.remarks, "Only the logs were copied. To keep the rules and the actions, open the text as a file.")
 	}
-	return PastedLogs{Given: given, Remarks: extras.remarks}, nil
+	return PastedLogs{Given: given, Premises: premises, Remarks: extras.remarks}
 }
 
-// readPastedRows parses rows of terms.
+// readPastedRows parses rows of terms that aren't a valid file.
 func readPastedRows(text string) (PastedLogs, error) {
 	p, err := logrows.Read(text)
 	if err != nil {
 		return PastedLogs{}, err
 	}
 	g := Given{Logs: p.Logs, Terms: p.Terms}
-	extras := rowExtras{down: p.Down, doubts: p.Doubts}
-	if len(p.Logs) > 1 { // a single row is only a part of the cluster
-		extras.leaders = p.Leaders
-		extras.oldLeaders = p.OldLeaders
-	}
-	if err := checkPasted(Source{Text: text}, g, extras); err != nil {
-		return PastedLogs{}, err
-	}
-	return PastedLogs{g, p.Only, slices.Concat(p.Remarks, sizeRemarks(len(p.Logs)), leaderRemarks(g, extras.leaders))}, nil
+	premises := newPremises(Source{Text: text}, g, len(g.Logs), rowExtras{conflict: p.Conflict, unread: p.Unread})
+	premises.Leaders = p.Leaders
+	premises.OldLeaders = p.OldLeaders
+	premises.Down = p.Down
+	return PastedLogs{Given: g, Only: p.Only, Premises: premises, Remarks: slices.Concat(p.Remarks, sizeRemarks(len(p.Logs)))}, nil
 }
 
-// checkPasted returns an error if an answer about g alone could differ from the answer about the whole text.
-func checkPasted(source Source, g Given, extras rowExtras) error {
-	const asFile = "To keep the label, save the text and open it as a file."
-	n := len(g.Logs)
-	if err, ok := errors.AsType[*Error](newPremises(source, g, n, extras).Check(logrows.AllQuestions)); ok {
-		if err.Line == 0 {
-			return errors.New(err.Want)
-		}
-		return fmt.Errorf("line %w", err)
+// ReadLogs is like [ReadTable], for a caller that keeps only the [Given]. It returns an error if an answer about that
+// alone could differ from the answer about the whole text.
+func ReadLogs(text string) (PastedLogs, error) {
+	pasted, err := ReadTable(text)
+	if err == nil {
+		err = checkPasted(pasted.Given, pasted.Premises)
 	}
-	if len(extras.down) > 0 {
-		return fmt.Errorf("the editor can't hold a crashed server such as S%d. %s", extras.down[0], asFile)
+	if err != nil {
+		return PastedLogs{}, err
 	}
-	if reasons := leaderWarnings(g, n, extras.leaders); reasons != nil {
+	return pasted, nil
+}
+
+func checkPasted(g Given, p Premises) error {
+	const asFile = "To keep it, save the text and open it as a file."
+	if len(p.Unread) > 0 {
+		return errors.New(describeUnread(p.Unread[0]))
+	}
+	if err := p.Check(AboutAll); err != nil {
+		return err
+	}
+	if len(p.Down) > 0 {
+		return fmt.Errorf("the editor can't hold a crashed server such as S%d. %s", p.Down[0], asFile)
+	}
+	if p.Partition != nil {
+		return errors.New("the editor can't hold a partition. " + asFile)
+	}
+	if len(g.Logs) == 1 { // a single row is only a part of the cluster
+		return nil
+	}
+	if reasons := leaderWarnings(g, len(g.Logs), p.Leaders); reasons != nil {
 		return errors.New(reasons[0])
 	}
-	for _, id := range slices.Concat(extras.leaders, extras.oldLeaders) {
+	for _, id := range slices.Concat(p.Leaders, p.OldLeaders) {
 		// The latest term's leader changes no answer, because a majority found its log up to date.
-		isLatest := slices.Contains(extras.leaders, id) && g.Terms[id] == g.highestTerm()
+		isLatest := slices.Contains(p.Leaders, id) && g.Terms[id] == g.highestTerm()
 		if g.hasExplicitTerm(id) && !isLatest && lacksOlderEntry(g, id) {
 			return fmt.Errorf("the editor can't hold a leader of an earlier term such as S%d. %s", id, asFile)
 		}

@@ -1,132 +1,251 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+	"text/tabwriter"
 
+	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
 
 // Questions is a set of kinds of exam question.
-type Questions = logrows.Questions
+type Questions uint8
 
 // The kinds of exam question.
 const (
-	AboutOrigin    = logrows.Possible  // can Raft produce the logs?
-	AboutElections = logrows.Electable // can a server win an election?
-	AboutEntries   = logrows.EntryFate // can an entry still be lost, or committed?
+	AboutOrigin    Questions = 1 << iota // can Raft produce the logs?
+	AboutElections                       // can a server win an election?
+	AboutEntries                         // can an entry still be lost, or committed?
+
+	AboutAll = AboutOrigin | AboutElections | AboutEntries
 )
 
-// Premises hold what a text says about its logs beyond a [Given]. A run needs only our best reading of the text, but an
-// exam answer must be right for every reading. The zero value allows all answers.
-type Premises struct {
-	Leaders []raft.ID // servers that may be leading, according to their labels
+// UnreadLine is a line that is neither notation nor a comment, or that has two readings.
+type UnreadLine = logrows.Unread
 
+// Premises hold what a text says about its logs beyond a [Given]. The zero value says nothing, and allows all answers.
+type Premises struct {
+	Leaders    []raft.ID // labelled as leader
+	OldLeaders []raft.ID // labelled as an old leader with a term, which they may still act as the leader of
+	Down       []raft.ID // labelled as crashed, or crashed by a step at 0s
+	// Partition lists the groups of a partition at 0s, or is nil. The other servers form one more group.
+	Partition [][]raft.ID
+	Lasting   bool // the servers in Down never restart, and Partition never heals
+
+	// Unread lists the unread lines in order. A run ignores them, but a question gets no answer.
+	Unread []UnreadLine
+	// DownOnlyInLabel lists the servers in Down that the scenario's run doesn't crash.
+	DownOnlyInLabel []raft.ID
+
+	file     string
 	refusals []refusal
 }
 
 // refusal is a reason not to answer some kinds of question.
 type refusal struct {
 	affects Questions
-	err     *Error
+	reason  string
 }
 
-// Check returns an *[Error] if a line that the run skips or guesses at could change the answer to such a question.
+// newPremises returns the premises in the rows of an n-server cluster with the logs g.
+func newPremises(source Source, g Given, n int, extras rowExtras) Premises {
+	p := Premises{
+		Leaders: extras.leaders, OldLeaders: extras.oldLeaders, Down: extras.down,
+		Partition: extras.faults.partition, Lasting: extras.faults.lasting,
+		Unread: quoteLines(source, slices.Concat(extras.unread, proseLines(source))),
+		file:   source.Name,
+	}
+	if p.Unread != nil {
+		p.refuse(AboutAll, unreadMessage(p.Table(g, n), p.Unread))
+	}
+	if extras.digitsHint != "" {
+		p.refuse(AboutAll, extras.digitsHint+" For one entry, also state the server's term, in a line like `term s1 12`.")
+	}
+	if reason := cmp.Or(extras.hole, extras.conflict); reason != "" {
+		p.refuse(AboutElections|AboutEntries, "these logs are impossible. "+reason)
+	}
+	p.refuse(AboutOrigin|AboutEntries, leaderAdvice(g, n, extras.leaders))
+	return p
+}
+
+// refuse adds a reason not to answer, unless it is "".
+func (p *Premises) refuse(affects Questions, reason string) {
+	if reason != "" {
+		p.refusals = append(p.refusals, refusal{affects, reason})
+	}
+}
+
+// readSteps adds the crashes and the partition at 0s, and reports whether there are any other steps.
+func (p *Premises) readSteps(steps []Step) (hasOthers bool) {
+	var crashed []raft.ID
+	labelled := p.Down
+	for _, step := range steps {
+		crash, _ := step.Action.(Crash)
+		partition, isPartition := step.Action.(Partition)
+		crashed = append(crashed, crash.Servers.IDs...)
+		switch {
+		case step.At == 0 && len(crash.Servers.IDs) > 0:
+			p.Down = slices.Concat(p.Down, crash.Servers.IDs)
+		case step.At == 0 && isPartition:
+			p.Partition = serverGroups(partition)
+		default:
+			hasOthers = true
+		}
+	}
+	p.Down = slices.Compact(slices.Sorted(slices.Values(p.Down)))
+	p.DownOnlyInLabel = sliceutil.Filter(labelled, func(id raft.ID) bool { return !slices.Contains(crashed, id) })
+	return hasOthers
+}
+
+// Check returns an *[Error] if such a question gets no answer, because a line is unread or a premise is missing.
 func (p Premises) Check(about Questions) error {
 	for _, r := range p.refusals {
 		if r.affects&about != 0 {
-			return r.err
+			return &Error{File: p.file, Want: r.reason}
 		}
 	}
 	return nil
 }
 
-// newPremises weighs the doubts about the logs g of an n-server cluster.
-func newPremises(source Source, g Given, n int, extras rowExtras) Premises {
-	p := Premises{Leaders: slices.Concat(extras.leaders, extras.oldLeaders)}
-	commit := raft.Index(0)
-	for _, d := range extras.doubts {
-		commit = max(commit, d.Commit)
-	}
-	commitIsHarmless := commit != 0 && commitChangesNothing(g, n, commit)
-
-	for _, d := range slices.Concat(extras.doubts, leaderDoubts(g, n, extras.leaders)) {
-		if d.Commit != 0 && commitIsHarmless {
-			continue
-		}
-		err := &Error{File: source.Name, Line: d.Line, Want: d.Advice}
-		for number, line := range source.numberedLines {
-			if number == d.Line {
-				err.Found = fmt.Sprintf("%.60q", strings.TrimSpace(line))
-				break
-			}
-		}
-		p.refusals = append(p.refusals, refusal{d.Affects, err})
-	}
-	return p
-}
-
-// commitChangesNothing reports whether the logs agree up to an index, and can have been committed up to there. Such
-// entries can't be lost anyway, so a claim that they are committed changes no answer.
-func commitChangesNothing(g Given, n int, index raft.Index) bool {
-	g.Committed = max(g.Committed, index)
-	if !g.fits(n) || index > MaxGivenEntries {
-		return false
-	}
-	committed := g.CommittedLog()
+// Table writes the logs g of an n-server cluster with these premises, as a file that [Parse] and [ReadTable] read back.
+// It leaves out the unread lines. Its run begins with the crashes and the partition.
+func (p Premises) Table(g Given, n int) string {
+	var b strings.Builder
+	w := tabwriter.NewWriter(&b, 0, 0, 1, ' ', 0)
+	longest := 1
 	for _, log := range g.Logs {
-		if shared := min(len(log), len(committed), int(index)); !slices.Equal(log[:shared], committed[:shared]) {
-			return false
-		}
+		longest = max(longest, len(log))
 	}
-	return originSearch{g, n}.answer(rowExtras{}).Possible
+	writeRow := func(label string, cells []string) {
+		padding := make([]string, longest-len(cells)) // keeps the columns of later rows aligned
+		fmt.Fprintf(w, "%s:\t%s\n", label, strings.Join(append(cells, padding...), "\t"))
+	}
+
+	// The heading makes this a rows-only file, in which a label crashes its server.
+	if n > 1 {
+		var indexes []string
+		for i := range longest {
+			indexes = append(indexes, strconv.Itoa(i+1))
+		}
+		writeRow("index", indexes)
+	}
+	for _, id := range FirstServers(n) {
+		cells := []string{"-"}
+		if log := g.Log(id); len(log) == 1 && log[0] > 9 {
+			cells = []string{fmt.Sprint(log)} // "12" could be two entries
+		} else if len(log) > 0 {
+			cells = strings.Fields(strings.Trim(fmt.Sprint(log), "[]"))
+		}
+		writeRow(p.label(g, id), cells)
+	}
+	_ = w.Flush() // a strings.Builder can't fail
+
+	var lines []string
+	for line := range strings.Lines(b.String()) {
+		lines = append(lines, strings.TrimSpace(line))
+	}
+	if g.Committed > 0 {
+		lines = append(lines, fmt.Sprint("committed ", g.Committed))
+	}
+	if p.Partition != nil {
+		lines = append(lines, partitionOf(p.Partition).String())
+	}
+	if p.Lasting {
+		lines = append(lines, faultsLast)
+	}
+	return strings.Join(lines, "\n") + "\n"
 }
 
-// leaderDoubts returns a doubt if a labelled leader has no stated term, and can't be the leader of the latest term or
-// the next. The label is then either impossible, or means a leader of some earlier term.
-func leaderDoubts(g Given, n int, leaders []raft.ID) []logrows.Doubt {
+// label returns a row's label, such as "S1 (leader, term 3)".
+func (p Premises) label(g Given, id raft.ID) string {
+	var keywords []string
+	if slices.Contains(p.Leaders, id) {
+		keywords = append(keywords, "leader")
+	}
+	if slices.Contains(p.OldLeaders, id) {
+		keywords = append(keywords, "old leader")
+	}
+	if g.hasExplicitTerm(id) {
+		keywords = append(keywords, fmt.Sprint("term ", g.Terms[id]))
+	}
+	if slices.Contains(p.Down, id) {
+		keywords = append(keywords, "crashed")
+	}
+	if keywords == nil {
+		return words.Name(id)
+	}
+	return words.Name(id) + " (" + strings.Join(keywords, ", ") + ")"
+}
+
+// quoteLines sorts unread lines, keeps the first advice for each, and adds their text.
+func quoteLines(source Source, unread []UnreadLine) []UnreadLine {
+	if len(unread) == 0 {
+		return nil
+	}
+	slices.SortStableFunc(unread, func(a, b UnreadLine) int { return a.Line - b.Line })
+	unread = slices.CompactFunc(unread, func(a, b UnreadLine) bool { return a.Line == b.Line })
+	lines := strings.Split(cmp.Or(source.withProse, source.Text), "\n")
+	for i, u := range unread {
+		unread[i].Text = strings.TrimSpace(lines[max(u.Line-1, 0)])
+	}
+	return unread
+}
+
+func describeUnread(u UnreadLine) string {
+	return fmt.Sprintf("line %d, %.80q: %s", u.Line, u.Text, cmp.Or(u.Advice, "this isn't notation"))
+}
+
+// unreadMessage explains why a question gets no answer, and how to get one.
+func unreadMessage(table string, unread []UnreadLine) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "there is no answer, because raftarium didn't read %s:\n", words.ByCount(len(unread), "this line", "these lines"))
+	for _, u := range unread {
+		fmt.Fprintf(&b, "  %s\n", describeUnread(u))
+	}
+	b.WriteString("It read this table:\n")
+	for line := range strings.Lines(table) {
+		b.WriteString("  " + line)
+	}
+	b.WriteString(`A # marks a comment, so put one before a title, a question or a remark. Write any premise in this notation:
+  S1 (crashed): 1 1 2
+  S2 (leader, term 3): 1 1 2
+  committed 2
+  partition S1 S2 | S3 S4 S5
+  faults last`)
+	return b.String()
+}
+
+// leaderAdvice asks for the term of a labelled leader that has none, and can't be the leader of the latest term or the
+// next. The label is then either impossible, or means a leader of some earlier term. Otherwise it returns "".
+func leaderAdvice(g Given, n int, leaders []raft.ID) string {
 	unstated := slices.DeleteFunc(slices.Clone(leaders), g.hasExplicitTerm)
 	if len(unstated) == 0 || !g.fits(n) || (originSearch{g, n}).decideForAnyTerms().Impossible {
-		return nil
+		return ""
 	}
 	id := unstated[0]
 	leads := func(term raft.Term) bool { return newLeaderClaim(g.withTerm(id, term), n, leaders).decide().Possible }
 	if len(unstated) == 1 && (leads(g.highestTerm()) || leads(g.highestTerm()+1)) {
-		return nil
+		return ""
 	}
-	advice := fmt.Sprintf("S%d is labelled as leader, and the answer depends on its term: write it like `S%[1]d (leader, term 3): 1 1 2`", id)
-	return []logrows.Doubt{{Advice: advice, Affects: AboutOrigin | AboutEntries}}
+	return fmt.Sprintf("S%d is labelled as leader, and the answer depends on its term: write it like `S%[1]d (leader, term 3): 1 1 2`", id)
 }
 
-// sizeDoubts returns a doubt if the default cluster size adds servers to those with initial logs. They would vote, and
-// so change the majority.
-func sizeDoubts(s *Scenario) []logrows.Doubt {
+// sizeAdvice asks for the cluster size if the default adds servers to those with initial logs. They would vote, and so
+// change the majority. Otherwise it returns "".
+func sizeAdvice(s *Scenario) string {
 	rows, n := len(s.Config.Given.Logs), s.Config.Servers
 	for id := range s.Config.Given.Terms {
 		rows = max(rows, int(id))
 	}
 	if s.Set["servers"] || len(s.Config.Given.Logs) == 0 || rows >= n {
-		return nil
+		return ""
 	}
-	advice := fmt.Sprintf("the answer depends on the number of servers: add the line `servers %d`, or `servers %d` to include %s with no entries",
+	return fmt.Sprintf("the answer depends on the number of servers: add the line `servers %d`, or `servers %d` to include %s with no entries",
 		rows, n, words.Names(FirstServers(n)[rows:]))
-	return []logrows.Doubt{{Advice: advice, Affects: logrows.AllQuestions}}
-}
-
-// crashDoubts returns a doubt if no step crashes a server that is labelled as crashed.
-func crashDoubts(steps []Step, labelled []raft.ID) []logrows.Doubt {
-	for _, id := range labelled {
-		crashes := func(s Step) bool {
-			crash, isCrash := s.Action.(Crash)
-			return isCrash && slices.Contains(crash.Servers.IDs, id)
-		}
-		if !slices.ContainsFunc(steps, crashes) {
-			advice := fmt.Sprintf("in a file with scenario lines, a label doesn't crash S%d: add the line `at 0s crash %[1]v`", id)
-			return []logrows.Doubt{{Advice: advice, Affects: AboutElections | AboutEntries}}
-		}
-	}
-	return nil
 }

@@ -16,11 +16,13 @@ type rowExtras struct {
 	rows       []logrows.Row
 	hole       string    // describes the first hole in a log, if any
 	conflict   string    // describes conflicting commands in one entry, if any
+	digitsHint string    // describes a log like "112", which may be one entry or several
 	leaders    []raft.ID // servers labelled as leader
 	oldLeaders []raft.ID // see [logrows.LogSet]
 	down       []raft.ID // servers labelled as crashed
-	remarks    []string  // notes on how the rows were interpreted
-	doubts     []logrows.Doubt
+	faults     faultLines
+	remarks    []string // notes on how the rows were interpreted
+	unread     []UnreadLine
 }
 
 // readRowExtras reparses the source's rows. Parse has already accepted the text, so a logrows error just means that
@@ -38,7 +40,7 @@ func readRowExtras(source Source, g Given) rowExtras {
 	remarks = append(remarks, leaderRemarks(g, p.Leaders)...)
 	return rowExtras{
 		rows: p.Rows, conflict: p.Conflict, leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down,
-		remarks: remarks, doubts: p.Doubts,
+		faults: p.faults, remarks: remarks, unread: p.Unread,
 	}
 }
 
@@ -51,15 +53,16 @@ func headerRowExtras(source Source, g Given) (extras rowExtras) {
 		row, err := logrows.Line(strings.TrimRight(line, "\n"))   // the zero Row for other lines
 		if errors.Is(err, logrows.ErrHole) && extras.hole == "" { // Parse reads "log s1 1,,2" as two entries
 			extras.hole = fmt.Sprintf("In S%d's log, %v.", row.ID, err)
-			extras.doubts = append(extras.doubts, holeDoubt(n, line))
+		}
+		if errors.Is(err, logrows.ErrHole) && strings.Contains(line, "\t\t") {
+			const advice = "its tabs could be a gap, or only align the terms: write it like `log s1 1 1 2`"
+			extras.unread = append(extras.unread, UnreadLine{Line: n, Advice: advice})
 		}
 		if row.ID == raft.None {
 			continue
 		}
-		row.Line = n
-		for _, d := range row.Doubts {
-			d.Line = n
-			extras.doubts = append(extras.doubts, d)
+		if err == nil && row.WhyUnread != "" {
+			extras.unread = append(extras.unread, UnreadLine{Line: n, Advice: row.WhyUnread})
 		}
 		if row.OldLeader {
 			extras.oldLeaders = append(extras.oldLeaders, row.ID)
@@ -74,27 +77,13 @@ func headerRowExtras(source Source, g Given) (extras rowExtras) {
 		extras.rows = append(extras.rows, row)
 	}
 
-	conflict, remarks, doubts := logrows.CompareCommands(extras.rows)
-	extras.doubts = append(extras.doubts, doubts...)
-	extras.conflict = conflict
-	extras.remarks = append(extras.remarks, slices.Concat(remarks, downRemarks(extras.down), leaderRemarks(g, extras.leaders))...)
+	extras.conflict = logrows.CompareCommands(extras.rows)
+	extras.remarks = slices.Concat(extras.remarks, downRemarks(extras.down), leaderRemarks(g, extras.leaders))
 	if hint := digitsHint(g); hint != "" {
 		extras.remarks = append(extras.remarks, hint)
-		extras.doubts = append(extras.doubts, logrows.Doubt{Affects: logrows.AllQuestions,
-			Advice: hint + " For one entry, also state the server's term, in a line like `term s1 12`."})
+		extras.digitsHint = hint
 	}
 	return extras
-}
-
-// holeDoubt returns the doubt about a `log` line with a gap. The gap makes the logs impossible, unless it consists of
-// tabs, which may only align the terms.
-func holeDoubt(number int, line string) logrows.Doubt {
-	d := logrows.Doubt{Line: number, Affects: AboutElections | AboutEntries}
-	d.Advice = logrows.ErrHole.Error() + ": write a term for every index, like `log s1 1 1 2`"
-	if strings.Contains(line, "\t\t") {
-		d.Affects |= AboutOrigin
-	}
-	return d
 }
 
 // leaderRemarks explains the effect of any "leader" labels, or returns nil.
@@ -111,10 +100,10 @@ func leaderRemarks(g Given, leaders []raft.ID) []string {
 }
 
 // downRemarks warns that servers with a label like "(crashed)" will still be running, or returns nil if there are none.
-// Such labels only take effect in a rows-only file.
+// Only a rows-only file begins its run with their crash.
 func downRemarks(down []raft.ID) []string {
 	if len(down) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("A label in a row doesn't crash %s. For a crash, use the action `%v`.", words.Names(down), crashOf(down))}
+	return []string{fmt.Sprintf("In a run of this file, a label doesn't crash %s, but a question at 0s counts it. To crash it in the run, add `at 0s %v`.", words.Names(down), crashOf(down))}
 }

@@ -108,15 +108,16 @@ func (s *Scenario) Origin() (Origin, error) {
 	return answer, nil
 }
 
-// Premises returns the conditions for an exam answer about the initial logs.
+// Premises returns what the scenario's text says about its initial logs beyond Config.Given, and what is unread.
 func (s *Scenario) Premises() Premises {
 	g, n := s.Config.Given, s.Config.Servers
 	if s.Source.Text == "" || g.IsZero() || !g.fits(n) {
 		return Premises{}
 	}
-	extras := readRowExtras(s.Source, g)
-	extras.doubts = slices.Concat(extras.doubts, sizeDoubts(s), crashDoubts(s.Steps, extras.down))
-	return newPremises(s.Source, g, n, extras)
+	p := newPremises(s.Source, g, n, readRowExtras(s.Source, g))
+	p.readSteps(s.Steps)
+	p.refuse(AboutAll, sizeAdvice(s))
+	return p
 }
 
 // Figure returns a row for each server, to print the initial logs in an exam. It returns an *[Error] if the scenario

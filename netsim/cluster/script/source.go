@@ -14,6 +14,8 @@ import (
 type Source struct {
 	Name string // file name for error messages
 	Text string
+
+	withProse string // the text with the lines around its code blocks, if Text lacks them
 }
 
 // numberedLines yields each line with its number, from 1.

@@ -36,7 +36,7 @@ func entryFormat(format string) func([]raft.Term, int) string {
 
 var logStyles = []logStyle{
 	{name: "rows", exact: true, row: "S%[1]d: %[3]s", border: " "},
-	{name: "title and question", exact: true, head: "Question 3 (5 points)\n\n", foot: "Are these logs possible?\n", row: "Server %[1]d: %[3]s", border: "  "},
+	{name: "title and question", exact: true, head: "Question 3 (5 points)\n\n", foot: "# Are these logs possible?\n", row: "Server %[1]d: %[3]s", border: "  "},
 	{name: "letters", exact: true, head: "index 1 2 3 4\n", row: "(%[2]c)   %[3]s", border: " "},
 	{name: "lists", exact: true, row: "S%[1]d = [%[3]s]\r", border: ", "},
 	{name: "no labels", exact: true, row: "%[3]s", border: " "},

@@ -102,7 +102,7 @@ func TestAnnotationsInPastedLogsAffectTheAnswer(t *testing.T) {
 		{"crash in a sentence", "S2 has crashed.\n" + behind, cluster.Yes, "begins with `crash s2`"},
 		{"conflicting commands", "S1: 1(x=1) 1(x=2)\nS2: 1(x=1) 1(x=3)\nS3: 1(x=1)", cluster.No, `At index 2, in term 1, S1 has "x=2" and S2 has "x=3"`},
 		{"conflicting commands with arrows", "servers 3\nS1: 1 (y←1) 1 (x←2)\nS2: 1 (y←2)\nS3: 1", cluster.No, "At index 1"},
-		{"consistent commands", "S1: 1(x=1) 1(x=2)\nS2: 1(x ← 1) 2(x=3)\nS3: 1(x=1)", cluster.Yes, "Ignored"},
+		{"consistent commands", "S1: 1(x=1) 1(x=2)\nS2: 1(x ← 1) 2(x=3)\nS3: 1(x=1)", cluster.Yes, "are possible"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			sc := parse(t, c.text)

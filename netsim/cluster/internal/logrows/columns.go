@@ -79,23 +79,24 @@ func (r *row) findHole(columns []span) (index int, found bool) {
 	if len(spans) == 0 || len(columns) == 0 {
 		return 0, false
 	}
-	// earliest is where the next word would start after a single space.
-	earliest := 0
+	// earliest returns where a word would start after a single space.
 	line := []rune(strings.Map(normalize, r.raw)) // in r.text, a remark would look like a hole
-	if label := strings.TrimRight(string(line[:spans[0].from]), " "); label != "" {
-		earliest = runeCount(label + " ")
+	earliest := func(word span) int {
+		if before := strings.TrimRight(string(line[:min(word.from, len(line))]), " "); before != "" {
+			return runeCount(before + " ")
+		}
+		return 0
 	}
-	if earliest > columns[0].from {
+	if earliest(spans[0]) > columns[0].from {
 		return 0, false // the label covers the first column, so the row is not aligned
 	}
 
 	for i, s := range spans {
-		leavesSpaceForEntry := s.from-earliest >= len("1 ")
+		leavesSpaceForEntry := s.from-earliest(s) >= len("1 ")
 		reachesNextColumn := i+1 < len(columns) && s.to > columns[i+1].from
 		if leavesSpaceForEntry && reachesNextColumn && hasDigit(r.words()[i]) {
 			return i + 1, true
 		}
-		earliest = s.to + len(" ")
 	}
 	return 0, false
 }

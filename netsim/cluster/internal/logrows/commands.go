@@ -32,66 +32,47 @@ func newAnnotation(before, text, after string, pairs bool) annotation {
 	return annotation{text: text, entriesAfter: entries, inline: touchesEntry || entries > 0}
 }
 
-// command returns the annotation of the entry Log[i], or "".
-func (r *Row) command(i int) string {
-	for _, a := range r.annotations {
-		if a.entriesAfter == len(r.Log)-1-i {
-			return a.text
-		}
-	}
-	return ""
-}
-
-// Assignment returns the command of the entry Log[i] if it is like "x=2", or "". Any other text may be a mere note.
-func (r *Row) Assignment(i int) string {
-	if command := normalizeCommand(r.command(i)); assignment.MatchString(command) {
-		return command
-	}
-	return ""
-}
-
-func hasInline(annotations []annotation) bool {
-	return slices.ContainsFunc(annotations, func(a annotation) bool { return a.inline })
-}
-
 var (
 	// normalizeCommand makes different spellings of a command compare equal.
 	normalizeCommand = strings.NewReplacer(" ", "", "←", "=", "<-", "=", ":=", "=").Replace
-	assignment       = regexp.MustCompile(`^[a-z]=`)
+	assignment       = regexp.MustCompile(`^[a-z] *(=|←|<-|:=) *[^ ,;]+$`)
 )
 
-// CompareCommands looks for two entries with the same index and term, but different commands.
-//
-// conflict describes the first pair whose texts are certainly commands: both are assignments such as
-// "x=2", and one of the rows has an annotation among its entries. Other texts may be mere notes, as in "1
-// (committed)". If a pair meets only one of the two conditions, remarks describes it instead. Either kind
-// of pair is also a doubt.
-func CompareCommands(rows []Row) (conflict string, remarks []string, doubts []Doubt) {
-	const rule = "A leader creates at most one entry for each index in its term (Log Matching, §5.3)."
+// commands returns the command of each of the row's entries, or "" where it has none. An assignment such as "x=2" is
+// always a command. Other text counts only if every entry has some, as in "1(add) 2(mov)", because "1 2(committed)" is
+// a remark.
+func (r *row) commands(entries int) []string {
+	commands := make([]string, entries)
+	for _, a := range r.annotations {
+		if i := entries - 1 - a.entriesAfter; i >= 0 && commands[i] == "" {
+			commands[i] = a.text
+		}
+	}
+
+	isInline := slices.ContainsFunc(r.annotations, func(a annotation) bool { return a.inline })
+	isComplete := isInline && !slices.Contains(commands, "")
+	for i, text := range commands {
+		if !assignment.MatchString(text) && (!isComplete || namesVariable(text) || strings.ContainsAny(text, ",;")) {
+			commands[i] = ""
+		}
+	}
+	return commands
+}
+
+// CompareCommands describes the first two entries that have the same index and term, but different commands. It returns
+// "" if there are none.
+func CompareCommands(rows []Row) string {
 	for k, b := range rows {
 		for _, a := range rows[:k] {
-			inline := hasInline(a.annotations) || hasInline(b.annotations)
 			for i := range min(len(a.Log), len(b.Log)) {
-				first, second := normalizeCommand(a.command(i)), normalizeCommand(b.command(i))
-				commandsDiffer := first != "" && second != "" && first != second
-				if a.Log[i] != b.Log[i] || !commandsDiffer {
-					continue
-				}
-
-				difference := fmt.Sprintf("At index %d, in term %d, S%d has %.30q and S%d has %.30q.",
-					i+1, a.Log[i], a.ID, a.command(i), b.ID, b.command(i))
-				assignments := assignment.MatchString(first) && assignment.MatchString(second)
-				if inline && assignments {
-					advice := "these logs are impossible. " + difference + " " + rule
-					return difference + " " + rule, nil, []Doubt{{Line: b.Line, Advice: advice, Affects: Electable | EntryFate}}
-				}
-				if doubts == nil && (inline || assignments) {
-					remarks = []string{difference + " If these are commands, Raft cannot produce the logs. " + rule}
-					advice := "its brackets could hold conflicting commands. " + difference + " Write commands like `1(x=1) 1(y=2)`, and move remarks behind a #"
-					doubts = []Doubt{{Line: b.Line, Advice: advice, Affects: AllQuestions}}
+				first, second := normalizeCommand(a.Commands[i]), normalizeCommand(b.Commands[i])
+				if a.Log[i] == b.Log[i] && first != "" && second != "" && first != second {
+					return fmt.Sprintf("At index %d, in term %d, S%d has %.30q and S%d has %.30q. "+
+						"A leader creates at most one entry for each index in its term (Log Matching, §5.3).",
+						i+1, a.Log[i], a.ID, a.Commands[i], b.ID, b.Commands[i])
 				}
 			}
 		}
 	}
-	return "", remarks, doubts
+	return ""
 }

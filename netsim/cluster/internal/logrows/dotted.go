@@ -64,13 +64,13 @@ func readDotted(rows []row, logs [][]dottedEntry) (words [][]string, remark stri
 	return nil, "", err
 }
 
-// dottedDoubts returns a doubt if another notation fits too, and gives other terms, as for "1.1 2.1".
-func dottedDoubts(rows []row, logs [][]dottedEntry, terms [][]string) []Doubt {
+// ambiguousDots returns an unread line if another notation fits too, and gives other terms, as for "1.1 2.1".
+func ambiguousDots(rows []row, logs [][]dottedEntry, terms [][]string) []Unread {
 	for _, n := range notations {
 		other, _ := n.read(rows, logs)
 		for k := range other {
 			if !slices.Equal(other[k], terms[k]) {
-				return []Doubt{rows[k].doubt(AllQuestions, "either number of an entry could be its term: write only the terms, like `S1: 1 1 2`")}
+				return []Unread{rows[k].unread("either number of an entry could be its term: write only the terms, like `S1: 1 1 2`")}
 			}
 		}
 	}

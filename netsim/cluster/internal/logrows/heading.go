@@ -12,7 +12,7 @@ import (
 // because 1 2 3 is also a valid sequence of terms. The first rule that applies wins, and the default is guessedLog.
 //
 // A guess always comes with a warning, because no word list can cover every label. If it rests only on the table's
-// shape, it is also a [Doubt].
+// shape, the row is also [Unread].
 var firstRowRules = []struct {
 	applies func(head *row, rest []row) bool
 	reading reading

@@ -17,23 +17,23 @@ import (
 
 // layout groups the input's lines by purpose:
 //
-//	Consider these three logs.     surrounding
+//	Consider these three logs.     above
 //	index  1 2 3                   heading
 //	S1:    1 1 2                   logs
 //	S2:    1 1                     logs
-//	Which server can be elected?   surrounding
+//	Which server can be elected?   below
 type layout struct {
-	logs        []row
-	heading     *row    // the row with the indexes, or nil
-	warning     string  // the warning for an ambiguous first row, or ""
-	doubts      []Doubt // about the first row
-	surrounding []row   // the lines above the table, then those below it in reverse order
+	above, below []row
+	logs         []row
+	heading      *row     // the row with the indexes, or nil
+	warning      string   // the warning for an ambiguous first row, or ""
+	unread       []Unread // the first row, if it's ambiguous or a heading with a remark
 }
 
 // findLayout classifies the rows. It fails if the table doesn't seem to have one row of terms per server.
 func findLayout(rows []row) (layout, error) {
 	above, table, below := trimText(rows)
-	l := layout{logs: table, surrounding: slices.Concat(above, below)}
+	l := layout{logs: table, above: above, below: below}
 
 	first := readFirstRow(table)
 	if first.isHeading {
@@ -42,9 +42,9 @@ func findLayout(rows []row) (layout, error) {
 	}
 	l.warning = first.warning(l.logs)
 	isPlainPair := len(table) == 2 && table[0].kind == unlabelled // one log under a heading would be no cluster
-	if first.isGuess && !first.hasTellingLabel(&table[1]) && !isPlainPair {
-		l.doubts = []Doubt{first.row.doubt(AllQuestions,
-			"this could be a heading or a server's log: write a heading like `index: 1 2 3`, and label each server like `S1: 1 2 3`")}
+	isAmbiguous := first.isGuess && !first.hasTellingLabel(&table[1]) && !isPlainPair
+	if isAmbiguous || (first.isHeading && !first.row.isPlainHeading()) {
+		l.unread = []Unread{first.row.unread(headingOrLog)}
 	}
 
 	if first.isHeading {
@@ -76,7 +76,7 @@ func delimitHostNames(rows []row) []row {
 	return delimited
 }
 
-// trimText cuts the titles and questions from both ends of rows. below is in reverse order. A row that is written
+// trimText cuts the titles and questions from both ends of rows. A row that is written
 // like the others is a server, unless it has a title word of its own (see isTitle) or is like "Raft, 1".
 func trimText(rows []row) (above, table, below []row) {
 	logs := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.isCaption || r.hasTextCells() })
@@ -103,9 +103,25 @@ func trimText(rows []row) (above, table, below []row) {
 	}
 	for start < end && isText(rows[end-1]) {
 		end--
-		below = append(below, rows[end])
 	}
-	return rows[:start], rows[start:end], below
+	return rows[:start], rows[start:end:end], rows[end:]
+}
+
+// setTextAside marks the lines that lack the form of a row, and moves those inside the table below it. A line above the
+// table stays there, because it may name the columns.
+func setTextAside(lines []row) []row {
+	var rows, moved []row
+	inTable := false
+	for i, r := range lines {
+		r.isCaption = r.isCaption || !r.hasRowForm() || (i == 0 && r.isWordAndNumber(lines))
+		inTable = inTable || !r.isCaption
+		if r.isCaption && inTable {
+			moved = append(moved, r)
+		} else {
+			rows = append(rows, r)
+		}
+	}
+	return append(rows, moved...)
 }
 
 func isLabelledLog(r row) bool {

@@ -70,16 +70,6 @@ func TestTitlesThatLookLikeLogsAreDistinguishedFromServers(t *testing.T) {
 	}
 }
 
-func TestEveryIgnoredLineThatCouldBeALogIsQuotedInFull(t *testing.T) {
-	const long = "The old machine in the corner of our lab upstairs: 1"
-	const text = "Raft logs\nWeek: 2\nS1: 1 1\nS2: 1\n" + long + "\nWho can be elected?"
-	p, err := Read(text)
-	if err != nil {
-		t.Fatalf("Read(%q) failed: %v", text, err)
-	}
-	expect.DeepEqual(t, fmt.Sprintf("remarks on %q", text), p.Remarks, []string{`Ignored: "Raft logs", "Week: 2", "` + long + `" and 1 more.`})
-}
-
 // The rule: if every log has a host name, a CSV file gives the same logs as rows with colons.
 func TestHostNamesInCSVAreReadAsBeforeAColon(t *testing.T) {
 	hosts := []string{"node-a", "node-b", "db.east", "raft-0.cs.edu", "eu-west-1", "Büro-PC", "kv_1.local"}

@@ -28,11 +28,20 @@ func splitRows(text string) (rows, empty []row, err error) {
 		return rows, empty, nil
 	}
 
+	// Lines with words and without brackets are text, wherever they are.
 	linesAbove := strings.Count(plain[:at[0]], "\n")
-	titles, _ := lineRows(strings.Join(strings.Split(text, "\n")[:linesAbove], "\n"))
-	list := strings.Join(strings.Fields(plain[at[0]:]), " ")
-	rows, err = nestedListRows(strings.TrimSuffix(list[1:], "]"), linesAbove+1)
-	return append(titles, rows...), nil, err
+	typed := strings.Split(text, "\n")
+	var list []string
+	for i := linesAbove; i < len(lines); i++ {
+		if !hasLetter(lines[i]) || strings.ContainsAny(lines[i], "[]") {
+			list = append(list, strings.Fields(lines[i])...)
+			typed[i] = ""
+		}
+	}
+	rows, err = nestedListRows(strings.TrimSuffix(strings.Join(list, " ")[1:], "]"), linesAbove+1)
+	others, _ := lineRows(strings.Join(typed, "\n"))
+	above := count(others, func(r row) bool { return r.line <= linesAbove })
+	return slices.Concat(others[:above], rows, others[above:]), nil, err
 }
 
 // lineRows is splitRows for a text with one row in each line.
@@ -101,8 +110,8 @@ func isEmpty(line string) bool {
 //
 // This applies only to unlabelled rows, where a spreadsheet has no other way to show an empty log and dropping it could
 // change the majority. Empty rows above or below the logs may come from a careless selection, and blank lines from
-// double spacing, so neither counts. Both are doubts, unless the whole table is double-spaced.
-func placeEmptyRows(rows, empty []row) (all []row, remarks []string, doubts []Doubt) {
+// double spacing, so neither counts. Both are unread, unless the whole table is double-spaced.
+func placeEmptyRows(rows, empty []row) (all []row, remarks []string, unread []Unread) {
 	if len(rows) < 2 || rows[0].kind != unlabelled {
 		return rows, nil, nil
 	}
@@ -124,7 +133,7 @@ func placeEmptyRows(rows, empty []row) (all []row, remarks []string, doubts []Do
 		case hasCells || between:
 			gaps = append(gaps, e.line)
 			if hasCells || !isDoubleSpaced {
-				doubts = append(doubts, e.doubt(AllQuestions, "this could be a server with an empty log: write `-` for such a log, or delete the line"))
+				unread = append(unread, e.unread("this could be a server with an empty log: write `-` for such a log, or delete the line"))
 			}
 		}
 	}
@@ -134,7 +143,7 @@ func placeEmptyRows(rows, empty []row) (all []row, remarks []string, doubts []Do
 	if gaps != nil {
 		remarks = append(remarks, fmt.Sprintf("Line %d is empty, so it doesn't count as a server. Write `-` for an empty log.", gaps[0]))
 	}
-	return rows, remarks, doubts
+	return rows, remarks, unread
 }
 
 // isTableRule reports whether a line is a horizontal rule. A row of dashes can also be an empty log, so short dashes

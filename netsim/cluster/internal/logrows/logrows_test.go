@@ -39,7 +39,7 @@ func TestReadGivesTheLogsAndStatesItsAssumptions(t *testing.T) {
 		{"(a) 1 2 (behind)\n(b) 1 2 2\n(c) 1", "[[1 2] [1 2 2] [1]]", `Ignored: "(behind)"`},
 		{"Leader: 1 2 3 (commit index 2)\n(a) 1\n(b) 1", "[[1 2 3] [1] [1]]", "Leader is S1"},
 		{"Leader: 1 1\n(a) 1", "[[1 1] [1]]", "Leader is S1"},
-		{"S1 (old leader): 1\nS2: 1\nS3: 1", "[[1] [1] [1]]", `Ignored: "(old leader)"`},
+		{"S1 (old leader): 1\nS2: 1\nS3: 1", "[[1] [1] [1]]", ""},
 	} {
 		t.Run(c.text, func(t *testing.T) {
 			p, err := Read(c.text)

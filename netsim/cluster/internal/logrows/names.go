@@ -38,7 +38,8 @@ const (
 	serverName = `(?:s|server |node )\d+`
 	// serverNouns refer to a single server in a multi-word label.
 	serverNouns = "leader follower candidate voter learner server node replica peer primary secondary backup standby master slave"
-	downWords   = "crashed down dead failed offline stopped"
+	// roleNouns name a server by its role. Unlike "server" or "node", they don't head a column.
+	roleNouns = "leader follower candidate primary secondary backup standby"
 	// qualifierWords may accompany a server's name or role.
 	qualifierWords = "log of the new old current former previous stale slow leader follower candidate " + downWords
 )

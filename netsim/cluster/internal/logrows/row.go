@@ -23,7 +23,7 @@ type row struct {
 	delimited        bool   // a colon, delimiter or stated term clearly ends the label
 	separator        string // the punctuation after the label, such as ":", or ""
 	aboveTableRule   bool   // a horizontal rule follows, as after a Markdown header
-	isCaption        bool   // LaTeX marks the line as a title
+	isCaption        bool   // the line is certainly text, as a LaTeX caption is
 	belowHashHeading bool   // an earlier line, such as "# 1 2 3", is both a comment and a heading
 
 	// Text that has no effect on the logs.
@@ -36,6 +36,9 @@ type row struct {
 func newRow(line string) row {
 	line = hashCorner.ReplaceAllString(line, "$1 $2")
 	line, _, _ = strings.Cut(strings.TrimRight(line, "\r\n"), "#")
+	if strings.Trim(line, "\ufeff ") == `"` { // a spreadsheet quotes a comment that contains a comma
+		line = ""
+	}
 	line = unquoteCSV(line)
 	text, remarks := cutRemarks(parenthesizeTerm(strings.Map(normalize, line)))
 	label, cells := cutLabel(text)
@@ -140,18 +143,18 @@ func (r *row) saysEmpty() bool {
 	return inList(strings.Trim(r.cells, " "+tableDelimiters), "- [] empty") || slices.Contains(r.remarks, "(empty)")
 }
 
-// unreadRemark returns the first ignored remark that is neither a command like "x=2" nor a default, or "".
-func (r *row) unreadRemark() string {
-	for _, remark := range r.remarks {
-		text := strings.Trim(remark, "()")
-		isCommand := func(a annotation) bool {
-			return strings.Contains(a.text, text) && assignment.MatchString(normalizeCommand(a.text))
-		}
-		if !inList(text, "empty follower") && !slices.ContainsFunc(r.annotations, isCommand) {
-			return remark
-		}
+// hasRowForm reports whether a line is meant as a row, even if it has a mistake: it has a label like "S1:", or its cells
+// are mostly numbers, or it is an empty log.
+func (r *row) hasRowForm() bool {
+	words := r.words()
+	numbers := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !hasDigit(word) || hasLetter(word) })
+	switch {
+	case r.kind == numbered && r.delimited && hasLetter(r.name), r.saysEmpty(), r.hasPairs():
+		return true
+	case len(numbers) == 0:
+		return r.kind != freeform && every(words, isEmptyCell)
 	}
-	return ""
+	return 2*len(numbers) > len(words) || (2*len(numbers) == len(words) && !hasLetter(words[0]))
 }
 
 // hasEntries reports whether the cells are numbers, or say that there are none.

@@ -36,18 +36,15 @@ func isCertainLog(r row) bool {
 // Row is the result of [Line].
 type Row struct {
 	ID           raft.ID
-	Line         int    // left to the caller, like the lines of Doubts
 	Name         string // the label as typed, or ""
 	Log          []raft.Term
+	Commands     []string  // like Log; "" for an entry without a command
 	Term         raft.Term // the current term, if HasTerm is set
 	HasTerm      bool
 	Leader, Down bool   // according to the label
 	OldLeader    bool   // see [LogSet]
-	Unread       string // the first remark that says more than these fields and the commands do, or ""
+	WhyUnread    string // the advice if the row is [Unread], or ""
 	Remarks      []string
-	Doubts       []Doubt
-
-	annotations []annotation
 }
 
 // ErrLabel is returned by [Line] for a table row that has no server number.
@@ -79,7 +76,7 @@ func Line(line string) (Row, error) {
 	}
 	return Row{
 		ID: raft.ID(r.number), Name: r.displayName(), Log: log, Term: r.term, HasTerm: r.hasTerm, Leader: r.leader, Down: r.down,
-		OldLeader: r.isOldLeader(), Remarks: ignoredTextWarnings(nil, []row{r}), Doubts: remarkDoubts(&r, len(log), nil),
-		Unread: r.unreadRemark(), annotations: r.annotations,
+		OldLeader: r.isOldLeader(), Commands: r.commands(len(log)), WhyUnread: r.whyUnread(len(log), nil),
+		Remarks: ignoredTextWarnings(r.unreadRemarks(len(log)), r.starred),
 	}, err
 }

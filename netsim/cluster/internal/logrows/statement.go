@@ -9,8 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// Exams often state facts in prose, such as "S1 is the leader for term 3" or "S2 has crashed". We recognise a few such
-// sentences and treat them as part of that server's label.
+// A few fixed lines, such as "S1 is the leader for term 3" and "S2 has crashed", are notation for a part of that server's
+// label. Stored files depend on them. Add no others.
 
 // Regexp fragments. serverPattern and termPattern each capture a number.
 const (

@@ -1,0 +1,137 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster/internal/logrows"
+	"raftarium/raft"
+)
+
+// A table may have two lines about faults:
+//
+//	partition S1 S2 | S3 S4 S5
+//	faults last
+//
+// The first is the step "at 0s partition ...", and may use the table's own labels. The second says that a question
+// allows no crashed server to restart, and no partition to heal.
+
+const faultsLast = "faults last"
+
+// faultLines holds what a table's lines about faults say.
+type faultLines struct {
+	partition [][]raft.ID
+	lasting   bool
+}
+
+// lineWords returns a line's words in lower case, without its comment. A bar is a word of its own.
+func lineWords(line string) []string {
+	line, _, _ = strings.Cut(strings.ToLower(line), "#")
+	return strings.Fields(strings.NewReplacer("|", " | ", ",", " ", ";", " ", ":", " ", "{", " ", "}", " ").Replace(line))
+}
+
+// isFaultLine reports whether a line has the form of a line about faults. "Partition tolerance" doesn't.
+func isFaultLine(line string) bool {
+	words := lineWords(line)
+	if len(words) < 2 {
+		return false
+	}
+	_, err := ParseAction(line)
+	hasGroups := words[1] != "|" && slices.Contains(words, "|")
+	return (words[0] == "partition" && (hasGroups || err == nil)) || strings.Join(words, " ") == faultsLast
+}
+
+// readFaultLines reads the lines about faults in a table with the given rows.
+func readFaultLines(text string, rows []logrows.Row) (f faultLines, err error) {
+	for n, line := range (Source{Text: text}).numberedLines {
+		if !isFaultLine(strings.TrimSpace(line)) {
+			continue
+		}
+		words := lineWords(line)
+		switch {
+		case words[0] != "partition":
+			f.lasting = true
+		case f.partition != nil:
+			err = fmt.Errorf("a table can have only one `partition` line, %s", partitionExample)
+		default:
+			f.partition, err = readGroups(words[1:], rows)
+		}
+		if err != nil {
+			return f, &logrows.Error{Line: n, Err: err}
+		}
+	}
+	return f, nil
+}
+
+const partitionExample = "like `partition S1 S2 | S3 S4 S5`"
+
+// readGroups parses the words after "partition".
+func readGroups(words []string, rows []logrows.Row) (groups [][]raft.ID, err error) {
+	var group, named []raft.ID
+	for words = append(words, "|"); len(words) > 0; {
+		id, length := rowNamed(words, rows)
+		switch {
+		case words[0] == "|" && group != nil:
+			groups = append(groups, group)
+			group = nil
+			length = 1
+		case id == raft.None:
+			return nil, fmt.Errorf("%.30q isn't the label of one row: list each group's servers, %s", words[0], partitionExample)
+		case slices.Contains(named, id):
+			return nil, fmt.Errorf("%.30q is already in a group: name each server only once, %s", words[0], partitionExample)
+		default:
+			group = append(group, id)
+			named = append(named, id)
+		}
+		words = words[length:]
+	}
+	return groups, nil
+}
+
+// rowNamed returns the server whose label or number words begin with, and how many words that takes. The longest label
+// wins. It returns raft.None if there is no such server, or if several rows have that label.
+func rowNamed(words []string, rows []logrows.Row) (id raft.ID, length int) {
+	bare := func(word string) string { return strings.Trim(word, "().") }
+	for _, row := range rows {
+		for _, name := range [][]string{lineWords(row.Name), {row.ID.String()}} {
+			matches := len(name) <= len(words) && slices.EqualFunc(name, words[:len(name)], func(a, b string) bool { return bare(a) == bare(b) })
+			switch {
+			case !matches || len(name) == 0 || len(name) < length:
+			case len(name) == length && id != row.ID:
+				id = raft.None
+			default:
+				id = row.ID
+				length = len(name)
+			}
+		}
+	}
+	return id, length
+}
+
+func partitionOf(groups [][]raft.ID) (p Partition) {
+	for _, group := range groups {
+		var endpoints []Endpoint
+		for _, id := range group {
+			endpoints = append(endpoints, Endpoint{Server: id})
+		}
+		p.Groups = append(p.Groups, endpoints)
+	}
+	return p
+}
+
+// serverGroups returns p's groups without their clients.
+func serverGroups(p Partition) (groups [][]raft.ID) {
+	for _, endpoints := range p.Groups {
+		var group []raft.ID
+		for _, e := range endpoints {
+			if e.Server != raft.None {
+				group = append(group, e.Server)
+			}
+		}
+		if group != nil {
+			groups = append(groups, group)
+		}
+	}
+	return groups
+}

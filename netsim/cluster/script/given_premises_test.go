@@ -1,0 +1,142 @@
+package script_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// randomProse returns a line of words from one of several scripts, and sometimes a server's name.
+func randomProse(random *rand.Rand) string {
+	languages := []string{
+		"Now the first two servers crash leader is down For At Term Loss network splits committed entry which wins log of",
+		"Der Server ist abgestürzt und wird gewählt Netz getrennt", "Los servidores están caídos quién gana",
+		"Сервер упал лидер сеть разделена", "领导者 已崩溃 网络 分区 了", "リーダー が 停止 した", "الخادم تعطل القائد", "ο ηγέτης έπεσε", "नेता विफल हुआ",
+	}
+	words := strings.Fields(languages[random.IntN(len(languages))] + " S2")
+	line := words[random.IntN(len(words)-1)]
+	for range random.IntN(7) {
+		line += []string{" ", " ", " ", ", "}[random.IntN(4)] + words[random.IntN(len(words))]
+	}
+	return line + []string{"", ".", "?", "。", "!"}[random.IntN(5)]
+}
+
+// reading returns everything that an answer about a text's logs depends on, or the reason why there is no answer.
+func reading(text string) (string, error) {
+	sc, err := script.Parse(strings.NewReader(text), "f")
+	if err != nil {
+		return "", err
+	}
+	premises := sc.Premises()
+	return premises.Table(sc.Config.Given, sc.Config.Servers), premises.Check(script.AboutElections)
+}
+
+// The rule: a line of words anywhere below the first line prevents every answer, and changes none as a comment.
+func TestProseIsRefusedUntilItIsAComment(t *testing.T) {
+	random := rand.New(rand.NewPCG(228, 1))
+	styles := tableStyles()
+	cases, listed := 0, 0
+	for range slow.Count(1500, 40_000) {
+		table := styles[random.IntN(len(styles))].print(printableLogs(random))
+		table += []string{"", "", "committed 1\n", "partition s1 | s2 s3\n"}[random.IntN(4)]
+		want, err := reading(table)
+		if err != nil { // the table itself has two readings
+			continue
+		}
+		cases++
+
+		lines := strings.SplitAfter(table, "\n")
+		at := 1 + random.IntN(len(lines)-1)
+		with := func(line string) string { return strings.Join(slices.Insert(slices.Clone(lines), at, line+"\n"), "") }
+		prose := randomProse(random)
+		_, err = reading(with(prose))
+		if err == nil {
+			t.Fatalf("got an answer, want a refusal of line %d in\n%s", at+1, with(prose))
+		}
+		if strings.Contains(err.Error(), fmt.Sprintf("line %d, %q", at+1, prose)) {
+			listed++
+		}
+		if got, err := reading(with("# " + prose)); err != nil || got != want {
+			t.Fatalf("with a comment in line %d of\n%sgot (error %v)\n%swant\n%s", at+1, with("# "+prose), err, got, want)
+		}
+	}
+	t.Logf("%d cases, of which %d list the line as unread", cases, listed)
+	if listed < cases*8/10 || cases < 1000 {
+		t.Errorf("of %d refusals, %d list the line as unread; want at least 1000 and 80%%", cases, listed)
+	}
+}
+
+func TestOneMessageListsAllUnreadLinesAndTheTable(t *testing.T) {
+	_, err := reading("Five machines hold logs.\nS1 (down): 1\nS2 loses power.\nS2 (langsam): 1 2\nS3: 1 2\nWho wins?\n")
+	for _, want := range []string{
+		`line 1, "Five machines hold logs."`, `line 3, "S2 loses power."`, `line 4, "S2 (langsam): 1 2"`, `line 6, "Who wins?"`,
+		"S1 (crashed): 1\n", "# marks a comment", "partition S1 S2 | S3 S4 S5",
+	} {
+		expect.Contains(t, "the refusal", fmt.Sprint(err), want)
+	}
+}
+
+// The rule: Premises.Table writes a text that reads back with the same logs and premises.
+func TestAWrittenTableReadsBack(t *testing.T) {
+	random := rand.New(rand.NewPCG(228, 2))
+	for range slow.Count(200, 5000) {
+		g := script.Given{Logs: printableLogs(random), Committed: raft.Index(random.IntN(2)), Terms: map[raft.ID]raft.Term{}}
+		n := len(g.Logs)
+		g.Logs[random.IntN(n)] = [][]raft.Term{nil, {12}, {1, 12, 12}}[random.IntN(3)]
+		want := script.Premises{Lasting: random.IntN(2) == 0}
+		for _, id := range script.FirstServers(n) {
+			switch random.IntN(6) {
+			case 0:
+				want.Down = append(want.Down, id)
+			case 1:
+				want.Leaders = append(want.Leaders, id)
+			case 2:
+				want.OldLeaders = append(want.OldLeaders, id)
+				g.Terms[id] = 20
+			}
+		}
+		if random.IntN(2) == 0 {
+			want.Partition = [][]raft.ID{{2}, {1, 3}}
+		}
+
+		text := want.Table(g, n)
+		pasted, err := script.ReadTable(text)
+		if err != nil {
+			t.Fatalf("reading\n%s%v", text, err)
+		}
+		got := pasted.Premises
+		expect.Equal(t, text+"the logs", pasted.Given.String(), g.String())
+		expect.Equal(t, text+"the premises",
+			fmt.Sprint(got.Down, got.Leaders, got.OldLeaders, got.Partition, got.Lasting, got.Unread, got.DownOnlyInLabel),
+			fmt.Sprint(want.Down, want.Leaders, want.OldLeaders, want.Partition, want.Lasting, want.Unread, want.DownOnlyInLabel))
+	}
+}
+
+func TestAPartitionLineUsesTheTablesLabels(t *testing.T) {
+	const table = "Leader: 1 1\nFollower A: 1\nFollower B: 1\n"
+	for line, want := range map[string]string{
+		"partition Leader | Follower A, Follower B": "partition s1 | s2 s3",
+		"Partition: {S1, S3} | {S2}":                "partition s1 s3 | s2",
+		"partition s2 # cut off":                    "partition s2",
+	} {
+		if sc := parse(t, table+line); expect.Len(t, "the steps for "+line, sc.Steps, 1) {
+			expect.Equal(t, "the step for "+line, sc.Steps[0].Action.String(), want)
+		}
+	}
+	for line, want := range map[string]string{
+		"partition S1 | S4":           `f:4:1: "s4" isn't the label of one row`,
+		"partition S1 | S1":           "already in a group",
+		"partition S1 | S2 for a bit": `"for" isn't the label`,
+		"partition s1\npartition s2":  "only one `partition` line",
+	} {
+		_, err := reading(table + line)
+		expect.Contains(t, "the error for "+line, fmt.Sprint(err), want)
+	}
+}
