@@ -99,7 +99,7 @@ func TestNotationIsNoReasonToRefuse(t *testing.T) {
 		"\"# text: a, b\",,\n" + plainRows, "# the solution\n```\n" + plainRows + "```",
 		plainRows + "S1 is the leader for term 3.", plainRows + "partition S1 | S2 S3\nfaults last",
 	}
-	for _, title := range []string{"Question 3:", "Aufgabe 5 (6 Punkte)", "**Задача 2** [4]", "Exercice 1."} {
+	for _, title := range []string{"Question 3:", "Aufgabe 5 (6 Punkte)", "**Задача 2** (4)", "Exercice 1."} {
 		texts = append(texts, title+"\n"+plainRows, "# about: safe\n"+title+"\nAnn: 1 1\nBob: 1 1\nCy: 1")
 	}
 	for _, text := range texts {

@@ -146,7 +146,7 @@ func (r *row) namesOnlyColumns() bool {
 
 var (
 	// wordAndNumber matches "question 3:" and "aufgabe 5 (6 punkte)".
-	wordAndNumber = regexp.MustCompile(`^([\pL\pM]+) +\d+(\.\d+)?[.:]? *([(\[]\d+([.,]\d)? *[\pL\pM]*\.?[)\]])?:?$`)
+	wordAndNumber = regexp.MustCompile(`^([\pL\pM]+) +\d+(\.\d+)?[.:]? *(\(\d+([.,]\d)? *[\pL\pM]*\.?\))?:?$`)
 	// loneCell matches a spreadsheet's row with one filled cell, as in "Raft logs,,,".
 	loneCell = regexp.MustCompile(`^[,;\t]*("[^"]*"|[^,;\t"]+)[,;\t]*$`)
 )
