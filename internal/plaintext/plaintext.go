@@ -8,11 +8,13 @@ package plaintext
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/unicode"
+	encoding "golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 )
 
@@ -39,6 +41,46 @@ func Check(text string) error {
 	return nil
 }
 
+// CheckPrintable is like [Check] for a line that will be compared or printed, as in an exam. It also refuses control
+// characters, and U+FFFD, which stands for any damaged character and so makes different values equal.
+func CheckPrintable(line string) error {
+	if err := Check(line); err != nil {
+		return err
+	}
+	for _, r := range line {
+		if r == utf8.RuneError {
+			return errors.New("a character is damaged: type it again, and save the file as UTF-8")
+		}
+		if unicode.IsControl(r) && !strings.ContainsRune("\t\n\f\r", r) {
+			return fmt.Errorf("found the control character %U: remove it, and save the file as plain text", r)
+		}
+	}
+	return nil
+}
+
+// CheckLines applies [CheckPrintable] to decoded text, and returns the first error with its line, counted from 1.
+func CheckLines(text string) (line int, err error) {
+	for i, line := range strings.Split(text, "\n") {
+		if err := CheckPrintable(line); err != nil {
+			return i + 1, err
+		}
+	}
+	return 0, nil
+}
+
+// CutDirective splits a comment such as "# Fewest moves: hidden" at its first colon, which may be full-width. comment
+// is the text after the "#". The name is in lower case and has no spaces, so that neither can hide a directive. It's ""
+// if there is no colon.
+func CutDirective(comment string) (name, value string) {
+	colon := strings.IndexAny(comment, ":：")
+	if colon < 0 {
+		return "", ""
+	}
+	_, size := utf8.DecodeRuneInString(comment[colon:])
+	name = strings.Join(strings.Fields(strings.TrimLeft(comment[:colon], "#")), "")
+	return strings.ToLower(name), strings.TrimSpace(comment[colon+size:])
+}
+
 // FirstStatement returns the first line that is neither blank nor a # comment, or "".
 func FirstStatement(text string) string {
 	for line := range strings.Lines(text) {
@@ -51,7 +93,7 @@ func FirstStatement(text string) string {
 }
 
 func newDecoder() transform.Transformer {
-	return transform.Chain(unicode.BOMOverride(transform.Nop), &lineEndings{})
+	return transform.Chain(encoding.BOMOverride(transform.Nop), &lineEndings{})
 }
 
 // lineEndings is a transformer that converts CRLF and CR to LF.

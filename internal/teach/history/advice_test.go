@@ -66,11 +66,10 @@ func TestFollowingTheAdviceGivesTheRightAnswer(t *testing.T) {
 		{"Let x = 0\n|-R0-|", "`initial 0`", []string{"Let x = 0", "initial 0"}, check.Yes},
 		{"|-Rx0-|\nx = 0", "`initial x 0`", []string{"x = 0", "initial x 0"}, check.Yes},
 		{"|-Rx0-|\n", "`initial x 0`", []string{"\n", "\ninitial x 0"}, check.Yes},
-		{"c1 0 1 get state -> value\n", "`initial \"state\" \"value\"`", []string{"\n", "\ninitial \"state\" \"value\""}, check.Yes},
+		{"c1 0 1 get state -> value\n", "`initial state value`", []string{"\n", "\ninitial state value"}, check.Yes},
 		{"initial x a\nc1 0 4 put x b v1 -> OK", "`initial x a v1`", []string{"x a", "x a v1"}, check.Yes},
 		{"initial y 0\n" + put, "`initial x 0`", []string{"y 0", "x 0"}, check.Yes},
 		{put + "c2 2 3 get X 1", "spell them the same", []string{"X", "x"}, check.Yes},
-		{"client end start op\nc1 1 0 put x 1", "client, start, end", []string{"end start", "start end", "1 0", "0 1"}, check.Yes},
 	} {
 		t.Run(c.advice, func(t *testing.T) {
 			if got := response(c.text); !strings.Contains(got, c.advice) {

@@ -92,7 +92,7 @@ func mayBeEqual(a, b Outcomes) bool {
 func refusal(h *History, other *alternative) *Answer {
 	text := strings.Split(h.Text, "\n")[other.line-1]
 	reason := fmt.Sprintf("Line %d is %s. %s", other.line, quoteLine(text), other.advice)
-	return &Answer{History: h, Linearizable: check.Unknown, Ambiguous: true, Reason: reason}
+	return &Answer{History: h, Linearizable: check.Unknown, Refused: true, Reason: reason}
 }
 
 // guessInitial returns the reading in which keys start with a value that their results suggest, or nil. It only

@@ -33,8 +33,10 @@ func readWithOrWithoutKeys(lines []string, opLimit int) attempt {
 	withKeys := reading{opLimit: opLimit, widths: plainWidths}.try(lines)
 
 	switch {
+	case withKeys.err == nil && keyless.err == nil && len(keyless.history.Unread) < len(withKeys.history.Unread):
+		// Only the keyless reading understands a line such as `initial 0`.
 	case withKeys.err == nil:
-		if keyless.err == nil && !hasObviousKeys(withKeys.history) {
+		if keyless.err == nil && len(keyless.history.Unread) == 0 && !hasObviousKeys(withKeys.history) {
 			addKeylessAlternative(withKeys.history, keyless.history)
 		}
 		return withKeys

@@ -3,6 +3,7 @@ package history
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/check"
@@ -12,8 +13,8 @@ import (
 type Answer struct {
 	*History
 	Linearizable check.Answer
-	// Ambiguous means that there is no verdict, because it depends on how a line is read. Reason names the line.
-	Ambiguous bool
+	// Refused means that there is no verdict, because a line is unread or has two meanings. Reason names the lines.
+	Refused bool
 	// Order is a linearization. It includes pending operations only where it needs them.
 	Order []Step
 	// Results lists the possible results of each "?" and the possible values of each Put(x,?). Finals lists each key's
@@ -65,7 +66,10 @@ func joinWords(items []string, conjunction string, limit int) string {
 
 // Verdict returns the answer in one sentence.
 func (a *Answer) Verdict() string {
-	if a.Ambiguous {
+	if a.Refused && a.Unread != nil {
+		return "There is no answer until every line is notation or a # comment."
+	}
+	if a.Refused {
 		return "The answer depends on a line with two meanings."
 	}
 	switch a.Linearizable {
@@ -108,7 +112,7 @@ func (a *Answer) Explanation(maxValues int) (lines []string) {
 		}
 	}
 	if a.Reason != "" {
-		add("%s", a.Reason)
+		lines = append(lines, strings.Split(a.Reason, "\n")...)
 	}
 	if !a.generated { // a generated question's Reason already names the results
 		lines = append(lines, a.proofLines()...)
@@ -125,6 +129,9 @@ func (a *Answer) Explanation(maxValues int) (lines []string) {
 			subject += " of " + quoteIfNeeded(o.Key)
 		}
 		outcomes(subject, o)
+	}
+	if !a.Refused && !a.generated && !a.onPaper { // a sheet prints the premises with its figure
+		lines = append(lines, a.Premises())
 	}
 	return append(lines, a.Notes...)
 }
@@ -148,8 +155,7 @@ func (a *Answer) proofLines() (lines []string) {
 		add("  %d earlier results, and", len(a.Proof)-maxListedResults)
 	}
 	for _, i := range shown {
-		o := &a.Ops[i]
-		add("  %s's %s, from %s to %v", o.Client, o, a.timeText(o.Start), a.FormatTime(o.End))
+		add("  %s", a.describeInFull(i))
 	}
 	return lines
 }
@@ -163,7 +169,7 @@ func (a *Answer) orderLines() []string {
 	for n, s := range a.Order {
 		o := &a.Ops[s.Op]
 		step := fmt.Sprintf("At %s, %s's %s", a.timeText(s.Point), o.Client, o)
-		if a.generated {
+		if a.HidesTimes() {
 			step = a.describe(s.Op)
 		}
 		if s.Result != "" {

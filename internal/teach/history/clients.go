@@ -2,6 +2,7 @@ package history
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -44,28 +45,17 @@ func listClientsAndKeys(ops []Op) (clients, keys []string) {
 	return clients, keys
 }
 
-// beginsWithClient reports whether a line starts with something like a client's name. Such a line is a malformed row
-// rather than prose.
-func beginsWithClient(clients []string, line string) bool {
-	words := bareWords(line)
-	if len(words) == 0 {
-		return false
-	}
-	name := words[0].text
-	if number := wordAt(words, 1).text; isDigits(number) { // "Client 4"
-		name += number
-	}
-	isLabel := strings.HasPrefix(strings.TrimSpace(line), name+":")
-	isNumbered := len(nameStem(name)) < len(name)
+// plainName matches a client's label that has no room for a remark: "Bob", "(a)", "Client 1" or "Process A".
+var plainName = regexp.MustCompile(`^\(?[^\s\pZ():（）]+([\s\pZ]+(\pN+|\pL))?\)?$`)
 
-	usualNames := []string{"c", "client"}
-	return slices.ContainsFunc(append(usualNames, clients...), func(client string) bool {
-		sameName := name == client && len(name) > 1                                   // a single letter may be the article "A"
-		samePattern := nameStem(client) == nameStem(name) && (isNumbered || isLabel)  // "P4" beside P1
-		bothLetters := isLabel && len(name) == 1 && len(client) == 1 && client != "c" // "B:" beside A
-		return sameName || samePattern || bothLetters
-	})
+// unreadLabels returns the labels that are more than a name, one for each row.
+func unreadLabels(ops []Op) (unread []UnreadLine) {
+	for i, o := range ops {
+		beginsRow := i == 0 || ops[i-1].Line != o.Line
+		if beginsRow && !plainName.MatchString(o.Client) {
+			hint := "a label is one name, like `Bob` or `Client 1`. In a diagram, leave spaces in place of the rest, so that the bars don't move"
+			unread = append(unread, UnreadLine{o.Line, o.Client, hint})
+		}
+	}
+	return unread
 }
-
-// nameStem returns "client" for "Client 4".
-func nameStem(name string) string { return strings.ToLower(strings.TrimRight(name, "0123456789 ")) }

@@ -1,7 +1,6 @@
 package history
 
 import (
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -30,6 +29,16 @@ func isDiagramRow(line string) bool {
 	return len(words) > 0 && isVerb(words[0])
 }
 
+// beginsWithDrawing reports whether strokes follow a row's first bar. "Client 1: |-- Wx1 --|" has the same words as a
+// table's row whose end is "--".
+func beginsWithDrawing(line string) bool {
+	if !isDiagramRow(line) {
+		return false
+	}
+	afterBar := string([]rune(line[strings.IndexFunc(line, isBar):])[1:])
+	return strings.IndexFunc(strings.TrimSpace(afterBar), isStroke) == 0
+}
+
 // bar is the start or the end of an operation in a row.
 type bar struct {
 	at        Time   // 1-based column
@@ -40,7 +49,7 @@ func (b bar) beginsOperation() bool { return isDiagramRow("|" + b.textAfter) }
 
 // splitAtBars divides "C1: |-Wx1-|" into the label "C1: ", a bar at 5 with the text "-Wx1-", and a bar at 11.
 func (w widths) splitAtBars(line string) (label string, bars []bar) {
-	line, _, _ = strings.Cut(line, " #")
+	line = withoutComment(line)
 	column := 0
 	for i, r := range line {
 		if isBar(r) {
@@ -59,11 +68,15 @@ func beforeBar(text string) string {
 	return text
 }
 
-// looksLikeOperation reports whether a label or remark may contain an operation, which makes it unsafe to ignore.
-func looksLikeOperation(text string) bool {
-	words := bareWords(text)
-	hasCall := slices.ContainsFunc(words, isVerb) && strings.Count(text, "(") > 1 // a remark has its own parenthesis
-	return hasCall || hasDrawnOperation(text) || slices.ContainsFunc(words, isUnmistakableShortForm)
+// withoutComment cuts a row at a # that follows a space or a bar.
+func withoutComment(line string) string {
+	for i, r := range line {
+		before, _ := utf8.DecodeLastRuneInString(line[:i])
+		if r == '#' && (unicode.IsSpace(before) || isBar(before)) {
+			return line[:i]
+		}
+	}
+	return line
 }
 
 // widths describes how an editor displays variable-width characters.

@@ -26,13 +26,15 @@ func (r diagramReader) readRow(number int, line string) error {
 	for len(bars) > 0 {
 		drawn, end, rest := cutDrawing(bars)
 		o := Op{Line: number, Client: client, Start: bars[0].at, End: end}
-		unread, err := r.addDrawnOperation(o, drawn)
+		outside, err := r.addDrawnOperation(o, drawn)
 		if err != nil {
 			return fmt.Errorf("column %v: %w", o.Start, err)
 		}
-		if err := r.skipRemark(number, strings.TrimSpace(unread), rest); err != nil {
-			return err
+		outside = strings.TrimSpace(outside)
+		if outside != "" && len(rest) > 0 && !strings.HasPrefix(outside, "(") { // it may share a bar with its neighbour
+			return errors.New("found " + quoteExcerpt(outside) + " outside an operation: give each operation its own two bars, like `|-Wx1-||-Rx1-|`, or begin a comment with #")
 		}
+		r.keepUnread(number, outside)
 		bars = rest
 	}
 	return nil
@@ -46,28 +48,17 @@ func (r diagramReader) readLabel(text string) (client string, err error) {
 	}
 
 	// Don't mistake an operation without its opening bar for a name.
-	isOperation := isUnmistakableShortForm(word{text: client}) && !strings.Contains(text, ":") // "Wx1 |"
-	operationAfterLabel := strings.Contains(client, ":") && looksLikeOperation(client)         // "C1: Wx1 |"
-	if isOperation || operationAfterLabel || hasDrawnOperation(client) {
+	if isUnmistakableShortForm(word{text: client}) && !strings.Contains(text, ":") { // "Wx1 |"
 		return "", fmt.Errorf("%s is outside its bars: write it like `C1: |-Wx1-|`", quoteExcerpt(client))
 	}
 	return client, nil
 }
 
-// skipRemark rejects text outside the bars, unless it's a parenthesized remark at the end of the row.
-func (r diagramReader) skipRemark(number int, text string, laterBars []bar) error {
-	if text == "" {
-		return nil
+// keepUnread records text that is in a row, but isn't part of an operation.
+func (r diagramReader) keepUnread(number int, text string) {
+	if text != "" {
+		r.history.Unread = append(r.history.Unread, UnreadLine{Line: number, Text: text})
 	}
-	inParentheses := strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")")
-	if len(laterBars) > 0 || !inParentheses || looksLikeOperation(text) {
-		return errors.New("found " + quoteExcerpt(text) + " outside an operation: give each operation its own two bars, like `|-Wx1-||-Rx1-|`, or begin a comment with #")
-	}
-	if saysFailure(text) {
-		r.history.failedOps = append(r.history.failedOps, len(r.history.Ops)-1)
-	}
-	r.history.noteReading("the remark %s in line %d was ignored.", quoteExcerpt(text), number)
-	return nil
 }
 
 // addDrawnOperation parses and adds an operation, and returns the unparsed text after it. A marker such as "(timed
@@ -81,8 +72,7 @@ func (r diagramReader) addDrawnOperation(o Op, d drawing) (outside string, err e
 	pending.End = Never
 	err = r.addBetweenBars(pending, unmarked.inside)
 	if err == nil {
-		r.history.noteReading("%s in line %d is read as no reply, so %s takes effect at any time after its start, or never.",
-			quoteExcerpt(mark), o.Line, r.history.Ops[len(r.history.Ops)-1].invocation())
+		r.history.noteReading("%s in line %d is read as no reply.", quoteExcerpt(mark), o.Line)
 		return unmarked.outside, nil
 	}
 	if r.addBetweenBars(o, d.inside) == nil {
@@ -93,7 +83,18 @@ func (r diagramReader) addDrawnOperation(o Op, d drawing) (outside string, err e
 
 // addBetweenBars parses and adds an operation whose text still includes its strokes.
 func (r diagramReader) addBetweenBars(o Op, text string) error {
-	words, closed := split(strings.TrimFunc(text, func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }))
+	isPadding := func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }
+	text, remark := cutRemark(strings.TrimFunc(text, isPadding))
+	if err := r.addWords(o, strings.TrimFunc(text, isPadding)); err != nil {
+		return err
+	}
+	r.keepUnread(o.Line, remark)
+	return nil
+}
+
+// addWords parses and adds an operation that may have strokes between its words.
+func (r diagramReader) addWords(o Op, text string) error {
+	words, closed := split(text)
 	if !closed {
 		return errQuote
 	}

@@ -8,12 +8,9 @@ import (
 // In a diagram, a pending operation ends in "...", in a cross as in "|--Wx1--X", or in a remark such as "(timed out)".
 // These markers matter because a pending operation may take effect at any later time, or never.
 
-const noReplyPhrases = `(?:the |client |request |it )*` +
-	`(?:time[sd]?[ -]?out|no (?:reply|response|answer|ack)|(?:reply |response )?lost|crash(?:ed|es)?|pending|unanswered|never return(?:ed|s)|did not return)`
-
 var (
-	// noReplyRemark matches remarks like "(timed out)", but not "(retry after a timeout)", which did get a reply.
-	noReplyRemark = regexp.MustCompile(`(?i)\(\s*` + noReplyPhrases + `[.!]?\s*\)`)
+	// noReplyRemark matches the keywords "(timed out)", "(timeout)" and "(no reply)".
+	noReplyRemark = regexp.MustCompile(`(?i)\(\s*(timed out|timeout|no reply)\.?\s*\)`)
 	// noReplyEnd matches a cross or question mark that replaces the closing bar.
 	noReplyEnd = regexp.MustCompile(`(?:--|[–—─])([Xx✗×?])\s*$`)
 )

@@ -1,14 +1,14 @@
 package history
 
 import (
-	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
 
-// columnNames lists the accepted names for each table column, separated by spaces, in column order.
+// columnNames lists the accepted names for each table column, separated by spaces, in the usual order of the columns.
 var columnNames = [...]string{
-	clientColumn:    "client process thread",
+	clientColumn:    "client process thread who",
 	startColumn:     "start begin call invoke invoked invocation sent from",
 	endColumn:       "end finish return returned response received to",
 	operationColumn: "operation op type action request",
@@ -16,62 +16,116 @@ var columnNames = [...]string{
 	"key", "old expected", "value new argument arguments", "version", "result output reply",
 }
 
-const columnOrder = "the columns must be in this order: client, start, end, operation, key, value, result"
+// unknownColumn stands for a name that isn't in columnNames.
+const unknownColumn = -1
 
-// columnOf returns the index in columnNames for a heading such as "start_ms" or "EndTime".
-func columnOf(heading string) (column int, known bool) {
-	name, _, _ := strings.Cut(heading, "_")
-	name = strings.TrimSuffix(strings.ToLower(name), "time")
-	column = slices.IndexFunc(columnNames[:], func(names string) bool { return oneOf(name, names) })
-	return column, column >= 0
+// heading is a table's first row, which names its columns. The zero value means that there is none.
+type heading struct {
+	columns   []int // an index in columnNames for each column, from left to right
+	separator rune  // between the cells; 0 for spaces
 }
 
-// headingNames returns a heading's words without fillers, so "Start time (ms)" yields only "Start".
-func headingNames(line string) []word {
-	words, _ := split(strings.ReplaceAll(line, "#", " ")) // # doesn't start a comment here
-	return slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf("time id at s ms") })
-}
-
-// isHeading reports whether a line looks like a table heading. The line must not contain digits.
-func isHeading(line string) bool {
-	const (
-		minKnownNames = 3 // enough for client, start and end
-		maxNames      = 7 // a longer line with the word "duration" is a sentence
-	)
-	names := headingNames(line)
-	known := 0
-	for _, name := range names {
-		if _, ok := columnOf(name.text); ok {
-			known++
+// parseHeading accepts a line of column names, which must include the client, start, end and operation.
+func parseHeading(line string) (h heading, ok bool) {
+	h.columns = columnsOf(line)
+	for column := range operationColumn + 1 {
+		if !slices.Contains(h.columns, column) {
+			return heading{}, false
 		}
 	}
-	cellCount := len(strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;|\t", r) }))
-	isDuration := func(w word) bool { return w.isAnyOf("duration latency elapsed") }
-
-	mostlyKnown := known >= minKnownNames && known > len(names)/2                   // "who start end op"
-	oneWordCells := cellCount > operationColumn && len(names) <= cellCount+1        // "wer, von, bis, was"
-	hasDuration := len(names) <= maxNames && slices.ContainsFunc(names, isDuration) // "who when duration what"
-	return mostlyKnown || oneWordCells || hasDuration
+	if i := strings.IndexAny(line, "|\t;,"); i >= 0 {
+		h.separator = rune(line[i])
+	}
+	return h, !slices.Contains(h.columns, unknownColumn)
 }
 
-// checkHeading rejects unknown or reordered columns, because rows are parsed by position.
-func checkHeading(line string) error {
-	previous := clientColumn
-	for position, name := range headingNames(line) {
-		column, known := columnOf(name.text)
-		var inPlace bool
-		switch position {
-		case clientColumn:
-			inPlace = !known || column == clientColumn
-		case startColumn, endColumn:
-			inPlace = known && column == position
-		default: // later columns may be missing
-			inPlace = known && column >= previous
+// resemblesHeading reports whether a line has several names of columns, and no digits.
+func resemblesHeading(line string) bool {
+	columns := columnsOf(line)
+	known := slices.DeleteFunc(slices.Clone(columns), func(column int) bool { return column == unknownColumn })
+	return 2*len(known) > len(columns) && !hasDigit(line)
+}
+
+// columnsOf returns the column for each name in a line. "Start time (ms)", "start_ms" and "StartTime" are one name each.
+func columnsOf(line string) (columns []int) {
+	words, _ := split(strings.ReplaceAll(line, "_", " "))
+	for _, w := range words {
+		if w.isAnyOf("time id at s ms us ns") {
+			continue
 		}
-		if !inPlace {
-			return fmt.Errorf("found the column %s, but %s, like `c1 0 4 put x 1`", quoteExcerpt(name.text), columnOrder)
-		}
-		previous = column
+		name, _, _ := strings.Cut(w.text, " ") // of a quoted cell
+		name = strings.TrimSuffix(strings.ToLower(name), "time")
+		columns = append(columns, slices.IndexFunc(columnNames[:], func(names string) bool { return oneOf(name, names) }))
 	}
-	return nil
+	return columns
+}
+
+func (h heading) isReordered() bool { return !slices.IsSorted(h.columns) }
+
+// arrange returns a row with its cells in the usual order. fits is false if the cells don't match the columns.
+func (h heading) arrange(row string) (arranged string, fits bool) {
+	if !h.isReordered() {
+		return row, true
+	}
+	cells := h.cellsOf(row)
+	if len(cells) != len(h.columns) {
+		return "", false
+	}
+
+	var inOrder []string
+	for column := range columnNames {
+		for i, cell := range cells {
+			if h.columns[i] == column {
+				inOrder = append(inOrder, cell)
+			}
+		}
+	}
+	lacksCell := slices.ContainsFunc(inOrder[:operationColumn], func(cell string) bool { return strings.TrimSpace(cell) == "" })
+	return strings.Join(inOrder, "\t"), !lacksCell
+}
+
+var wideGap = regexp.MustCompile(`\s{2,}|\t`)
+
+// cellsOf splits a row at the heading's separator.
+func (h heading) cellsOf(row string) []string {
+	row, _, _ = strings.Cut(row, " #")
+	if h.separator == '|' {
+		row = strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(row), "|"), "|")
+	}
+	if h.separator != 0 {
+		return splitOutsideBrackets(row, h.separator)
+	}
+	if cells := wideGap.Split(strings.TrimSpace(row), -1); len(cells) == len(h.columns) {
+		return cells
+	}
+
+	// With single spaces, the operation gets the words that the client and the times leave. If there were more
+	// columns, an empty cell would shift the others unnoticed.
+	words := strings.Fields(row)
+	first := slices.Index(h.columns, operationColumn)
+	end := first + 1 + len(words) - len(h.columns)
+	if len(h.columns) > operationColumn+1 || end <= first {
+		return nil
+	}
+	return slices.Concat(words[:first], []string{strings.Join(words[first:end], " ")}, words[end:])
+}
+
+// splitOutsideBrackets splits a row at each separator that is neither in quotes nor in parentheses.
+func splitOutsideBrackets(row string, separator rune) (cells []string) {
+	start, depth, inQuotes := 0, 0, false
+	for i, r := range row {
+		switch {
+		case r == '"':
+			inQuotes = !inQuotes
+		case inQuotes:
+		case r == '(':
+			depth++
+		case r == ')':
+			depth--
+		case r == separator && depth <= 0:
+			cells = append(cells, row[start:i])
+			start = i + 1
+		}
+	}
+	return append(cells, row[start:])
 }

@@ -12,6 +12,7 @@ package history
 import (
 	"fmt"
 	"sort"
+	"strings"
 
 	"raftarium/netsim/cluster/check"
 )
@@ -25,6 +26,8 @@ type History struct {
 	Clients, Keys []string
 	// Diagram is true if the source is a diagram, whose times are column numbers.
 	Diagram bool
+	// Unread lists the text that isn't notation. If there is any, the history gets no answer.
+	Unread []UnreadLine
 
 	initial map[string]state
 	origin  uint64 // the written time that Time 0 corresponds to
@@ -33,6 +36,7 @@ type History struct {
 	// generated marks a practice question. Its reader never wrote the times, so answers refer only to operations. Each
 	// client's operations are in chronological order.
 	generated bool
+	onPaper   bool // see ForPaper
 
 	// The parser's assumptions, which become the answer's notes, or its reason to give no verdict.
 	readingNotes    []string
@@ -40,8 +44,6 @@ type History struct {
 	firstPunctuated excerpt // the first word with leading or trailing punctuation
 	firstGrouped    excerpt // the first value and version that could be one number, such as "1,500"
 	firstDashed     excerpt // the first value in a diagram that has strokes inside it
-	failedOps       []int   // indexes of the operations with a remark such as "(failed)"
-	ignoredLines    []int   // line numbers of titles and other prose
 }
 
 type excerpt struct {
@@ -49,26 +51,51 @@ type excerpt struct {
 	text string
 }
 
-// Generated reports whether h is a practice question, whose times mean nothing to its reader.
+// Generated reports whether h is a practice question.
 func (h *History) Generated() bool { return h.generated }
 
-// ForPaper makes later answers suit a reader who sees a figure of h, but not its text. They give times in place of a
-// diagram's columns, and have no notes about the text's lines.
+// HidesTimes reports whether the reader sees only a diagram, whose columns aren't times.
+func (h *History) HidesTimes() bool { return h.generated || (h.onPaper && h.Diagram) }
+
+// ForPaper makes later answers suit a reader who sees a figure of h, but not its text. They mention neither lines nor
+// columns.
 func (h *History) ForPaper() {
-	h.Diagram = false
+	h.onPaper = true
 	h.readingNotes = nil
-	h.ignoredLines = nil
+}
+
+// Premises states what an answer assumes: the initial values, and which operations got no reply.
+func (h *History) Premises() string {
+	const maxListed = 8
+	var pending []string
+	for i := range h.Ops {
+		if o := &h.Ops[i]; o.Pending() {
+			pending = append(pending, o.Client+"'s "+o.invocation())
+		}
+	}
+	text := "This assumes that " + h.InitialValues() + ". "
+	if pending == nil {
+		return text + "Every operation got a reply."
+	}
+	return text + joinWords(pending, "and", maxListed) + " got no reply, and may take effect at any later time, or never."
 }
 
 // InitialValues describes the keys at the start, as in "x starts empty and y starts as 0".
 func (h *History) InitialValues() string {
+	const maxEmptyKeys = 3 // a test's log may have thousands
 	var parts []string
 	for _, key := range h.Keys {
-		value := "empty"
 		if s := h.initial[key]; s != (state{}) {
-			value = "as " + s.text(h.versioned(key))
+			parts = append(parts, valueName(key)+" starts as "+s.text(h.versioned(key)))
+		} else if len(h.Keys) <= maxEmptyKeys {
+			parts = append(parts, valueName(key)+" starts empty")
 		}
-		parts = append(parts, valueName(key)+" starts "+value)
+	}
+	if len(parts) == 0 {
+		return "every key starts empty"
+	}
+	if len(parts) < len(h.Keys) {
+		parts = append(parts, "every other key starts empty")
 	}
 	return joinWords(parts, "and", len(parts))
 }
@@ -87,7 +114,7 @@ func (h *History) versioned(key string) bool {
 func (h *History) describe(i int) string { return h.describeAs(i, (*Op).String) }
 
 // describeAs is like describe, but formats the operation with form. If the result would be ambiguous, it adds the start
-// time, or an ordinal in a generated history.
+// time, or an ordinal if the reader sees no times.
 func (h *History) describeAs(i int, form func(*Op) string) string {
 	o := &h.Ops[i]
 	text := form(o)
@@ -98,7 +125,7 @@ func (h *History) describeAs(i int, form func(*Op) string) string {
 		if k == i || !similar || form(other) != text {
 			continue
 		}
-		if h.generated {
+		if h.HidesTimes() {
 			return o.Client + "'s " + h.ordinal(i) + " " + text
 		}
 		return name + " from " + h.timeText(o.Start)
@@ -106,8 +133,20 @@ func (h *History) describeAs(i int, form func(*Op) string) string {
 	return name
 }
 
-// ordinal returns "second" if Ops[i] is its client's second operation of that kind. A generated history has at most
-// three of each kind.
+// describeInFull formats Ops[i] with its times, if the reader knows them.
+func (h *History) describeInFull(i int) string {
+	o := &h.Ops[i]
+	switch {
+	case h.HidesTimes():
+		return h.describe(i)
+	case o.Pending():
+		return fmt.Sprintf("%s's %s, from %s, without a reply", o.Client, o, h.timeText(o.Start))
+	}
+	return fmt.Sprintf("%s's %s, from %s to %s", o.Client, o, h.timeText(o.Start), h.FormatTime(o.End))
+}
+
+// ordinal returns "second" if Ops[i] is its client's second operation of that kind. It suits diagrams, which list a
+// client's operations in order.
 func (h *History) ordinal(i int) string {
 	earlier := 0
 	for _, o := range h.Ops[:i] {
@@ -115,7 +154,10 @@ func (h *History) ordinal(i int) string {
 			earlier++
 		}
 	}
-	return [...]string{"first", "second", "third"}[earlier]
+	if names := strings.Fields("first second third fourth fifth sixth seventh eighth ninth"); earlier < len(names) {
+		return names[earlier]
+	}
+	return fmt.Sprintf("%dth", earlier+1) // a sheet has at most 20 operations
 }
 
 // FormatTime formats t in the source text's unit, as a decimal number or "-" for [Never].
@@ -164,13 +206,16 @@ func (h *History) noteReading(format string, args ...any) {
 
 // Check decides whether the history is linearizable, with a bounded amount of work. A "yes" comes with a linearization,
 // and a "no" with a few results that contradict each other. The answer is "unknown" if a search reaches its limit, or
-// if tied times prevent the keys' orders from being merged. It's also "unknown", and [Answer.Ambiguous], if another
-// reading of the text has a different answer.
+// if tied times prevent the keys' orders from being merged. It's also "unknown", and [Answer.Refused], if some text
+// is unread, or if another reading of the text has a different answer.
 func (h *History) Check() *Answer { return h.checkWithin(fullBudget) }
 
 // checkWithin is Check with the given budget. Each stage starts with the whole budget and divides it among its own
 // searches.
 func (h *History) checkWithin(limit budget) *Answer {
+	if h.Unread != nil {
+		return refuseUnread(h)
+	}
 	a := h.answerWithin(limit)
 	if other := findAmbiguity(a, limit); other != nil {
 		return refusal(h, other)

@@ -4,34 +4,33 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 )
 
-// initialReader reads the initial states of keys. A key starts empty unless the history says otherwise:
+// initialReader reads the initial states of keys, once the operations are known. A key starts empty unless the history
+// says otherwise:
 //
 //	initial x 0
-//	initial x 0 v1                 with a version
-//	Initially, x = 0 and y is 1.   signs and filler words have no meaning
-//
-// An exam often gives the initial state as a bare "x = 0". The reader accepts such lines above the operations
-// too, and says so in a note. Line numbers count from 1.
-type initialReader struct {
-	history *History
-	keyless bool
-}
+//	initial x 0 v1                with a version
+//	initial 0                     without keys
+//	Initially, x = 0 and y = 1.
+//	x = y = 0                     only above the operations, because below them it could be the final state
+type initialReader struct{ history *History }
 
-const (
-	initialWords = "initial initially init"
-	fillerWords  = "is and value values of state"
-)
+const initialWords = "initial initially init"
+
+func beginsWithInitial(line string) bool {
+	words, _ := split(line)
+	return wordAt(words, 0).isAnyOf(initialWords)
+}
 
 // initialLine returns the line that gives a key its initial value, in backticks.
 func initialLine(key, value string) string {
 	quote := func(text string) string {
-		if oneOf(text, fillerWords+" the") {
+		if oneOf(text, "and") {
 			return strconv.Quote(text)
 		}
 		return quoteIfNeeded(text)
@@ -42,165 +41,119 @@ func initialLine(key, value string) string {
 	return "`initial " + quote(key) + " " + quote(value) + "`"
 }
 
-// readInitial parses the words after "initial": keys, each with a value and an optional version.
-func (r initialReader) readInitial(words []word) error {
-	if n := len(words); n > 0 && !words[n-1].quoted { // drop a closing full stop
-		words[n-1].text = strings.TrimSuffix(words[n-1].text, ".")
-	}
-	words = slices.DeleteFunc(words, func(w word) bool { return w.isAnyOf(fillerWords) || w == word{} })
-	if r.keyless {
-		return r.readKeylessInitial(words)
-	}
-
-	for {
-		if len(words) < 2 {
-			return errors.New("write an initial value like `initial x 0`, or with a version like `initial x 0 v1`")
-		}
-		key := words[0].text
-		s := state{words[1].value(), noVersion}
-		words = words[2:]
-		keyNamedV := len(words) > 1 && words[0].text == "v" // in "initial u 0 v 1", v is the next key
-		if !keyNamedV {
-			s.version, words = parseVersion(words)
-		}
-
-		if _, stated := r.history.initial[key]; stated {
-			return fmt.Errorf("the key %s already has an initial value", quoteIfNeeded(key))
-		}
-		r.history.initial[key] = s
-		if len(words) == 0 {
-			return nil
-		}
-	}
+// assignment gives a key its initial state.
+type assignment struct {
+	name, value word
+	version     int // 0 if there is none
 }
 
-// readKeylessInitial parses a keyless history's initial value, which may be named, as in "Initially, x = 0".
-func (r initialReader) readKeylessInitial(words []word) error {
-	words = slices.DeleteFunc(words, func(w word) bool { return w.is("the") })
-	if len(words) == 2 && isValueName(words[0].text) {
-		words = words[1:]
+// read reads a line that begins with "initial", or that has only assignments. After an error, nothing has changed.
+func (r initialReader) read(s statement) error {
+	h := r.history
+	example := initialLine(h.Keys[0], "0")
+	if !beginsWithInitial(s.text) && s.line > h.Ops[0].Line {
+		return errors.New("below the operations, this could be the final state: write an initial value like " + example)
 	}
-	if len(words) != 1 || len(r.history.initial) > 0 {
-		return errors.New("a history without keys can have only one initial value: write it like `initial 0`")
+	list := parseAssignments(s.text)
+	if list == nil {
+		list = parseInitial(s.text, h.Keys[0] == noKey)
 	}
-	r.history.initial[noKey] = state{words[0].value(), noVersion}
+
+	states := map[string]state{}
+	for _, a := range list {
+		key, isUsed := r.keyNamed(a.name.text)
+		_, isStated := h.initial[key]
+		_, isRepeated := states[key]
+		switch {
+		case !isUsed && utf8.RuneCountInString(key) == 1 && r.usesAny(list): // exams share a line between several histories
+			continue
+		case !isUsed:
+			return fmt.Errorf("no operation uses the key %s: write an initial value like %s", quoteIfNeeded(key), example)
+		case isStated || isRepeated:
+			return fmt.Errorf("%s already has an initial value", valueName(key))
+		case !a.value.quoted && strings.Contains(a.value.text, "?"):
+			return errors.New("an initial value can't be unknown: write it like " + example)
+		case a.version == 0 && a.value.value() != "" && h.versioned(key):
+			return fmt.Errorf("the key %[1]s has versions, so its initial value needs a version too: write it like `initial %[1]s %s v1`",
+				quoteIfNeeded(key), quoteIfNeeded(a.value.value()))
+		}
+		states[key] = state{a.value.value(), a.version}
+	}
+	if len(states) == 0 {
+		return errors.New("write an initial value like " + example)
+	}
+	maps.Copy(h.initial, states)
 	return nil
 }
 
-// isValueName reports whether name can refer to a keyless history's single value.
-func isValueName(name string) bool { return oneOf(name, "x v value register") }
-
-// readAssignments takes initial values from the ignored lines. It runs after all operations are read, because "x = 0"
-// is an initial value only if x is a key. A line such as "N = 3" stays ignored.
-//
-// Below the operations, "x = 0" could also be the final state, so it stays ignored too.
-func (r initialReader) readAssignments(all []string) {
-	var stillIgnored []int
-	for _, number := range r.history.ignoredLines {
-		states := r.assignedStates(all[number-1])
-		if len(states) == 0 || number > r.history.Ops[0].Line {
-			stillIgnored = append(stillIgnored, number)
-			continue
-		}
-		maps.Copy(r.history.initial, states)
-		r.history.noteReading("line %d is read as the initial state.", number)
-	}
-	r.history.ignoredLines = stillIgnored
-}
-
-// assignedStates returns the initial states that a line assigns to the history's keys. It returns nil if any of those
-// keys is already initialized, needs a version, or is assigned "?".
-func (r initialReader) assignedStates(line string) map[string]state {
-	states := map[string]state{}
-	for _, a := range parseAssignments(line) {
-		key, used := r.keyNamed(a.name.text)
-		if !used {
-			continue // exams share initial values between several histories
-		}
-		_, stated := r.history.initial[key]
-		if stated || r.history.versioned(key) || a.value.is("?") {
-			return nil
-		}
-		states[key] = state{a.value.value(), noVersion}
-	}
-	return states
-}
-
 // keyNamed resolves a name in an assignment to a key, and reports whether the history uses that key.
-func (r initialReader) keyNamed(name string) (key string, used bool) {
-	if r.keyless && isValueName(name) {
+func (r initialReader) keyNamed(name string) (key string, isUsed bool) {
+	if r.history.Keys[0] == noKey && oneOf(name, "x v value register") {
 		return noKey, true
 	}
 	return name, slices.Contains(r.history.Keys, name)
 }
 
-var (
-	// mentionedValue matches "x = 0", "x = y = 0" or "x holds 0" in a sentence. It captures the names, the verb and the value.
-	mentionedValue = regexp.MustCompile(`((?:[\pL\d_]+\s*:?=\s*)*[\pL\d_]+)\s*(:?=|\s(?:is|was|holds|contains|equals|has the value)\s)\s*("[^"]*"|-?[\pL\d]+)`)
-	saysAtFirst    = regexp.MustCompile(`(?i)\b(at first|beginning|start|before|initial)`)
-)
-
-// mentionedStates returns the values that an ignored line may give to the history's keys, as in "Let x = 0".
-func (r initialReader) mentionedStates(line string) map[string]state {
-	states := map[string]state{}
-	for _, match := range mentionedValue.FindAllStringSubmatch(line, -1) {
-		names, _ := split(match[1])
-		values, _ := split(match[3])
-		isValue := strings.HasSuffix(match[2], "=") || isDigits(match[3]) || saysAtFirst.MatchString(line) // unlike "x is shared"
-		for _, name := range names {
-			if key, used := r.keyNamed(name.text); used && isValue {
-				states[key] = state{value: wordAt(values, 0).value()}
-			}
+// usesAny reports whether the history uses any of the keys in list. A key that differs only in case is a mistake.
+func (r initialReader) usesAny(list []assignment) (uses bool) {
+	for _, a := range list {
+		_, isUsed := r.keyNamed(a.name.text)
+		if !isUsed && slices.ContainsFunc(r.history.Keys, func(key string) bool { return strings.EqualFold(key, a.name.text) }) {
+			return false
 		}
+		uses = uses || isUsed
 	}
-	return states
+	return uses
 }
 
-// addInitialAlternative adds the reading in which the ignored lines give the initial values that they mention.
-func addInitialAlternative(h *History, lines []string) {
-	r := initialReader{history: h, keyless: h.Keys[0] == noKey}
-	initial := map[string]state{}
-	firstLine, example := 0, ""
-	for _, number := range h.ignoredLines {
-		if isQuestion(lines[number-1]) {
-			continue
-		}
-		states := r.mentionedStates(lines[number-1])
-		for _, key := range slices.Sorted(maps.Keys(states)) {
-			s := states[key]
-			if _, stated := h.initial[key]; stated && number > h.Ops[0].Line {
-				continue // it's the final state
-			}
-			if s.value != "" && h.versioned(key) {
-				s.version = 1
-			}
-			initial[key] = s
-			if firstLine == 0 {
-				firstLine, example = number, initialLine(key, s.value)
-			}
-		}
+// assignmentWords returns a line's words without a leading "initial", any "and", or a closing full stop. It returns nil
+// if a quote isn't closed.
+func assignmentWords(line string) []word {
+	words, closed := split(line)
+	if !closed || len(words) == 0 {
+		return nil
 	}
-	if firstLine != 0 {
-		advice := "If it states the initial value, write it like " + example + ". Otherwise begin it with #."
-		addAlternative(h, firstLine, advice, func(other *History) { maps.Copy(other.initial, initial) })
+	if last := &words[len(words)-1]; !last.quoted {
+		last.text = strings.TrimSuffix(last.text, ".")
 	}
+	if words[0].isAnyOf(initialWords) {
+		words = words[1:]
+	}
+	return slices.DeleteFunc(words, func(w word) bool { return w.is("and") || w == word{} })
 }
 
-type assignment struct{ name, value word }
+// parseInitial returns nil unless a line has only keys, each with a value and an optional version such as "v1".
+func parseInitial(line string, keyless bool) (list []assignment) {
+	words := assignmentWords(line)
+	if keyless && len(words) == 1 {
+		return []assignment{{name: word{text: noKey}, value: words[0]}}
+	}
+	for len(words) >= 2 {
+		a := assignment{name: words[0], value: words[1]}
+		words = words[2:]
+
+		// In "initial x is 0" the number is no version, and in "initial u 0 v 1", v is the next key.
+		if next := wordAt(words, 0); !isDigits(next.text) && !next.is("v") {
+			a.version, words = parseVersion(words)
+			a.version = max(a.version, 0)
+		}
+		list = append(list, a)
+	}
+	if len(words) > 0 {
+		return nil
+	}
+	return list
+}
 
 // parseAssignments returns nil unless a line has only assignments. split drops the equals signs, so we count them to
 // tell the two forms apart:
 //
-//	x = 0 and y = 1   two words for each sign, not counting "and"
+//	x = 0 and y = 1   two words for each sign
 //	x = y = 0         one name for each sign, and one value
 func parseAssignments(line string) (list []assignment) {
-	words, closed := split(strings.TrimSuffix(strings.TrimSpace(line), "."))
-	if !closed {
-		return nil
-	}
-	words = slices.DeleteFunc(words, func(w word) bool { return w.is("and") || w.isAnyOf(initialWords) })
-
-	switch signs := strings.Count(line, "="); len(words) {
+	words := assignmentWords(line)
+	code, _, _ := strings.Cut(line, " #")
+	switch signs := strings.Count(code, "="); len(words) {
 	case 2 * signs:
 		for pair := range slices.Chunk(words, 2) {
 			list = append(list, assignment{name: pair[0], value: pair[1]})
@@ -211,12 +164,4 @@ func parseAssignments(line string) (list []assignment) {
 		}
 	}
 	return list
-}
-
-// isChainedAssignment reports whether a line is like "Initially x = y = 0".
-func isChainedAssignment(line string) bool {
-	const otherWords = 2 // "Initially" and the value
-	words, _ := split(line)
-	names := len(parseAssignments(line))
-	return names > 1 && len(words) == names+otherWords
 }

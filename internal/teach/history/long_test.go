@@ -159,8 +159,8 @@ func TestALongProofShowsItsEndAndACount(t *testing.T) {
 		a.Proof = append(a.Proof, 2*i+1)
 	}
 	lines := a.Explanation(6)
-	if len(lines) != 10 {
-		t.Fatalf("the explanation of a 50-result proof has %d lines, want 10:\n%s", len(lines), strings.Join(lines, "\n"))
+	if len(lines) != 11 {
+		t.Fatalf("the explanation of a 50-result proof has %d lines, want 11:\n%s", len(lines), strings.Join(lines, "\n"))
 	}
 	expect.Equal(t, "the line after the heading", lines[1], "  42 earlier results, and")
 	expect.Contains(t, "the last line", lines[9], "=149")

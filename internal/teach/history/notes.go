@@ -3,7 +3,6 @@ package history
 import (
 	"fmt"
 	"slices"
-	"strconv"
 )
 
 // addNotes says how the text was read, so users can check that we answered the question they meant.
@@ -26,15 +25,6 @@ func (a *Answer) addNotes() {
 	}
 	if i, k := overlapOfOneClient(a.Ops); i != k {
 		add("%s and %s overlap, although they come from the same client.", a.describe(i), a.describe(k))
-	}
-	var numbers []string
-	for _, n := range a.ignoredLines {
-		numbers = append(numbers, strconv.Itoa(n))
-	}
-	if len(numbers) == 1 {
-		add("line %s has no operation, and was ignored.", numbers[0])
-	} else if numbers != nil {
-		add("lines %s have no operations, and were ignored.", joinWords(numbers, "and", 8))
 	}
 }
 

@@ -23,7 +23,7 @@ const (
 
 // Read parses a history written as a table or diagram, in any encoding that package plaintext supports. Syntax errors
 // include the line number. If the text is ambiguous, Read picks the likeliest meaning, and [History.Check] finds out
-// whether the choice matters.
+// whether the choice matters. Text that isn't notation is no error: it's listed in [History.Unread].
 func Read(text string) (*History, error) { return readWithin(text, MaxText, maxOps) }
 
 // ReadLong is like [Read], but accepts 10,000 operations instead of 256, which is too many to draw.
@@ -33,8 +33,10 @@ func readWithin(text string, byteLimit, opLimit int) (*History, error) {
 	if len(text) > byteLimit {
 		return nil, fmt.Errorf("the file is too large: a history can have at most %d kB", byteLimit>>10)
 	}
-	if err := plaintext.Check(plaintext.Text([]byte(text))); err != nil {
-		return nil, err
+	for i, line := range strings.Split(plaintext.Text([]byte(text)), "\n") {
+		if err := plaintext.Check(line); err != nil {
+			return nil, fmt.Errorf("line %d: %w", i+1, err)
+		}
 	}
 	all := decodeLines(text)
 
@@ -45,28 +47,47 @@ func readWithin(text string, byteLimit, opLimit int) (*History, error) {
 	}
 	h := resolvePunctuation(best.history, all, best.options) // is the full stop of "1." in the value?
 	addStatusAlternatives(h, all)
-	addRemarkAlternatives(h, all)
-	addInitialAlternative(h, all)
 	addThousandsAlternative(h)
 	addDashAlternative(h)
 	h.Text = strings.Join(all, "\n")
 	return h, nil
 }
 
-// Is reports whether text looks like a history, though not necessarily a valid one.
+// Is reports whether text has the form of a history, though not necessarily a valid one.
 func Is(text string) bool {
-	return slices.ContainsFunc(decodeLines(text[:min(len(text), MaxText)]), isRowWithOperation)
+	lines := decodeLines(text[:min(len(text), MaxText)])
+	isHeading := func(line string) bool {
+		_, ok := parseHeading(line[:min(len(line), maxLine)])
+		return ok
+	}
+	return slices.ContainsFunc(lines, isRowWithOperation) || slices.ContainsFunc(lines, isHeading) || lacksOnlyTimes(lines)
+}
+
+// lacksOnlyTimes reports whether there are labelled rows, and all begin with an operation, like "P1: W(x)1".
+func lacksOnlyTimes(lines []string) (lacks bool) {
+	for _, s := range statementsOf(lines) {
+		label, rest, isLabelled := strings.Cut(s.text, ":")
+		if !isLabelled || !plainName.MatchString(strings.TrimSpace(label)) {
+			continue
+		}
+		words, _ := split(rest)
+		hasArguments := strings.ContainsAny(rest, "(0123456789?") // unlike "Hint: read the logs"
+		if !isVerb(wordAt(words, 0)) || !hasArguments {
+			return false
+		}
+		lacks = true
+	}
+	return lacks
 }
 
 // isRowWithOperation reports whether a line begins like "c1 0 4 put" or "C1: |-Wx1".
 func isRowWithOperation(line string) bool {
-	line = line[:min(len(line), maxLine)]
+	line = withTimesFirst(line[:min(len(line), maxLine)])
 	if checkTimeNotation(line) != nil {
 		return true
 	}
-	if words, _ := cells(line); isTableRow(words) {
-		operation := wordAt(words, operationColumn)
-		return isVerb(operation) || isKeylessShortForm(operation)
+	if words, _ := cells(line); isTableRow(words) && !beginsWithDrawing(line) {
+		return beginsOperation(wordAt(words, operationColumn))
 	}
 	if !isDiagramRow(line) {
 		return false

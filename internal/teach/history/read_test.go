@@ -43,18 +43,20 @@ func TestReadAcceptsCommonTableFormats(t *testing.T) {
 	}
 	const want = "c1 0 4 Put(x,1)\nc2 1 - Append(x,2)\nc3 5 6 Get(x)=12\nc1 7 8 Get(x)=?\n"
 	for name, text := range map[string]string{
-		"plain":           example,
-		"function calls":  want,
-		"UTF-16":          wide,
-		"sample file":     string(sample),
-		"BOM and CRLF":    "\ufeff" + strings.ReplaceAll(example, "\n", "\r\n"),
-		"no-break spaces": strings.ReplaceAll(example, " ", "\u00a0"),
-		"exam question":   "Question 3 (5 points)\n\n" + example + "Is this history linearizable?",
-		"semicolons":      "Client;Start;End;Operation\nc1;0;4;put x 1;\n;;;\nc2;1;–;append x 2\nc3;5;6;\"get x -> \"\"12\"\"\"\nc1;7;8;get x → ?",
-		"CSV":             "client,start,end,op,key,value,result\nc1,0,4,put,x,1,ok\nc2,1,-,append,x,2,\nc3,5,6,get,x,,12\nc1,7,8,get,x,,?",
-		"quoted CSV":      `"c1","0","4","put","x","1"` + "\n" + `"c2 1 - append x 2"` + "\n" + `"c3","5","6","get x -> 12"` + "\n" + `"c1","7","8","get","x","","?"`,
-		"Markdown":        "| client | start | end | operation |\n|---|---|---|---|\n| c1 | 0 | 4 | `Wx1` |\n| c2 | 1 | - | Ax2 |\n| c3 | 5 | 6 | Rx12 |\n|c1|7|8|Rx?|",
-		"intervals":       "c1: [0, 4.0] WRITE(x, 1) # first\nc2: [1, ∞) Append(“x”, “2”)\nc3: [5, 6] R(x):12\nc1: [7, 8] read x returns ?",
+		"plain":               example,
+		"function calls":      want,
+		"UTF-16":              wide,
+		"sample file":         string(sample),
+		"BOM and CRLF":        "\ufeff" + strings.ReplaceAll(example, "\n", "\r\n"),
+		"no-break spaces":     strings.ReplaceAll(example, " ", "\u00a0"),
+		"exam question":       "Question 3 (5 points)\n\n" + example + "# Is this history linearizable?",
+		"semicolons":          "Client;Start;End;Operation\nc1;0;4;put x 1;\n;;;\nc2;1;–;append x 2\nc3;5;6;\"get x -> \"\"12\"\"\"\nc1;7;8;get x → ?",
+		"CSV":                 "client,start,end,op,key,value,result\nc1,0,4,put,x,1,ok\nc2,1,-,append,x,2,\nc3,5,6,get,x,,12\nc1,7,8,get,x,,?",
+		"quoted CSV":          `"c1","0","4","put","x","1"` + "\n" + `"c2 1 - append x 2"` + "\n" + `"c3","5","6","get x -> 12"` + "\n" + `"c1","7","8","get","x","","?"`,
+		"Markdown":            "| client | start | end | operation |\n|---|---|---|---|\n| c1 | 0 | 4 | `Wx1` |\n| c2 | 1 | - | Ax2 |\n| c3 | 5 | 6 | Rx12 |\n|c1|7|8|Rx?|",
+		"times last":          "c1: write(x,1) [0,4]\nc2: append x 2 [1, ∞)\nc3 read(x) -> 12 [5,6] # new\nc1: read(x) [7,8] -> ?",
+		"spreadsheet's title": "Week 3: writes,,,\nOperation,End,Start,Client\nPut(x,1),4,0,c1\n\"append x 2\",-,1,c2\nRx12,6,5,c3\nRx?,8,7,c1",
+		"intervals":           "c1: [0, 4.0] WRITE(x, 1) # first\nc2: [1, ∞) Append(“x”, “2”)\nc3: [5, 6] R(x):12\nc1: [7, 8] read x returns ?",
 	} {
 		t.Run(name, func(t *testing.T) {
 			expect.Equal(t, fmt.Sprintf("operations of %q", text), table(answer(t, text).History), want)
@@ -67,6 +69,7 @@ func TestDiagramsTakeTheirTimesFromTheColumns(t *testing.T) {
 	for text, want := range map[string]string{
 		"C1: |--put x 1--ok--| |--get x -> -1--|":              "C1 5 21 Put(x,1)\nC1 23 39 Get(x)=\"-1\"\n",
 		"C1: |-put x a--b-| |-put x \"a--ok\"-|":               "C1 5 18 Put(x,\"a--b\")\nC1 20 36 Put(x,\"a--ok\")\n",
+		"Client 1: |-- Wx1 --|":                                "Client 1 11 21 Put(x,1)\n",
 		"C1: |-Wx1-|  |--Rx2--|":                               "C1 5 11 Put(x,1)\nC1 14 22 Get(x)=2\n",
 		"|-Wx1-||Rx?|\n  ├─Get(x) -> 1─┤ (a retry)":            "C1 1 7 Put(x,1)\nC1 8 12 Get(x)=?\nC2 3 17 Get(x)=1\n",
 		"A: |-Wx1-...  |-Rx\"\"-|\nB:  [--cas(x,1,2)-->":       "A 4 - Put(x,1)\nA 15 22 Get(x)=\"\"\nB 5 - CAS(x,1,2)\n",
@@ -79,7 +82,7 @@ func TestDiagramsTakeTheirTimesFromTheColumns(t *testing.T) {
 
 func TestEachNoReplyMarkLeavesTheOperationPending(t *testing.T) {
 	for _, write := range []string{"Wx1", "put x 1", "Put(x, 1)", "Ax1"} {
-		for _, end := range []string{"--| (timed out)", "--| (No reply.)", " (no response)--|", "--X", "--?", "--| (client crashed)", "--X|"} {
+		for _, end := range []string{"--| (timed out)", "--| (No reply.)", " (no reply)--|", "--X", "--?", "--X|"} {
 			for _, next := range []string{"", "  |--Ry?--|"} {
 				text := "C1: |--" + write + end + next + "\nC2:" + strings.Repeat(" ", 60) + "|--Rx\"\"--| |--Rx1--|"
 				got := said(answer(t, text))
@@ -97,29 +100,36 @@ func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 		"":                                              "no operations were found",
 		"c1 4 0 put x 1":                                "line 1: the end 0 is before the start 4",
 		"c1 0 4ms put x 1":                              `the end is "4ms"`,
-		example + "c1 9 put x 1":                        "line 5: found",
-		example + "c1 9ms 10ms put x 1":                 "line 5: found",
-		example + "History B\n" + example:               `line 5: found "History B"`,
-		"All keys start at 0.\n" + example:              "seems to state an initial value",
-		"client end start op\n" + example:               "columns must be in this order",
+		example + "c1 9 put x 1":                        `line 5: "`,
+		example + "c1 9ms 10ms put x 1":                 `line 5: the start is "9ms"`,
+		example + "History B\n" + example:               `line 5: "History B"`,
+		"All keys start at 0.\n" + example:              "`initial x 0`",
+		"client end start op\n" + example:               "the end 0 is before the start 4",
 		"initial X 0\n" + example:                       "no operation uses the key X",
 		example + "c1 9 9 put X 1":                      "differ only in case",
 		example + "C1: |-Wx1-|":                         "either a table or a diagram",
-		"c0,#DIV/0!,4,put x 1\n" + example:              "line 1: found",
-		"C1: |-Wx1-|\nC2:   <--Rx1-->":                  "line 2: found",
-		"C1: |-Wx1-|\n   (--Rx1--)":                     "line 2: found",
-		"Bob: --get x--\nC1: |-Wx1-|":                   "line 1: found",
-		"C1: |-Wx1-|\n   <Rx1>":                         "line 2: found",
-		"A: |-Wx1-|\nB: sees one":                       "line 2: found",
-		"C1: |-Wx1-| (--Rx2--)":                         "outside an operation",
-		"C1: <-Wx2-> |-Wx1-|":                           "outside its bars",
-		"C1: Wx2 |-Wx1-|":                               "outside its bars",
-		example + "c4 reads x at time 5 and gets 1":     "line 5: found",
+		"c0,#DIV/0!,4,put x 1\n" + example:              `line 1: "`,
+		"C1: |-Wx1-|\nC2:   <--Rx1-->":                  `line 2: "`,
+		"C1: |-Wx1-|\n   (--Rx1--)":                     `line 2: "`,
+		"Bob: --get x--\nC1: |-Wx1-|":                   `line 1: "`,
+		"C1: |-Wx1-|\n   <Rx1>":                         `line 2: "`,
+		"A: |-Wx1-|\nB: sees one":                       `line 2: "`,
+		"C1: |-Wx1-| (--Rx2--)":                         `"(--Rx2--)"`,
+		"C1: <-Wx2-> |-Wx1-|":                           "a label is one name",
+		"C1: Wx2 |-Wx1-|":                               "a label is one name",
+		"P1: W(x)1\nP2:   R(x)0":                        "`c1 0 4 put x 1`",
+		"Initially, x is 0.\n" + example:                "write an initial value like",
+		"x = 0, lost = c1\n" + example:                  "no operation uses the key lost",
+		"C1: |-Wx1-| |-Rx1-| (timed out)":               `line 1: "(timed out)"`,
+		"C1: |--Rx1 (verloren)--|":                      `line 1: "(verloren)"`,
+		"client op start end result\nc1 write 1 2 4":    "no operations were found",
+		"c1 0 4 put x\nc1 5 6 put y\nc1 7 8 put z":      "Also check line 2 and 3",
+		example + "c4 reads x at time 5 and gets 1":     `line 5: "`,
 		"c1 [0,2) put x 1\nc2 [2,4) get x -> 1":         "line 1: an interval must include both ends",
-		"Client,Start,Duration,Operation\n" + example:   `line 1: found the column "Duration"`,
-		"Who\tWhen\tLength\tWhat\n" + example:           `the column "When"`,
-		"who start duration what\n" + example:           `the column "duration"`,
-		"c1 0 4 put x 1\x01":                            "a control character",
+		"Client,Start,Duration,Operation\n" + example:   "its columns are client, start, end",
+		"Who\tWhen\tLength\tWhat\n" + example:           `line 1: "Who When`,
+		"who start duration what\n" + example:           `line 1: "who start`,
+		"c1 0 4 put x 1\x01":                            "control character U+0001",
 		"c1 0 4 put x 1\x00":                            "save the file as UTF-8",
 		"c1 10:00 10:05 put x 1":                        `"10:00" is a clock time`,
 		"c1 10:30 - put x 1":                            `"10:30" is a clock time`,
@@ -155,12 +165,14 @@ func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 		"C1: |-Wx1-|\nC1: |-Rx1-|":                      "already has a row in line 1",
 		"C1: |-Wx1-|\nC2:\t\t|-Rx1-|":                   "width of a tab",
 		"C1: |—Wx1—|\nC2:         |-Rx1-|":              "a long dash",
-		"  Wx1\n|-----|":                                `line 1: found "Wx1"`,
+		"  Wx1\n|-----|":                                "no operations were found",
 		strings.Repeat("c 0 1 put x 1\n", maxOps+1):     "at most 256 operations",
 		"c 0 1 put x " + strings.Repeat("1", maxLine+1): "a line can have at most",
 	} {
-		if _, err := Read(text); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("Read(%.200q): got the error %v, want one containing %q", text, err, want)
+		got := response(text)
+		isAnswered := strings.HasPrefix(got, "Yes") || strings.HasPrefix(got, "No,")
+		if isAnswered || !strings.Contains(got, want) {
+			t.Errorf("the history %.200q: got %q, want a refusal containing %q", text, got, want)
 		}
 	}
 }
@@ -182,7 +194,7 @@ func TestAnswersGiveTheirReasons(t *testing.T) {
 		{"c1 0 1 put x 1\nc1 1 2 put x 2\nc1 2 3 get x -> 1", "No", "can return only 2, not 1"},
 		{"c1 1 1 put x 1\nc1 1 1 get x -> nil", "No"},
 		{"c1 1 2 get y nil\nc1 0 1 put x 1\nc2 1 1 get x nil", "Yes", "2. At time 1, c1's Put", "c1's Get(y)"},
-		{"A history\n time --->\nA: |-Wx1-| (a write)\n" + Legend, "Yes"},
+		{"A: |-Wx1-|# a write", "Yes", "This assumes that x starts empty. Every operation got a reply."},
 		{"Who,Start time,End time,Operation\nc1,0,1,put x 1", "Yes"},
 		{"C1: |-Wx1-| |-Wx2-|\nC2:                 |-Rx1-|", "No", "C1's Put(x,2) takes effect between C1's Put(x,1) and this Get", "can return only 2, not 1"},
 		{"c1 0 9 put x 1\nc2 1 2 get x 1\nc3 3 4 get x \"\"", "No", "c2's Get(x)=1 saw c1's Put(x,1), and returned before c3's", "Each of them is needed"},
@@ -203,21 +215,19 @@ func TestAnswersGiveTheirReasons(t *testing.T) {
 		{"|-Wx?-| |-Rx1-| |-Rx2-|", "No", "can return only 1, not 2"},
 		{"c1 0 2 put x 1\nc2 3 5 get x -> 1.", "Yes", `"1." in line 2 is read without its punctuation`},
 		{"c1 0 2 put x 1.\nc2 3 5 get x -> 1", "two meanings", "remove the punctuation"},
-		{"x = 0\nc1 0 2 get x -> ?", "must be 0", "line 1 is read as the initial state"},
-		{"N = 3\nc1 0 1 put x 1\nc1 2 3 get x -> ?\nx = 1", "must be 1", "lines 1 and 4 have no operations"},
-		{"C1: |-Wx1-| (retry after a timeout)", `the remark "(retry after a timeout)" in line 1 was ignored`},
-		{"C1: |-Wx1-| |-Rx1-| (timed out)", `the remark "(timed out)" in line 1 was ignored`},
+		{"x = 0\nc1 0 2 get x -> ?", "must be 0", "x starts as 0"},
+		{"N = 3\nc1 0 1 put x 1\nc1 2 3 get x -> ?\nx = 1", "no answer", `line 1: "N = 3"`, `line 4: "x = 1"`, "c1's Put(x,1), from time 0 to 1"},
 		{"|--Wx1--| |--Rx1.--|", "Yes", `"Rx1." in line 1 is read without its punctuation`},
 		{"|--W1--| |--R?.--|", "must be 1"},
-		{"Initially, x = y = 0.\n|-Wy1-| |-Rx0-|", "Yes", "line 1 is read as the initial state"},
-		{"initial x = y = z = 5\n|-Rx5-| |-Ry5-|", "Yes", "line 1 is read as the initial state"},
-		{"x = 0, y = 0\n|-Rx0-|", "Yes", "line 1 is read as the initial state"},
-		{"x = y = 0\n|-Rx0-| |-Ry0-|", "Yes", "line 1 is read as the initial state"},
-		{"Let x = 0\n|-Rx?-|", "two meanings", "write it like `initial x 0`"},
-		{"|-Rx0-| |-Wx0-|\nx = 0", "two meanings", `Line 2 is "x = 0"`},
+		{"Initially, x = y = 0.\n|-Wy1-| |-Rx0-|", "Yes", "x starts as "},
+		{"initial x = y = z = 5\n|-Rx5-| |-Ry5-|", "Yes", "x starts as "},
+		{"x = 0, y = 0\n|-Rx0-|", "Yes", "x starts as "},
+		{"x = y = 0\n|-Rx0-| |-Ry0-|", "Yes", "x starts as "},
+		{"Let x = 0\n|-Rx?-|", "no answer", "like `initial x 0`"},
+		{"|-Rx0-| |-Wx0-|\nx = 0", "no answer", `line 2: "x = 0"`},
 		{"w1 0 9 put k a\nw2 0 9 put k b\nr1 1 2 get k a\nr1 3 4 get k b\nr2 1 2 get k b\nr2 3 4 get k a", "No", "the same two writes in opposite orders",
 			"r1's Get(k)=a returned before r1's Get(k)=b began, so w1's Put(k,a) must take effect before w2's Put(k,b)."},
-		{"Quiz\n" + example, "line 1 has no operation"},
+		{"Quiz 1\n" + example, "line 1 is read as a title", "c2's Append(x,2) got no reply"},
 	} {
 		got := said(answer(t, c[0]))
 		for _, want := range c[1:] {
@@ -245,6 +255,6 @@ func TestAHistoryInAnotherEncodingIsRefused(t *testing.T) {
 	files["only ASCII, in UTF-16 without a mark"] = savedtext.Ambiguous("c1 0 1 put x a")["UTF-16LE without a mark"]
 	for form, file := range files {
 		_, err := Read(file)
-		expect.Equal(t, form, err, plaintext.ErrEncoding)
+		expect.Equal(t, form, fmt.Sprint(err), "line 1: "+plaintext.ErrEncoding.Error())
 	}
 }

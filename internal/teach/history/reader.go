@@ -4,24 +4,52 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"sort"
+	"strconv"
 	"strings"
 	"unicode"
+
+	"raftarium/internal/plaintext"
 )
 
-// Each line is a table row, a diagram row, an initial value or prose. Prose is allowed only above and below the
-// operations. Line numbers start at 1.
+// Each line is a table's heading or row, a diagram's row, an initial value, a comment, or else unread (see unread.go).
+// Line numbers start at 1.
 
 const syntaxExamples = "`c1 0 4 put x 1` (client, start, end, operation) or `C1: |-Wx1-|`"
+
+// statement is a line that is neither blank, a comment nor a ruler.
+type statement struct {
+	line int
+	text string
+}
+
+// statementsOf skips blank lines, comments, and rulers such as "|---|---|" or ";;;".
+func statementsOf(all []string) (statements []statement) {
+	isContent := func(r rune) bool {
+		return !unicode.IsSpace(r) && !isStroke(r) && !isBar(r) && !strings.ContainsRune(",;:+`", r)
+	}
+	for i, line := range all {
+		code, _, isComment := strings.Cut(line, "#")
+		if isComment {
+			code = strings.TrimSuffix(code, `"`) // a spreadsheet quotes a comment that has commas
+		}
+		if strings.ContainsFunc(code, isContent) {
+			statements = append(statements, statement{i + 1, line})
+		}
+	}
+	return statements
+}
 
 // reader parses a history line by line under one reading. Its sub-readers all add to the same History.
 type reader struct {
 	history   *History
 	options   reading
 	intervals map[int]interval // written times, keyed by line number
+	heading   heading          // the zero value until the table's heading is read
+	others    []statement      // neither rows nor a heading; they wait until the keys are known
 
 	operations *operationReader
 	diagram    diagramReader
-	initials   initialReader
 }
 
 func newReader(options reading) *reader {
@@ -33,113 +61,134 @@ func newReader(options reading) *reader {
 		intervals:  map[int]interval{},
 		operations: operations,
 		diagram:    diagramReader{history: h, widths: options.widths, operations: operations},
-		initials:   initialReader{history: h, keyless: options.keyless},
 	}
 }
 
 // readAll parses the lines. The caller validates the history as a whole.
 func (r *reader) readAll(all []string) (*History, error) {
-	for i, line := range all {
-		before := len(r.history.Ops)
-		if err := r.readLine(i+1, line); err != nil {
-			return nil, fmt.Errorf("line %d: %w", i+1, err)
-		}
-		if len(r.history.Ops) > r.options.opLimit {
-			return nil, fmt.Errorf("line %d: a history can have at most %d operations", i+1, r.options.opLimit)
-		}
-		if n, found := r.textBelowFirstOperation(); found && len(r.history.Ops) > before {
-			// Text between operations may be a malformed operation, or the title of a second history.
-			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
-		}
+	h := r.history
+	statements := statementsOf(all)
+	if err := r.readRows(statements); err != nil {
+		return nil, err
 	}
-	if len(r.history.Ops) == 0 {
-		return nil, errors.New("no operations were found: write each one like " + syntaxExamples)
+	if len(h.Ops) == 0 {
+		return nil, errors.New("no operations were found. Each one needs its start and end: write it like " + syntaxExamples)
 	}
-
-	if !r.history.Diagram {
-		if err := setTimes(r.history, r.intervals); err != nil {
+	if !h.Diagram {
+		if err := setTimes(h, r.intervals); err != nil {
 			return nil, err
 		}
 	}
 
-	// Now that we know the clients and keys, take another look at the ignored lines.
-	nameUnlabelledRows(r.history.Ops)
-	r.history.Clients, r.history.Keys = listClientsAndKeys(r.history.Ops)
-	for _, n := range r.history.ignoredLines {
-		if beginsWithClient(r.history.Clients, all[n-1]) {
-			return nil, fmt.Errorf("line %d: %w", n, notAnOperation(all[n-1]))
+	nameUnlabelledRows(h.Ops)
+	h.Unread = append(h.Unread, unreadLabels(h.Ops)...)
+	h.Clients, h.Keys = listClientsAndKeys(h.Ops)
+	for _, s := range r.others {
+		r.readOther(s, statements)
+	}
+	for i, line := range all {
+		if err := plaintext.CheckPrintable(line); err != nil {
+			h.Unread = append(h.Unread, UnreadLine{i + 1, line, err.Error()})
 		}
 	}
-	r.initials.readAssignments(all)
-	return r.history, cmp.Or(r.operations.checkWordlikeForms(), r.operations.checkErrorResults())
+	sort.SliceStable(h.Unread, func(a, b int) bool { return h.Unread[a].Line < h.Unread[b].Line })
+	return h, cmp.Or(r.operations.checkWordlikeForms(), r.operations.checkErrorResults())
 }
 
-// textBelowFirstOperation returns the number of the last ignored line, if an operation precedes it.
-func (r *reader) textBelowFirstOperation() (number int, found bool) {
-	if len(r.history.Ops) == 0 || len(r.history.ignoredLines) == 0 {
-		return 0, false
+// readRows reads the operations. Its error explains the first mistake, and names the other rows that have one.
+func (r *reader) readRows(statements []statement) (mistake error) {
+	var laterMistakes []string
+	for _, s := range statements {
+		err := r.readLine(s)
+		switch {
+		case len(r.history.Ops) > r.options.opLimit:
+			return fmt.Errorf("line %d: a history can have at most %d operations", s.line, r.options.opLimit)
+		case err != nil && mistake == nil:
+			mistake = fmt.Errorf("line %d: %w", s.line, err)
+		case err != nil:
+			laterMistakes = append(laterMistakes, strconv.Itoa(s.line))
+		}
 	}
-	last := r.history.ignoredLines[len(r.history.ignoredLines)-1]
-	return last, last > r.history.Ops[0].Line
+	if laterMistakes != nil {
+		return fmt.Errorf("%w. Also check line %s", mistake, joinWords(laterMistakes, "and", 8))
+	}
+	return mistake
 }
 
-func notAnOperation(line string) error {
-	return fmt.Errorf("found %s, but expected an operation like %s. If this is a comment, begin it with #", quoteExcerpt(strings.TrimSpace(line)), syntaxExamples)
-}
-
-// readLine adds a line's operations or initial values, or records it in ignoredLines.
-func (r *reader) readLine(number int, line string) error {
-	if len(line) > maxLine {
+// readLine adds a row's operations. It puts any line but a row or a heading aside.
+func (r *reader) readLine(s statement) error {
+	if len(s.text) > maxLine {
 		return fmt.Errorf("a line can have at most %d bytes", maxLine)
 	}
-	words, quotesClosed := cells(line)
-	onlyComment := (len(words) == 0 && quotesClosed) || strings.HasPrefix(strings.TrimSpace(line), "//")
-	if onlyComment || !strings.ContainsFunc(line, alphanumeric) || declaresKeyless(line) {
+	if declaresKeyless(s.text) {
 		return nil
 	}
-	if err := checkCharacters(line, words); err != nil {
-		return err
+	if heading, ok := parseHeading(s.text); ok && r.heading.columns == nil && len(r.history.Ops) == 0 {
+		r.heading = heading
+		return nil
 	}
-	if err := checkTimeNotation(line); err != nil {
+
+	row, fits := r.heading.arrange(s.text)
+	if !fits || beginsWithInitial(s.text) {
+		r.others = append(r.others, s)
+		return nil
+	}
+	row = withTimesFirst(row)
+	if err := checkTimeNotation(row); err != nil {
 		return err
 	}
 
-	saysInitial := wordAt(words, 0).isAnyOf(initialWords)
+	words, _ := cells(row)
 	switch {
-	case saysInitial && isChainedAssignment(line): // "Initially x = y = 0" waits for readAssignments, which knows the keys
-		r.history.ignoredLines = append(r.history.ignoredLines, number)
-		return nil
-
-	case saysInitial && quotesClosed: // "initial x 0"
-		return r.initials.readInitial(words[1:])
-
-	case isTableRow(words): // "c1 0 4 put x 1"
-		if len(r.history.Ops) > 0 && r.history.Diagram {
+	case isTableRow(words) && !beginsWithDrawing(row): // "c1 0 4 put x 1"
+		if r.history.Diagram {
 			return errTableAndDiagram
 		}
-		if !quotesClosed {
-			return errQuote
-		}
-		return r.readTableRow(number, line, words)
+		return r.readTableRow(s.line, row)
 
-	case isDiagramRow(line): // "C1: |-Wx1-|"
+	case isDiagramRow(s.text): // "C1: |-Wx1-|"
 		if len(r.history.Ops) > 0 && !r.history.Diagram {
 			return errTableAndDiagram
 		}
 		r.history.Diagram = true
-		return r.diagram.readRow(number, line)
+		return r.diagram.readRow(s.line, s.text)
 	}
+	r.others = append(r.others, s)
+	return nil
+}
 
-	isTableHeading, err := checkProse(line)
-	if err == nil && !isTableHeading {
-		r.history.ignoredLines = append(r.history.ignoredLines, number)
+// readOther reads a line that isn't a row as initial values or as the title. If it's neither, it's unread.
+func (r *reader) readOther(s statement, all []statement) {
+	h := r.history
+	var hint string
+	switch {
+	case beginsWithInitial(s.text) || parseAssignments(s.text) != nil:
+		err := initialReader{h}.read(s)
+		if err == nil {
+			return
+		}
+		hint = err.Error()
+	case s == all[0] && isTitle(all):
+		h.noteReading("line %d is read as a title.", s.line)
+		return
+	case resemblesHeading(s.text):
+		hint = "a table has one heading, and its columns are client, start, end, operation, key, value and result"
+	case r.heading.isReordered():
+		hint = "a row needs one cell for each column of the heading"
 	}
-
-	return err
+	h.Unread = append(h.Unread, UnreadLine{s.line, s.text, hint})
 }
 
 // readTableRow reads CLIENT START END OPERATION.
-func (r *reader) readTableRow(number int, line string, words []word) error {
+func (r *reader) readTableRow(number int, line string) error {
+	words, quotesClosed := cells(line)
+	if isHalfOpen(line) { // the tokenizer would drop the brackets
+		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.999 put x 1`. " +
+			"Make sure that no other time in the history lies between 1.999 and 2")
+	}
+	if !quotesClosed {
+		return errQuote
+	}
 	if err := checkTimeFormat(line, words); err != nil {
 		return err
 	}
@@ -155,6 +204,15 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 	}
 	r.intervals[number] = times
 
+	// Parentheses directly after the verb, or in a comment, aren't a remark.
+	code, _, _ := strings.Cut(line, " #")
+	if operation, remark := cutRemark(code); remark != "" {
+		if shorter, _ := cells(operation); len(shorter) > operationColumn+1 || isShortForm(wordAt(shorter, operationColumn)) {
+			r.history.Unread = append(r.history.Unread, UnreadLine{Line: number, Text: remark})
+			words = shorter
+		}
+	}
+
 	o := Op{Line: number, Client: client} // setTimes fills in the times later
 	if times.pending {
 		o.End = Never
@@ -163,16 +221,3 @@ func (r *reader) readTableRow(number int, line string, words []word) error {
 }
 
 var errTableAndDiagram = errors.New("a history must be either a table or a diagram, not both, because their times have different units")
-
-// checkCharacters rejects control characters, and half-open intervals, whose brackets the tokenizer would silently
-// drop.
-func checkCharacters(line string, words []word) error {
-	if strings.ContainsFunc(line, func(c rune) bool { return unicode.IsControl(c) && !unicode.IsSpace(c) }) {
-		return fmt.Errorf("%s has a control character: save the file as plain text", quoteExcerpt(line))
-	}
-	if isHalfOpen(line) && isTableRow(words) {
-		return errors.New("an interval must include both ends: write [0,2) like `c1 0 1.999 put x 1`. " +
-			"Make sure that no other time in the history lies between 1.999 and 2")
-	}
-	return nil
-}

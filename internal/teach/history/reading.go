@@ -26,9 +26,6 @@ func (options reading) read(all []string) (*History, error) {
 	if err := checkKeys(h); err != nil {
 		return nil, err
 	}
-	if err := completeInitial(h); err != nil {
-		return nil, err
-	}
 	return h, nil
 }
 
@@ -61,7 +58,7 @@ func (options reading) checkColumns(h *History, all []string) error {
 func (options reading) countOperations(all []string) (count int) {
 	for _, line := range all[:min(len(all), 2*maxOps)] {
 		r := newReader(options)
-		_ = r.readLine(1, line) // operations before an error still count
+		_ = r.readLine(statement{1, line}) // operations before an error still count
 		count += len(r.history.Ops)
 	}
 	return count

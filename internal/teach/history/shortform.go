@@ -64,6 +64,8 @@ func keylessParts(w word) []word {
 
 func isKeylessShortForm(w word) bool { return keylessParts(w) != nil }
 
+func isShortForm(w word) bool { return keyedParts(w) != nil || isKeylessShortForm(w) }
+
 // isUnmistakableShortForm reports whether w is a short form that can't be an ordinary word: "Wx1", but not "Was".
 func isUnmistakableShortForm(w word) bool {
 	return keyedParts(w) != nil && strings.ContainsAny(w.text, "0123456789?")

@@ -2,14 +2,11 @@ package history
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 )
 
-// Our notation has no word for an operation that failed, but people write one in three places: as a status after the
-// value, as a remark after the bars, or in a sentence. Such an operation either had no effect or just got no reply, so
-// each of these gets two alternative readings.
+// Our notation has no status after a value, but test tools write one. An operation with a status such as "timeout" either
+// had no effect or just got no reply, so such a history gets two alternative readings.
 
 // failure is a meaning of "failed". It edits an operation accordingly.
 type failure func(*Op)
@@ -27,57 +24,9 @@ func removeReply(o *Op) {
 	o.Asked = false
 }
 
-// addFailureAlternatives adds the readings in which the operations with the given indexes failed.
-func addFailureAlternatives(h *History, line int, problem string, failed []int) {
-	for _, fail := range failures {
-		addAlternative(h, line, problem+" "+failureAdvice(h), func(other *History) {
-			for _, i := range failed {
-				fail(&other.Ops[i])
-			}
-		})
-	}
-}
-
 func failureAdvice(h *History) string {
 	return "Delete an operation that had no effect. If it may have taken effect, as after a timeout, " + noReplyAdvice(h) + "."
 }
-
-var (
-	failureWord = regexp.MustCompile(`(?i)\b(fail|err|abort|reject|refus|denied|cancel|lost|dropped|discard|crash|time[sd]?[ -]?out|` +
-		`unavailable|unknown|unsuccessful|uncommitted|maybe|info\b|nack|gave up|gives up|roll(ed )?back|no\b|not\b|never)|n['’]t\b`)
-	// failureSentence matches "The first write timed out.", but not "A write may fail."
-	failureSentence = regexp.MustCompile(`(?i)\b(write|put|append|cas|read|get|operation|request)\b.{0,40}` +
-		`\b(failed|fails|timed out|times out|aborted|(was|is) (lost|rejected|refused)|(got|gets) no|never return|did(n['’]t| not))`)
-)
-
-// saysFailure reports whether a remark may say that its operation failed, unlike "(retry after a timeout)".
-func saysFailure(remark string) bool {
-	aboutOperation, _, _ := strings.Cut(remark, "after ")
-	return failureWord.MatchString(aboutOperation)
-}
-
-// addRemarkAlternatives adds the readings in which a remark such as "(failed)" counts, or a sentence that says so.
-func addRemarkAlternatives(h *History, lines []string) {
-	if h.failedOps != nil {
-		problem := "A remark in parentheses can't say that an operation failed. Begin it with # if the operation succeeded."
-		addFailureAlternatives(h, h.Ops[h.failedOps[0]].Line, problem, h.failedOps)
-	}
-
-	i := slices.IndexFunc(h.ignoredLines, func(n int) bool {
-		return !isQuestion(lines[n-1]) && failureSentence.MatchString(lines[n-1])
-	})
-	if i < 0 {
-		return
-	}
-	// We can't tell which operation the sentence means. If all of them may fail, each one may.
-	all := make([]int, len(h.Ops))
-	for k := range all {
-		all[k] = k
-	}
-	addFailureAlternatives(h, h.ignoredLines[i], "A sentence can't say that an operation failed, so begin this line with #.", all)
-}
-
-func isQuestion(line string) bool { return strings.Contains(line, "?") }
 
 // The usual statuses, in addition to errorWords.
 const (

@@ -132,6 +132,9 @@ var styles = []style{
 	{name: "Markdown", exact: true, call: shortCall("x"), row: tableRow("| C%d | %d | %d | `%s` |"), head: "| client | start | end | op |\n|--|--|--|--|\n"},
 	{name: "intervals", exact: true, call: functionCall, row: tableRow("c%d: [%d, %d] %s")},
 	{name: "full stop after a result", exact: true, call: onlyGets("."), row: plainTable},
+	{name: "times last", exact: true, call: functionCall, row: tableRow("Client %[1]d: %[4]s [%[2]d,%[3]d]")},
+	{name: "operation second", exact: true, call: longCall, row: tableRow("c%[1]d %[4]s %[2]d %[3]d"), head: "Client Operation Start End\n"},
+	{name: "Markdown in another order", exact: true, call: functionCall, row: tableRow("| %[3]d | %[4]s | Client %[1]d | %[2]d |"), head: "| End | Op | Client | Start |\n|-|-|-|-|\n"},
 	{name: "diagram", exact: true, call: shortCall("x"), row: plainDiagram},
 	{name: "diagram of calls", exact: true, call: functionCall, row: diagramRow("", "[", "-", "]")},
 	{name: "box drawing", exact: true, call: longCall, row: diagramRow("Client N: ", "├", "─", "┤")},
@@ -152,7 +155,7 @@ var styles = []style{
 	{name: "units", call: longCall, row: tableRow("c%d %dms %dms %s")},
 	{name: "numbered rows", call: longCall, row: tableRow("%[1]d c%[1]d %d %d %s")},
 	{name: "further column", call: longCall, row: tableRow("c%d 1 %d %d %s")},
-	{name: "end first", call: longCall, row: tableRow("c%[1]d %[3]d %[2]d %[4]s"), head: "client end start operation\n"},
+	{name: "end first", exact: true, call: longCall, row: tableRow("c%[1]d %[3]d %[2]d %[4]s"), head: "client end start operation\n"},
 	{name: "arrows", call: shortCall("x"), row: diagramRow("CN: ", "<", "-", ">")},
 	{name: "initial value in a sentence", call: longCall, row: plainTable, initial: "At first, x holds %s\n"},
 }
@@ -226,7 +229,7 @@ func TestNoStyleIsSilentlyMisread(t *testing.T) {
 			// A diagram that also has a reading with keys keeps it if the verdict is the same.
 			readWithKeys := s.keyless && h.Keys[0] != noKey
 			switch {
-			case a.Ambiguous:
+			case a.Refused:
 			case !sameVerdict:
 				t.Fatalf("seed %d, style %q: the verdict is wrong, want the right one or a refusal for\n%s%s", seed, s.name, text, said(a))
 			case !readWithKeys && !slices.Equal(withoutPunctuation(outcomesOf(a)), want):

@@ -91,17 +91,15 @@ func joinClientName(words []word) []word {
 func isTableRow(words []word) bool {
 	start, end := wordAt(words, startColumn), wordAt(words, endColumn)
 	verb := wordAt(words, operationColumn)
-	if verb.isAnyOf("point points pts mark marks") { // "Question 3 (5 points)"
-		return false
-	}
 	if isTime(start) && isEnd(end) {
-		return true
+		isMisspelt := len(words) > operationColumn+1 // unlike "Question 3 (5 points)"
+		return isMisspelt || isShortForm(verb) || isVerb(verb) || hasDigit(verb.text)
 	}
 
 	isClearVerb := isVerb(verb) && len(verb.text) >= len("put") // unlike "a" and "we"
 	hasArgument := len(words) > operationColumn+1
-	hasNumber := isTime(start) || isTime(end) || withExponent.MatchString(start.text)
-	return isClearVerb && hasArgument && hasNumber
+	hasNumbers := hasDigit(start.text) && (hasDigit(end.text) || isEnd(end))
+	return isClearVerb && hasArgument && hasNumbers
 }
 
 func isEnd(w word) bool { return isTime(w) || oneOf(w.text, neverWords) }
@@ -157,8 +155,29 @@ func hasTimes(words []word) bool {
 // isValidRow reports whether a line begins with a client, two times and an operation.
 func isValidRow(line string) bool {
 	words, _ := cells(line)
-	operation := wordAt(words, operationColumn)
-	return hasTimes(words) && (isVerb(operation) || isKeylessShortForm(operation))
+	return hasTimes(words) && beginsOperation(wordAt(words, operationColumn))
+}
+
+// beginsOperation reports whether a word is a verb or a short form.
+func beginsOperation(w word) bool { return isVerb(w) || isKeylessShortForm(w) }
+
+// timesLast matches "C1: write(x,1) [0,5]". It captures the client, the operation, the interval and the rest.
+var timesLast = regexp.MustCompile(`^\s*([^\s:(#]+(?: \w+:|:|\s))\s*([^#]*)(\[[^\[\]]*[\])])(.*)$`)
+
+// withTimesFirst moves an interval from behind a row's operation to its usual place. Other lines stay as they are.
+func withTimesFirst(line string) string {
+	m := timesLast.FindStringSubmatch(line)
+	if m == nil {
+		return line
+	}
+	client, operation, times, rest := m[1], m[2], m[3], m[4]
+	words, _ := split(operation)
+	isLogLabel := len(words) == 1 && !strings.HasSuffix(client, ":") // "Replica A: [1, 2]"
+	moved := client + " " + times + " " + operation + rest
+	if isLogLabel || !beginsOperation(wordAt(words, 0)) || !isValidRow(moved) {
+		return line
+	}
+	return moved
 }
 
 // commaError explains how to write a time without its commas. "1,300" can mean two things, and the wrong one would

@@ -122,6 +122,8 @@ var errQuote = errors.New("a closing quote is missing")
 
 func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 
+func hasDigit(s string) bool { return strings.ContainsFunc(s, unicode.IsDigit) }
+
 func isLettersOnly(s string) bool { return s != "" && strings.TrimFunc(s, unicode.IsLetter) == "" }
 
 // blankOut replaces matching characters with spaces.

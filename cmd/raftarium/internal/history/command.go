@@ -53,7 +53,9 @@ Or draw a diagram, with time running to the right. Wx1 writes 1 to x, Rx2 reads
 2 from x, and Ax3 appends 3:
 
   C1: |-Wx1-|  |--Rx2--|
-  C2:    |-Wx2-|`,
+  C2:    |-Wx2-|
+
+Begin a comment with #. If any other text is left unread, there is no answer.`,
 		Example: `  raftarium history exam.txt
   raftarium history exam.txt --picture exam.svg`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -71,7 +73,7 @@ Or draw a diagram, with time running to the right. Wx1 writes 1 to x, Rx2 reads
 		},
 	}
 	cli.ListStatuses(cmd, `  0 linearizable                     4 not linearizable
-  2 a mistake or an ambiguous line   6 the search could not decide`)
+  2 a mistake or an unread line      6 the search could not decide`)
 	f := cmd.Flags()
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	f.StringVar(&o.picture.File, "picture", "", "draw the history and the answer in this SVG or PNG `file`")
@@ -98,7 +100,7 @@ func (o *historyOptions) run(ctx context.Context, p cli.Program, s cli.Streams) 
 	if o.json {
 		err = cli.PrintJSON(s.Out, describeHistory(a))
 	}
-	if a.Ambiguous {
+	if a.Refused {
 		return errors.Join(err, cli.Misusef("%s: %s %s", name, a.Verdict(), a.Reason))
 	}
 	if !o.json {
@@ -158,6 +160,8 @@ func (o *historyOptions) draw(ctx context.Context, p cli.Program, s cli.Streams,
 type historyJSON struct {
 	Linearizable  check.Answer           `json:"linearizable"`
 	Reason        string                 `json:"reason"`
+	Premises      string                 `json:"premises"`
+	Unread        []unreadLineJSON       `json:"unread"`
 	Operations    []historyOperationJSON `json:"operations"`
 	Order         []int                  `json:"order"`
 	Contradiction []int                  `json:"contradiction"`
@@ -165,6 +169,12 @@ type historyJSON struct {
 	Final         map[string]*valuesJSON `json:"final"`
 	Notes         []string               `json:"notes"`
 	Link          string                 `json:"link"`
+}
+
+// unreadLineJSON is a line, or a remark in it, that is neither notation nor a comment.
+type unreadLineJSON struct {
+	Line int    `json:"line"`
+	Text string `json:"text"`
 }
 
 type historyOperationJSON struct {
@@ -200,6 +210,10 @@ func describeHistory(a *history.Answer) *historyJSON {
 	j := &historyJSON{
 		Linearizable: a.Linearizable, Reason: a.Reason, Order: []int{}, Contradiction: append([]int{}, a.Proof...), Minimal: a.Minimal,
 		Final: map[string]*valuesJSON{}, Notes: append([]string{}, a.Notes...), Link: link.DefaultPage + "#" + link.Start{History: a.Text}.Encode(),
+		Premises: a.Premises(), Unread: []unreadLineJSON{},
+	}
+	for _, u := range a.Unread {
+		j.Unread = append(j.Unread, unreadLineJSON{u.Line, u.Text})
 	}
 	for _, o := range a.Ops {
 		op := historyOperationJSON{Line: o.Line, Client: o.Client, Start: json.Number(a.FormatTime(o.Start)), Operation: o.String()}

@@ -22,6 +22,7 @@ func TestHistoryHasAStatusForEachAnswer(t *testing.T) {
 		"linearizable":         {"C1: |-Wx1-| |-Rx1-|", "Yes, this history", cli.StatusOK},
 		"unwritten value read": {"C1: |-Wx1-| |-Rx0-|", "No, this history", cli.StatusNotLinear},
 		"ambiguous line":       {"C1: |-Wx1-|\nC2:  |-Rx0-|", `Line 2 is "C2: |-Rx0-|"`, cli.StatusMisuse},
+		"unread lines":         {"Zuerst ist x 1.\nC1: |-Rx1-| (alt)", "line 1: \"Zuerst ist x 1.\"\n  line 2: \"(alt)\"", cli.StatusMisuse},
 		"40 concurrent puts":   {crowd + "c 10 11 get x -> 1\nc 12 13 get x -> 2", "It is unknown", cli.StatusLinearUnsure},
 		"Unix times":           {"c1 1700000000001 1700000000003 put x 1", "At time 1700000000002,", cli.StatusOK},
 		"syntax error":         {"c1 0 4 put x", "standard input: line 1: an argument is missing", cli.StatusMisuse},
@@ -63,6 +64,7 @@ func TestHistoryAsJSONHasPointsResultsAndALink(t *testing.T) {
 	}
 	put, get := j.Operations[0], j.Operations[1]
 	expect.Equal(t, "the JSON field linearizable", j.Linearizable, "yes")
+	expect.Contains(t, "the JSON field premises", j.Premises, "x starts empty", "c1's Put(x,1) got no reply")
 	expect.Equal(t, "the end of the unanswered put", put.End, nil)
 	expect.Equal(t, "the get's linearization point", get.Point, "2.5")
 	expect.DeepEqual(t, "the get's possible results", get.Results.Values, []string{"", "1"})

@@ -1,0 +1,145 @@
+package history
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster/check"
+)
+
+// randomWords returns a sentence in a mixture of scripts. Some of its words are also keywords.
+func randomWords(r *rand.Rand) string {
+	first := strings.Fields("The Anfangs Después Запись 最初 الكتابة Όλα लिखना")
+	rest := slices.Concat(first, strings.Fields("x c1 write read a is failed start end client initial hat Wert 0 1 值 отклонена 💥"))
+	words := []string{first[r.IntN(len(first))]}
+	for range r.IntN(7) {
+		words = append(words, rest[r.IntN(len(rest))])
+	}
+	return strings.Join(words, " ") + []string{"", ".", "?", ":"}[r.IntN(4)]
+}
+
+var lineNumber = regexp.MustCompile(`line \d+`)
+
+// The rule: a line of words always stops the answer, and changes nothing once it's a comment.
+func TestALineOfWordsIsRefusedUntilItIsAComment(t *testing.T) {
+	for seed := range uint64(slow.Count(40, 1000)) {
+		r := rand.New(rand.NewPCG(seed, 47))
+		p, initial := examHistory(r)
+		for _, s := range styles {
+			if !s.exact {
+				continue
+			}
+			lines := strings.Split(s.print(p, initial), "\n")
+			at := 1 + r.IntN(len(lines)-1)
+			with := func(line string) string { return strings.Join(slices.Insert(slices.Clone(lines), at, line), "\n") }
+			sentence := randomWords(r)
+
+			if h, err := Read(with(sentence)); err == nil {
+				a := h.Check()
+				expect.Equal(t, "a refusal of\n"+h.Text, a.Refused, true)
+				expect.Contains(t, "the refusal of\n"+h.Text, a.Reason, fmt.Sprintf("line %d: %q", at+1, sentence))
+				expect.Len(t, "the operations of\n"+h.Text, h.Ops, len(p.ops))
+			} else {
+				expect.Contains(t, "the error in\n"+with(sentence), err.Error(), fmt.Sprint("line ", at+1))
+			}
+
+			got := lineNumber.ReplaceAllString(response(with("# "+sentence)), "line")
+			want := lineNumber.ReplaceAllString(response(strings.Join(lines, "\n")), "line")
+			expect.Equal(t, "the answer to\n"+with("# "+sentence), got, want)
+		}
+	}
+}
+
+func TestARemarkAfterAnOperationIsRefusedUntilItIsAComment(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 48))
+	for range 100 {
+		for _, row := range []string{"c1 0 4 put x 1", "c1 0 4 Wx1", "c1 0 4 read() -> ?", "C1: write(x,1) [0,4]", "C1: |--Wx1--|", "C1: |--Wx1--..."} {
+			remark := "(" + randomWords(r) + ")"
+			a := answer(t, row+" "+remark)
+			expect.Equal(t, "a refusal of "+a.Text, a.Refused, true)
+			expect.Contains(t, "the refusal of "+a.Text, a.Reason, remark)
+
+			a = answer(t, row+" # "+remark)
+			expect.Equal(t, "the verdict on "+a.Text, a.Linearizable, check.Yes)
+		}
+	}
+}
+
+func TestOnlyTwoFormsOfTitleAreSkipped(t *testing.T) {
+	const table = "\nclient,start,end,op\nc1,0,4,put x 1"
+	for text, isSkipped := range map[string]bool{
+		"Aufgabe 5 (6 Punkte)" + table:           true,
+		"# Quiz\n\nQuestion 2" + table:           true,
+		"问题5" + table:                            true,
+		"Week 3: writes,,," + table:              true,
+		"Week 3: writes" + table:                 false,
+		"Week 3: writes,,,\nc1,0,4,put x 1":      false,
+		"Question 2 (the write failed)" + table:  false,
+		"Question 2\nPart 1" + table:             false,
+		"x 0" + table:                            false,
+		"Wx2" + table:                            false,
+		"// the write failed" + table:            false,
+		"c1 0 4 put x 1\nAufgabe 5 (6 Punkte)":   false,
+		"Crashed client: |--Wx1--|\nC2: |-Rx1-|": false,
+	} {
+		expect.Equal(t, fmt.Sprintf("%q gets an answer", text), !answer(t, text).Refused, isSkipped)
+	}
+}
+
+func TestADamagedCharacterStopsTheAnswer(t *testing.T) {
+	for _, damage := range []string{"\ufffd", "\x1b[2J"} {
+		a := answer(t, "c1 0 1 put x a\n# caf"+damage)
+		expect.Equal(t, fmt.Sprintf("%q is refused", damage), a.Refused, true)
+		expect.Contains(t, "the reason", a.Reason, "line 2")
+	}
+}
+
+// The rule: each order in a key is a linearization in which the "?" has the value that it justifies.
+func TestEachPossibleValueHasAnOrderThatGivesIt(t *testing.T) {
+	checked := 0
+	for seed := range uint64(200) {
+		p, initial := examHistory(rand.New(rand.NewPCG(seed, 49)))
+		a := answer(t, styles[0].print(p, initial))
+		lines, ok := Justifications(a, 1000)
+		expect.Equal(t, "the search is complete for\n"+a.Text, ok, true)
+
+		for _, result := range a.Results {
+			for i, value := range result.Values {
+				order, found := strings.CutPrefix(lines[1+i], "  "+value+": ")
+				expect.Equal(t, fmt.Sprintf("%q begins with %s", lines[1+i], value), found, true)
+				expect.Equal(t, "the result in the order "+order, replay(t, a.History, order, result.Op), value)
+				checked++
+			}
+			lines = lines[1+len(result.Values):]
+		}
+	}
+	if checked < 50 {
+		t.Errorf("checked %d orders, want at least 50", checked)
+	}
+}
+
+// replay checks an order of a history with one key and one operation per client, and returns the result of Ops[asked].
+func replay(t *testing.T, h *History, order string, asked int) (result string) {
+	t.Helper()
+	current := h.initial["x"]
+	var done []*Op
+	for step := range strings.SplitSeq(order, ", ") {
+		i := slices.IndexFunc(h.Ops, func(o Op) bool { return strings.HasPrefix(step, o.Client+"'s") })
+		o := &h.Ops[i]
+		expect.Equal(t, step+" is too late in "+order, slices.ContainsFunc(done, o.precedes), false)
+		expect.Equal(t, step+" gets its result in "+order, o.matchesResult(current), true)
+		if i == asked {
+			result = current.text(false)
+		}
+		current, _ = o.apply(current)
+		done = append(done, o)
+	}
+	expect.Len(t, "operations in "+order, done, len(h.Ops))
+	return result
+}
