@@ -3,9 +3,10 @@ package scenarios
 import (
 	"cmp"
 	"iter"
-	"slices"
 	"strings"
 	"time"
+
+	"raftarium/internal/plaintext"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -157,13 +158,14 @@ func cutColon(text, colon string) (before, after string, found bool) {
 
 // parseField splits a comment into a key and value. The key is "" if the comment doesn't start with a known key.
 func parseField(comment string) (key, value string) {
-	key, value, found := cutColon(comment, ":")
-	key = strings.ToLower(strings.TrimSpace(key))
-	if strings.TrimRight(key, " #0123456789") == keyHint { // "Hint 1"
-		key = keyHint
+	name, value := plaintext.CutDirective(comment)
+	if strings.TrimRight(name, "#0123456789") == keyHint { // "Hint 1"
+		name = keyHint
 	}
-	if found && slices.Contains([]string{keyTopic, keyView, keyPicture, keyHint, keyKeywords, keyTeaches, keyFewest}, key) {
-		return key, strings.TrimSpace(value)
+	for _, key := range []string{keyTopic, keyView, keyPicture, keyHint, keyKeywords, keyTeaches, keyFewest} {
+		if name == strings.ReplaceAll(key, " ", "") {
+			return key, value
+		}
 	}
 	return "", comment
 }

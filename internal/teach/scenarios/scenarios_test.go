@@ -21,6 +21,7 @@ func TestCommentsGiveHeadingSummaryTopicHintsAndPicture(t *testing.T) {
 		"two colons in a line":    {text: "# A: b：c\n# hint： x: y", heading: "A", summary: "B：c.", hints: []string{"x: y"}},
 		"comments among steps":    {text: "seed 1\n# hint: a\nat 1s heal # Hint: b\n# prose\n# topic: T", heading: "mine", topic: "T", hints: []string{"a", "b"}},
 		"numbered hints":          {text: "# Hint 1: a\n# hint #2: b\n# Hints 3: c", heading: "Hints 3", summary: "C.", hints: []string{"a", "b"}},
+		"spaces in a name":        {text: "#\u3000To\u00a0Pic\t: T\n#HINT1:a", heading: "mine", topic: "T", hints: []string{"a"}},
 		"invalid values":          {text: "# picture: soon\n# hint:", heading: "mine"},
 		"a title after the topic": {text: "# topic: Wahl\n# Wahl: übrig?", heading: "Wahl", summary: "Übrig?", topic: "Wahl"},
 		"a BOM, a format line and CRLF": {

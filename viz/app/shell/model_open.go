@@ -343,13 +343,16 @@ func (m *model) startFile() {
 }
 
 // savedPosition returns the position at which the run's file was saved. ok is false if the file doesn't say, or if it
-// opens elsewhere: at its first stop, or at a test's failure.
+// opens elsewhere: at its first stop, or at a test's failure. It warns about a damaged position.
 func (m *model) savedPosition() (l link.Start, ok bool) {
 	if m.guide.Active() || m.guide.FindingStops() || m.failed != nil || m.player.Recording != nil {
 		return l, false
 	}
-	l.At, l.Events, ok = address.SavedPosition(m.player.Base.Source.Text)
-	return l, ok
+	l, err := address.SavedPosition(m.player.Base.Source.Text)
+	if err != nil {
+		m.screen.Warn("The saved position was ignored: " + err.Error() + ".")
+	}
+	return l, l.At > 0 || l.Events > 0
 }
 
 // goToSavedPosition pauses at the saved position, and reports whether there is one.

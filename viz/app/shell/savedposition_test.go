@@ -80,6 +80,19 @@ func TestAnEditedFileOpensAtItsSavedTime(t *testing.T) {
 	}
 }
 
+func TestAPositionIsUsedOrReportedInAnySpelling(t *testing.T) {
+	const run = "servers 3\nat 1s crash s1\n"
+	for _, comment := range []string{"#Position: at=1.5s event=100", "#position:at = 1.5 s", "##  POSITION ：\u00a0AT=1500ms"} {
+		r := dropFile(t, run+comment)
+		r.tick(TicksPerSecond)
+		expect.Equal(t, "the time with "+comment, r.view.Now, netsim.Time(1500*time.Millisecond))
+	}
+	for comment, isReported := range map[string]bool{"# position: at=soon": true, "# position: at=1s event=x": true, "# position: left of S2": false} {
+		r := dropFile(t, run+comment)
+		expect.Equal(t, "a warning about "+comment, strings.Contains(r.screen.Toast().Text, "line 3: found the position"), isReported)
+	}
+}
+
 func TestASavedPositionYieldsToAnyOtherStart(t *testing.T) {
 	const saved = netsim.Time(2 * time.Second)
 	edited := new(desktopHost)

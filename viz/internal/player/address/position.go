@@ -2,10 +2,14 @@ package address
 
 import (
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"raftarium/internal/format/link"
+	"raftarium/internal/plaintext"
+	"raftarium/internal/words"
 )
 
 // A saved file ends with a comment that says where the playhead was in the file's current future:
@@ -20,14 +24,34 @@ func positionComment(l link.Start) string {
 	return fmt.Sprintf("%sat=%s event=%d\n", positionPrefix, strings.Replace(l.At.String(), "µ", "u", 1), l.Events)
 }
 
-// SavedPosition returns the time and the event count in a scenario's position comment. ok is false if the scenario has
-// no valid one.
-func SavedPosition(scenario string) (at time.Duration, events uint64, ok bool) {
-	start := strings.LastIndex(scenario, positionPrefix)
-	if start < 0 {
-		return 0, 0, false
+// SavedPosition returns the time and the event count in a scenario's last position comment, or the zero value if it has
+// none. The event count is optional. A comment whose value doesn't begin with "at=" is just a comment.
+func SavedPosition(scenario string) (position link.Start, err error) {
+	for i, line := range slices.Backward(strings.Split(scenario, "\n")) {
+		_, comment, _ := strings.Cut(line, "#")
+		name, value := plaintext.CutDirective(comment)
+		value = strings.ToLower(value)
+		if name != "position" || !strings.HasPrefix(strings.Join(strings.Fields(value), ""), "at=") {
+			continue
+		}
+		if position, ok := parsePosition(value); ok {
+			return position, nil
+		}
+		return link.Start{}, fmt.Errorf("line %d: found the position %q, but expected one like “at=1.5s” or “at=1.5s event=420”", i+1, words.Head(value, 40))
 	}
-	line, _, _ := strings.Cut(scenario[start+len(positionPrefix):], "\n")
-	l, err := link.Parse(strings.Join(strings.Fields(line), "&")) // the keys are a link's
-	return l.At, l.Events, err == nil && l.Events > 0
+	return link.Start{}, nil
+}
+
+// parsePosition parses "at=1.5s event=420" or "at=1.5s".
+func parsePosition(value string) (position link.Start, ok bool) {
+	value, _, _ = strings.Cut(value, "#")
+	at, events, hasEvents := strings.Cut(strings.Join(strings.Fields(value), ""), "event=")
+	var err error
+	if position.At, err = time.ParseDuration(strings.TrimPrefix(at, "at=")); err != nil || position.At < 0 {
+		return position, false
+	}
+	if hasEvents {
+		position.Events, err = strconv.ParseUint(events, 10, 64)
+	}
+	return position, err == nil
 }
