@@ -33,22 +33,22 @@ var listQuestions = map[string]struct {
 }
 
 // question returns the question for a value of "# about:", without its table.
-func (e *logExam) question(ctx context.Context, about string) (SheetQuestion, error) {
+func (e *logExam) question(ctx context.Context, about string) (Part, error) {
 	q, err := e.parse(about)
 	if err != nil {
-		return SheetQuestion{}, err
+		return Part{}, err
 	}
 	asked, answers, err := e.answer(ctx, q)
 	if err != nil {
-		return SheetQuestion{}, err
+		return Part{}, err
 	}
 	for _, a := range answers {
 		if a.Decision == cluster.NotDecided {
-			return SheetQuestion{}, fmt.Errorf("the key would have no answer. %s", e.relabel(a.Question+" "+a.String()))
+			return Part{}, fmt.Errorf("the key would have no answer. %s", e.relabel(a.Question+" "+a.String()))
 		}
 	}
 
-	out := SheetQuestion{setting: e.assumptions(q), IsOpen: q.All}
+	out := Part{setting: e.assumptions(q), IsOpen: q.All}
 	if q.All {
 		out.Question = listQuestions[q.Kind].text
 		out.verdict, out.Proof = listKey(q.Kind, asked, answers)

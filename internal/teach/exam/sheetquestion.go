@@ -17,6 +17,9 @@ import (
 // maxListedValues limits the possible values listed per result or key in text output. It doesn't apply to JSON.
 const maxListedValues = 120
 
+// maxJustifiedValues limits the orders that a key prints for one "?".
+const maxJustifiedValues = 24
+
 func HistoryText(a *history.Answer) string {
 	return a.Verdict() + "\n" + strings.Join(a.Explanation(maxListedValues), "\n") + "\n"
 }
@@ -30,54 +33,88 @@ func GeneratedLogQuestion(q *practice.Question, program string) SheetQuestion {
 	for i, log := range q.Logs {
 		rows = append(rows, script.FigureRow{Name: "S" + strconv.Itoa(i+1), Log: log})
 	}
-	out := SheetQuestion{
-		Question: q.Answer.Question, setting: q.Setting, Table: logTable(rows),
-		verdict: q.Answer.Verdict(), Proof: proofLines(&q.Answer),
-	}
+	part := Part{Question: q.Answer.Question, setting: q.Setting, verdict: q.Answer.Verdict(), Proof: proofLines(&q.Answer)}
+	out := SheetQuestion{Table: logTable(rows), Parts: []Part{part}}
 	if q.Scenario != "" {
 		out.Replay = fmt.Sprintf("%s %s%d", program, PracticePrefix, q.Number)
 	}
 	return out
 }
 
-// SheetQuestion is a question with its answer, as plain text. Its figure is either a table or a history.
+// SheetQuestion is a question with its answers, as plain text. Its figure is either a table or a history.
 type SheetQuestion struct {
+	Text    string // the teacher's words, which are printed and never read
+	IsOwn   bool   // from a teacher's file
+	Table   [][]string
+	History *history.Answer
+	Parts   []Part // only a teacher's logs can have more than one
+
+	// Only the key may show this, the parts' answers, and the solution in History.
+	Replay string // the command that shows the answer, or ""
+}
+
+// Part is one thing that a [SheetQuestion] asks about its figure.
+type Part struct {
 	Question string
-	setting  string // the teacher's text, and the assumptions about a table
+	setting  string // the premises, apart from a table
 	IsOpen   bool   // the answer is a list, rather than yes or no
-	IsOwn    bool   // from a teacher's file
-	Table    [][]string
-	History  *history.Answer
 
-	// Only the key may show these, and the solution in history.
 	verdict string
-	Proof   []string // a paragraph, if any, followed by indented list items
-	Replay  string   // the command that shows the answer, or ""
+	Proof   []string // paragraphs, and list items, which are indented
 }
 
-// KeyHeading returns the start of q's entry in the key. A history's verdict repeats its question.
-func (q *SheetQuestion) KeyHeading() string {
-	if q.History != nil {
-		return q.verdict
+// PartLabel returns "(a) " for the first of several parts, and "" for an only part.
+func (q *SheetQuestion) PartLabel(i int) string {
+	if len(q.Parts) == 1 {
+		return ""
 	}
-	return q.Question + " " + q.verdict
+	return fmt.Sprintf("(%c) ", 'a'+i)
 }
 
-// Introduction returns the text below the question. hasBars tells whether a history is drawn, or shown as text.
-func (q *SheetQuestion) Introduction(hasBars bool) string {
+// KeyHeading returns the start of part i's entry in the key. A history's verdict repeats its question.
+func (q *SheetQuestion) KeyHeading(i int) string {
+	if q.History != nil {
+		return q.Parts[i].verdict
+	}
+	return q.Parts[i].Question + " " + q.Parts[i].verdict
+}
+
+// PremisesOfPart returns what part i assumes in addition to [SheetQuestion.Premises].
+func (q *SheetQuestion) PremisesOfPart(i int) string {
+	own := slices.DeleteFunc(q.Parts[i].premises(), q.isShared)
+	return strings.Join(own, " ")
+}
+
+// isShared reports whether every part has the premise.
+func (q *SheetQuestion) isShared(premise string) bool {
+	return !slices.ContainsFunc(q.Parts, func(p Part) bool { return !slices.Contains(p.premises(), premise) })
+}
+
+func (p Part) premises() []string { return []string{p.setting} }
+
+// Premises returns what all parts assume, and how to read a history's figure. hasBars tells whether a history is drawn,
+// or shown as text.
+func (q *SheetQuestion) Premises(hasBars bool) string {
 	h := q.History
 	if h == nil {
-		return q.setting
+		shared := slices.DeleteFunc(q.Parts[0].premises(), func(premise string) bool { return !q.isShared(premise) })
+		return strings.Join(shared, " ")
 	}
 	if h.Generated() && !hasBars {
 		return history.Legend
 	}
 
-	text := "Each line gives an operation with the times of its request and reply, and " + h.InitialValues() + "."
+	text := "Time runs to the right, and " + h.InitialValues() + ". Each bar runs from a client's request to its reply."
 	pending := " An operation without a reply may take effect at any time after its request, or never."
-	if hasBars {
-		text = "Time runs to the right, and " + h.InitialValues() + ". Each bar runs from a client's request to its reply."
+	switch {
+	case h.Generated():
 		pending = " A dashed bar got no reply."
+	case hasBars:
+		pending = " A dashed bar got no reply." + pending
+	case h.Diagram:
+		text += " W writes, R reads and A appends."
+	default:
+		text = "Each line gives an operation with the times of its request and reply, and " + h.InitialValues() + "."
 	}
 	explain := func(sentence string, applies func(history.Op) bool) {
 		if slices.ContainsFunc(h.Ops, applies) {
@@ -90,14 +127,18 @@ func (q *SheetQuestion) Introduction(hasBars bool) string {
 	explain(" Two clients' operations overlap even if one starts just as the other ends.", func(o history.Op) bool {
 		return slices.ContainsFunc(h.Ops, func(next history.Op) bool { return next.Start == o.End && next.Client != o.Client })
 	})
-	return strings.TrimSpace(q.setting + " " + text)
+	return text
 }
 
-// TextFigure returns the figure as lines of text. It never copies a teacher's file, whose remarks may hold the answer.
+// TextFigure returns the figure as lines of text. It never copies a teacher's comments, which may hold the answer.
 func (q *SheetQuestion) TextFigure() string {
 	if q.History != nil && q.History.Generated() {
 		return q.History.Text
 	}
+	if q.History != nil && q.History.Diagram {
+		return history.DrawnRows(q.History.History)
+	}
+
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 1, ' ', 0)
 	for _, row := range q.Table {
@@ -119,25 +160,29 @@ func (q *SheetQuestion) TextFigure() string {
 
 // HistoryQuestion asks whether a history is linearizable or, if it has a "?", for the possible values.
 func HistoryQuestion(a *history.Answer) SheetQuestion {
-	q := SheetQuestion{Question: history.Question, History: a, verdict: a.Verdict(), Proof: a.Explanation(maxListedValues)}
+	return SheetQuestion{History: a, Parts: []Part{historyPart(a)}}
+}
+
+func historyPart(a *history.Answer) Part {
+	p := Part{Question: history.Question, verdict: a.Verdict(), Proof: a.Explanation(maxListedValues)}
 	if !slices.ContainsFunc(a.Ops, func(o history.Op) bool { return o.Asked }) {
-		return q
+		return p
 	}
 
 	// The wording must not reveal whether there is such a value.
-	q.Question = "Which values, if any, can each ? have in a linearizable history?"
-	q.IsOpen = true
+	p.Question = "Which values, if any, can each ? have in a linearizable history?"
+	p.IsOpen = true
 	if a.Linearizable != check.Yes {
-		q.verdict = "None, because this history is not linearizable."
-		return q
+		p.verdict = "None, because this history is not linearizable."
+		return p
 	}
 	results := len(a.Results) // the explanation begins with a line for each
-	q.verdict = strings.Join(q.Proof[:results], " ")
-	q.Proof = q.Proof[results:]
-	return q
+	p.verdict = strings.Join(p.Proof[:results], " ")
+	p.Proof = p.Proof[results:]
+	return p
 }
 
-// proofLines returns an answer's reason and its votes, as a [SheetQuestion] holds them.
+// proofLines returns an answer's reason and its votes, as a [Part] holds them.
 func proofLines(a *cluster.Answer) []string {
 	lines := strings.Split(a.Reason, "\n")
 	for _, vote := range a.Votes {

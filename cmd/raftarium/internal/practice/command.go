@@ -44,8 +44,8 @@ With --students, each student gets a different worksheet. Worksheets differ in
 difficulty, so give everyone the same one in a graded exam. Choose another
 --seed for each exam.
 
-To print your own questions, name their files. A file holds a history, or logs with
-a comment for each question, which takes the values of "run --about":
+To print your own questions, name their files. A file is one question: a history, or
+logs with a comment for each part, which takes the values of "run --about":
 
   # text: The leader of term 3 has just crashed.
   # about: electable:b
@@ -54,7 +54,8 @@ a comment for each question, which takes the values of "run --about":
   B:           1 1
   C:           1
 
-The students see the "# text:" comments, and no others.`,
+The students see the "# text:" comments, and no others. The key never reads them,
+so state each premise in the logs too.`,
 		Example: `  raftarium practice
   raftarium practice --seed 7041 --students 30 --sheet class.html
   raftarium practice --questions 3 --histories 3
@@ -132,7 +133,7 @@ func (o *practiceOptions) run(ctx context.Context, p cli.Program, s cli.Streams)
 	if err := practiceSheetChecksum.Write(o.sheet, document, s.Err); err != nil {
 		return fmt.Errorf("--sheet: %w", err)
 	}
-	_, err = fmt.Fprintf(s.Out, "wrote %s and the answer key to %s\n", words.Count(uint64(o.students), "sheet"), o.sheet)
+	_, err = fmt.Fprintf(s.Out, "%swrote %s and the answer key to %s\n", premisesReport(own, p.Pictures.Sheet != nil), words.Count(uint64(o.students), "sheet"), o.sheet)
 	return err
 }
 

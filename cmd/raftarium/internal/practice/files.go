@@ -12,7 +12,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// maxOwnQuestions limits the questions from a teacher's files, and so the number of files too.
+// maxOwnQuestions limits the questions from a teacher's files, counting each part, and so the number of files too.
 const maxOwnQuestions = 100
 
 // readOwnQuestions returns the questions in the named files, in order.
@@ -20,6 +20,7 @@ func readOwnQuestions(ctx context.Context, p cli.Program, s cli.Streams, names [
 	if len(names) > maxOwnQuestions {
 		return nil, cli.Misusef("found %d files, but a sheet can have at most %d", len(names), maxOwnQuestions)
 	}
+	parts := 0
 	for _, name := range names {
 		text, name, err := opening.ReadHistory(name, s)
 		if err != nil {
@@ -29,18 +30,37 @@ func readOwnQuestions(ctx context.Context, p cli.Program, s cli.Streams, names [
 		if len(text) > history.MaxText {
 			return nil, cli.Misuse(file.ErrorAt(0, "the file is too large: a question can have at most %d KB", history.MaxText>>10))
 		}
-		if len(questions)+file.Count() > maxOwnQuestions {
+		parts += file.Count()
+		if parts > maxOwnQuestions {
 			return nil, cli.Misuse(file.ErrorAt(0, "a sheet can have at most %d questions from files", maxOwnQuestions))
 		}
 
-		more, err := file.Questions(ctx, p.Code)
+		q, err := file.Question(ctx, p.Code)
 		if ctx.Err() != nil {
 			return nil, fmt.Errorf("interrupted in %s", script.Visible(name))
 		}
 		if err != nil {
 			return nil, cli.Misuse(err)
 		}
-		questions = append(questions, more...)
+		questions = append(questions, q)
 	}
 	return questions, nil
+}
+
+// premisesReport tells the teacher what the key assumes for each file, because it never reads the "# text:" lines.
+func premisesReport(questions []exam.SheetQuestion, hasBars bool) string {
+	if len(questions) == 0 {
+		return ""
+	}
+	report := "The key doesn't read your text. Check that it agrees with each figure and these premises:\n"
+	for n := range questions {
+		q := &questions[n]
+		report += fmt.Sprintf("%d. %s\n", n+1, q.Premises(hasBars))
+		for i := range q.Parts {
+			if premises := q.PremisesOfPart(i); premises != "" {
+				report += "   " + q.PartLabel(i) + premises + "\n"
+			}
+		}
+	}
+	return report
 }

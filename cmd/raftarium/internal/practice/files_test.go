@@ -49,7 +49,7 @@ func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
 		front, key []string
 	}{
 		{"labels", "# about: electable:c\n# About: electable:B\n" + labelledRows,
-			[]string{"1. Can C win", "2. Can B win", "A (crashed) 1 1 3", "No running server is a leader."},
+			[]string{"(a) Can C win", "(b) Can B win", "A (crashed) 1 1 3", "No running server is a leader."},
 			[]string{"logs? No. C gets 1 of 3", "logs? Yes. B gets 2 of 3", "C votes yes"}},
 		{"restart", "# about: electable:a\n" + labelledRows, nil, []string{"Yes, after a restart of A."}},
 		{"all servers", "# about: electable\n" + labelledRows, nil, []string{"logs? A and B.\n", "C: no, with 1 of 3 votes (C)."}},
@@ -89,16 +89,57 @@ func TestASheetDeniesNoLeaderThatItsFigureShows(t *testing.T) {
 
 func TestAKeyRefersToTheSheetAndNotToTheFile(t *testing.T) {
 	text, _ := printExam(t, "Quiz", "C1: |--Wx1--|\nC2:   |--Wx2--X\nC3:            |--Rx?--|", "C1: |--Wx1--| |--Wx2--|\nC2:                     |--Rx1--|")
-	expect.Contains(t, "the key", text, "At time ", "from time ")
-	for _, word := range []string{"column", "in line"} {
+	expect.Contains(t, "the sheet", text, "   C1: |--Wx1--|\n   C2:   |--Wx2--X\n   C3:            |--Rx?--|\n")
+	expect.Contains(t, "the key", text, "  2: C1's Put(x,1), C2's Put(x,2), C3's Get(x)=?.")
+	for _, word := range []string{"column", "in line", "At time", "from time"} {
 		expect.Equal(t, "the key says "+word, strings.Contains(text, word), false)
 	}
 }
 
+func TestNoDirectiveIsDropped(t *testing.T) {
+	for line, want := range map[string]string{
+		"# text: The # of votes decides.":       "1. The # of votes decides.\n",
+		"#\u00a0TEXT\u00a0: Qui gagne\u00a0?":   "1. Qui gagne\u00a0?\n",
+		`"# text: Say ""yes"", or no.",,`:       `1. Say "yes", or no.` + "\n",
+		"D: 1 #About：safe:1 # the easy one":     "(b) Can entry 1",
+		"# about the logs: they are from 2019.": "1. Can B win",
+		"# # about: safe":                       "1. Can B win",
+	} {
+		text, _ := printExam(t, "Quiz", "# about: electable:b\n"+labelledRows+line)
+		expect.Contains(t, "the sheet with "+line, text, want)
+	}
+}
+
+func TestPartsShareOneTextAndOneFigure(t *testing.T) {
+	text, page := printExam(t, "Quiz", "# text: Look closely.\n# about: electable:b\n# about: possible\n"+labelledRows, "# about: safe\n"+labelledRows)
+	front, key, _ := strings.Cut(text, "Key for")
+	expect.Contains(t, "the sheet", front, "1. Look closely.", "(a) Can B win", "(b) Can Raft", "2. Which entries")
+	expect.Contains(t, "the key", key, "1. (a) Can B win", "1. (b) Can Raft", "2. Which entries")
+
+	front, _, _ = strings.Cut(page, "<h1>Key for")
+	expect.Equal(t, "copies of the text", strings.Count(front, "Look closely."), 1)
+	expect.Equal(t, "figures for two files", strings.Count(front, "<table>"), 2)
+}
+
+func TestTheTeacherSeesEachQuestionsPremises(t *testing.T) {
+	files, sheet := questionFiles(t, "# about: safe\ncommitted 1\n"+labelledRows, "initial x 0\nc1 0 1 get x -> 0")
+	r := clitest.Invoke(t, "", append([]string{"practice", "--sheet", sheet}, files...)...)
+	expect.Contains(t, "the output", r.Stdout, "doesn't read your text", "index 1", "x starts as 0")
+}
+
+func TestALongQuestionGetsMorePagesAndAWideTableWraps(t *testing.T) {
+	row := strings.Repeat(" 1(transfer)", 20) + "\n"
+	_, page := printExam(t, "Quiz", strings.Repeat("# about: electable:a\n", 8)+"A:"+row+"B:"+row+"C:"+row)
+	front, _, _ := strings.Cut(page, "<h1>Key for")
+	expect.Contains(t, "the sheet", front, "Page 2 of 2", "(continued)", "(h) Can A")
+	expect.Equal(t, "tables for 20 wide columns", strings.Count(front, "<table>"), 2)
+	expect.Equal(t, "commands in the tables", strings.Count(front, "transfer"), 60)
+}
+
 func TestStudentsSeeOnlyTheMarkedTextOfAFile(t *testing.T) {
 	text, page := printExam(t, "<i>Quiz</i>",
-		"# secret 1\n# text: Look <b>closely</b>. # secret 2\n# about: electable # secret 3\nThe solution stays a secret\na<u>: 1 1 # secret\nBob: 1\nCy: 1\n",
-		"# secret 4\nThe solution stays a secret\nc1 0 1 put x <s> # secret 5\nc2 2 3 get x -> <s>\n",
+		"# secret 1\n# text: Look <b>closely</b>.\n# about: electable # secret 3\na<u>: 1 1 # secret\nBob: 1\nCy: 1\n",
+		"# secret 4\nc1 0 1 put x <s> # secret 5\nc2 2 3 get x -> <s>\n",
 		"# secret 6\nC1: |--Wx1--|  # secret 7\nC2:    |--Rx1--|\n")
 	for name, document := range map[string]string{"text": text, "page": page} {
 		if front, _, _ := strings.Cut(document, "Key for"); strings.Contains(front, "secret") {
@@ -122,22 +163,24 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"# about: safe\nS1: 2 1\nS2: 1", "impossible"},
 		{"# about: safe\nS1: 1 2\nS2: 1 4\nS3: 1 3 5", "q2.txt:1: these logs are impossible"},
 		{"# about: safe\n" + labelledRows + "Entry 3 is committed.", `q2.txt:5: found "Entry 3 is committed."`},
-		{"# about: safe\n# text: Entry 3 is committed.\n" + labelledRows, "q2.txt:2: this text says"},
-		{"# about: safe\n# text: B is the leader.\n" + labelledRows, "q2.txt:2: this text names a leader"},
 		{"# about: safe\nlog s1 1 1\nlog s2 1", "`servers 2`"},
 		{"# about: possible\nservers 3\nlog s1 1,,2", "q2.txt:3:"},
 		{"# about: safe\nS1: 1\nS2: 1\nat 1s crash s1", "q2.txt:4: a figure can't show this step"},
 		{"# about: safe\nwithout election-restriction\nS1: 1\nS2: 1", "q2.txt:2: a figure can't show the setting"},
 		{"# about: safe:2\nS1 (term 4): 1 2\nS2 (term 4): 1 2\nS3 (leader, term 3): 1", "q2.txt:1: the key would have no answer"},
 		{"# about: safe\nS1:" + strings.Repeat(" 1", 20+1) + "\nS2: 1", "at most 9 servers and 20 entries"},
-		{strings.Repeat("# about: safe\n", maxOwnQuestions) + labelledRows, "at most 100 questions"},
+		{strings.Repeat("# about: safe\n", 27) + labelledRows, "q2.txt:27: a question can have at most 26 parts"},
+		{"# about: possible\n#About electable:b\n" + labelledRows, "q2.txt:2: found `# about electable:b`"},
+		{"# about: safe\n# text: r\xe9seau\n" + labelledRows, "q2.txt:2: only text in UTF-8"},
+		{"# about: safe\n# text: \x1b[2J\n" + labelledRows, "q2.txt:2: found the control character U+001B"},
+		{"# text: caf\ufffd\nc1 0 1 put x 1", "q2.txt:1: a character is damaged"},
 		{"# about: possible\nA: [1] [1]\nB: [1]\nC: [1]", `q2.txt:2: found "A: [1] [1]", but its brackets could mark`},
 		{"# about: safe\nA: 1\nB: [1 1] 2\nC: 1", `q2.txt:3: found "B: [1 1] 2", but its brackets`},
 		{"# about: possible\nA: [1]\nB: 2\nC: 2", `q2.txt:2: found "A: [1]", but its brackets`},
 		{"# about: safe\nservers 3\nlog s1 [1][1]", `q2.txt:3: found "log s1 [1][1]", but its brackets`},
-		{"Ann:         |--Wx1--|\nBob (stale):           |--Rx1--|", `q2.txt:2: students would see the label "Bob (stale)"`},
-		{"Bob(wrong): |--Wx1--|", "q2.txt:1: students would see"},
-		{"Bob: wrong |--Wx1--|", "q2.txt:1: students would see"},
+		{"Ann:         |--Wx1--|\nBob (stale):           |--Rx1--|", `line 2: "Bob (stale)": a label is one name`},
+		{"Bob(wrong): |--Wx1--|", "a label is one name"},
+		{"Bob: wrong |--Wx1--|", "a label is one name"},
 		{"# about: electable\nA (partitioned): 1 1 3\nB: 1 1\nC: 1", `q2.txt:2: a figure can't show the remark "(partitioned)"`},
 		{"# about: electable\nA: 1 1\nB (candidate, term 4): 1 1\nC: 1", `q2.txt:3: a figure can't show the remark "(candidate)"`},
 		{"# about: electable\nA (candidate in term 4): 1\nB: 1", `q2.txt:2: a figure can't show the remark "(candidate)"`},

@@ -46,68 +46,93 @@ pre { margin: 0; font-size: 9pt; line-height: 1.8; font-variant-ligatures: none 
 .box { display: inline-block; width: 3mm; height: 3mm; margin-right: 1.5mm; border: .6pt solid; vertical-align: -.4mm }
 .choice { margin-right: 6mm }
 .key { font-size: 9pt }
-section:has(.key:nth-of-type(6)) .key { padding: 1mm 0; font-size: 8pt }
+section:has(.key:nth-of-type(6)) .key:not(.own) { padding: 1mm 0; font-size: 8pt }
 .key p { margin: 0 0 .4mm }
 .key .item { padding-left: 7mm; text-indent: -4mm }
 .aside { font-size: 8pt; color: #444 }
 .key figure .aside { margin-top: 1mm }
+.own { display: block; max-height: none; overflow-wrap: anywhere }
+.own figure { margin: 2mm 0 }
+.own svg { width: 100% }
+.own td { width: auto; min-width: 4mm }
+.own td small, .own th:first-child { max-width: 50mm; white-space: normal }
 @media screen { section { padding: 0 2mm 12mm } }
 </style>
 `
 
 const answerBoxes = `<p><span class="choice"><span class="box"></span>Yes</span><span class="choice"><span class="box"></span>No</span>Reason:</p>`
 
-// printedQuestion is a question's HTML, for the student's sheet and for the key.
-type printedQuestion struct{ front, key string }
-
-// practiceHTML renders the sheets, followed by their answer keys. A key's pages match its sheet's.
+// practiceHTML renders the sheets, followed by their answer keys.
 func practiceHTML(ctx context.Context, p cli.Program, sheets []practiceSheet) (string, error) {
 	var front, key strings.Builder
 	for _, sheet := range sheets {
-		pages, err := printPages(ctx, p, sheet)
+		questionPages, keyPages, err := printPages(ctx, p, sheet)
 		if err != nil {
 			return "", err
 		}
-		for i, page := range pages {
-			pageNumber := fmt.Sprintf("<span>Page %d of %d</span>", i+1, len(pages))
-			fmt.Fprintf(&front, `<section class="questions"><header><h1>%s</h1><span class="name">Name:</span>%s</header>`, html.EscapeString(sheet.heading("Raft practice, sheet")), pageNumber)
-			fmt.Fprintf(&front, "\n<p>%s</p>\n", sheet.legend())
-			fmt.Fprintf(&key, "<section><header><h1>Key for %s</h1>%s</header>\n", html.EscapeString(sheet.heading("sheet")), pageNumber)
+		for i, page := range questionPages {
+			fmt.Fprintf(&front, `<section class="questions"><header><h1>%s</h1><span class="name">Name:</span>%s</header>`,
+				html.EscapeString(sheet.heading("Raft practice, sheet")), pageNumber(i, questionPages))
+			fmt.Fprintf(&front, "\n<p>%s</p>\n%s</section>\n", sheet.legend(), page)
+		}
+		for i, page := range keyPages {
+			fmt.Fprintf(&key, "<section><header><h1>Key for %s</h1>%s</header>\n", html.EscapeString(sheet.heading("sheet")), pageNumber(i, keyPages))
 			key.WriteString("<p class=\"aside\">Each answer gives one reason or example. A student may find another that is also right.</p>\n")
-			for _, q := range page {
-				fmt.Fprintf(&front, "<div class=\"question\">%s</div>\n", q.front)
-				fmt.Fprintf(&key, "<div class=\"key\">%s</div>\n", q.key)
-			}
-			front.WriteString("</section>\n")
-			key.WriteString("</section>\n")
+			key.WriteString(page + "</section>\n")
 		}
 	}
 	head := strings.Replace(practiceHead, "TITLE", html.EscapeString(cmp.Or(sheets[0].title, "Raft practice")), 1)
 	return head + front.String() + key.String() + "</html>\n", nil
 }
 
-// printPages renders a sheet's questions, and spreads them over as few pages as possible.
-func printPages(ctx context.Context, p cli.Program, sheet practiceSheet) ([][]printedQuestion, error) {
-	var questions []printedQuestion
-	capacity := 6
-	for i := range sheet.questions {
-		q := &sheet.questions[i]
-		printed, err := printQuestion(ctx, p, i+1, q)
+func pageNumber(i int, pages []string) string {
+	return fmt.Sprintf("<span>Page %d of %d</span>", i+1, len(pages))
+}
+
+// printPages returns the body of each page of a sheet and of its key. A teacher's questions come first, on pages of
+// their own.
+func printPages(ctx context.Context, p cli.Program, sheet practiceSheet) (front, key []string, err error) {
+	height := bodyHeight(sheet.heading("Raft practice, sheet"))
+	questions := paginator{class: "question own", height: height}
+	answers := paginator{class: "key own", height: height}
+	own := 0
+	for ; own < len(sheet.questions) && sheet.questions[own].IsOwn; own++ {
+		question, answer, err := printOwnQuestion(ctx, p, own+1, &sheet.questions[own])
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		questions = append(questions, printed)
-		if q.IsOwn { // it may need a long answer
-			capacity = 3
-		} else if q.History != nil { // its diagram and answer are taller
-			capacity = min(capacity, 4)
-		}
+		questions.add(own+1, question)
+		answers.add(own+1, answer)
 	}
 
-	pages := (len(questions) + capacity - 1) / capacity
-	perPage := (len(questions) + pages - 1) / pages
-	return slices.Collect(slices.Chunk(questions, perPage)), nil
+	front, key, err = printGeneratedPages(ctx, p, own+1, sheet.questions[own:])
+	return append(questions.pages, front...), append(answers.pages, key...), err
 }
+
+// printGeneratedPages spreads generated questions evenly over as few pages as possible. The key's pages match the
+// sheet's.
+func printGeneratedPages(ctx context.Context, p cli.Program, firstNumber int, questions []exam.SheetQuestion) (front, key []string, err error) {
+	capacity := 6
+	if slices.ContainsFunc(questions, func(q exam.SheetQuestion) bool { return q.History != nil }) {
+		capacity = 4 // a diagram and its answer are taller
+	}
+	pages := (len(questions) + capacity - 1) / capacity
+	front = make([]string, pages)
+	key = make([]string, pages)
+	for i := range questions {
+		printed, err := printQuestion(ctx, p, firstNumber+i, &questions[i])
+		if err != nil {
+			return nil, nil, err
+		}
+		perPage := (len(questions) + pages - 1) / pages
+		front[i/perPage] += "<div class=\"question\">" + printed.front + "</div>\n"
+		key[i/perPage] += "<div class=\"key\">" + printed.key + "</div>\n"
+	}
+	return front, key, nil
+}
+
+// printedQuestion is a generated question's HTML, for the student's sheet and for the key.
+type printedQuestion struct{ front, key string }
 
 func printQuestion(ctx context.Context, p cli.Program, number int, q *exam.SheetQuestion) (printedQuestion, error) {
 	unsolved, solved, err := printFigures(ctx, p, q)
@@ -118,12 +143,9 @@ func printQuestion(ctx context.Context, p cli.Program, number int, q *exam.Sheet
 		solved += htmlParagraph("aside", "To see it: "+q.Replay)
 	}
 
-	space := answerBoxes
-	if q.IsOpen {
-		space = htmlParagraph("", "Answer and reason:")
-	}
+	part := &q.Parts[0]
 	proof := ""
-	for i, line := range q.Proof {
+	for i, line := range part.Proof {
 		class := ""
 		if q.History == nil && (i > 0 || strings.HasPrefix(line, " ")) {
 			class = "item"
@@ -131,9 +153,16 @@ func printQuestion(ctx context.Context, p cli.Program, number int, q *exam.Sheet
 		proof += htmlParagraph(class, line)
 	}
 	return printedQuestion{
-		front: besideFigure(unsolved, number, q.Question, htmlParagraph("", q.Introduction(p.Pictures.Sheet != nil))+space),
-		key:   besideFigure(solved, number, q.KeyHeading(), proof),
+		front: besideFigure(unsolved, number, part.Question, htmlParagraph("", q.Premises(p.Pictures.Sheet != nil))+answerPrompt(part)),
+		key:   besideFigure(solved, number, q.KeyHeading(0), proof),
 	}, nil
+}
+
+func answerPrompt(part *exam.Part) string {
+	if part.IsOpen {
+		return htmlParagraph("", "Answer and reason:")
+	}
+	return answerBoxes
 }
 
 // printFigures returns q's figure as HTML, for the students and for the key. A build without graphics shows a history
@@ -162,10 +191,10 @@ func htmlTable(rows [][]string) string {
 	for _, row := range rows[1:] {
 		table += "<tr><th>" + html.EscapeString(row[0])
 		for _, cell := range row[1:] {
-			term, command, hasCommand := strings.Cut(cell, "(")
+			term, command := cutCommand(cell)
 			table += "<td>" + term
-			if hasCommand {
-				table += "<small>" + html.EscapeString(strings.TrimSuffix(command, ")")) + "</small>"
+			if command != "" {
+				table += "<small>" + html.EscapeString(command) + "</small>"
 			}
 		}
 	}

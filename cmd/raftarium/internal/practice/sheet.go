@@ -31,7 +31,7 @@ func (s *practiceSheet) heading(untitled string) string {
 
 func (s *practiceSheet) legend() string {
 	task := "Answer yes or no, and give the reason."
-	if slices.ContainsFunc(s.questions, func(q exam.SheetQuestion) bool { return q.IsOpen }) {
+	if slices.ContainsFunc(s.questions, hasOpenPart) {
 		task = "Give the reason for each answer."
 	}
 	if !slices.ContainsFunc(s.questions, func(q exam.SheetQuestion) bool { return q.Table != nil }) {
@@ -46,23 +46,59 @@ func practiceText(sheets []practiceSheet) string {
 	for _, sheet := range sheets {
 		fmt.Fprintf(&front, "%s\n%s\n\n", sheet.heading("Sheet"), sheet.legend())
 		fmt.Fprintf(&key, "Key for %s\n\n", sheet.heading("sheet"))
-		for i, q := range sheet.questions {
-			fmt.Fprintf(&front, "%d. %s\n   %s\n", i+1, q.Question, q.Introduction(false))
-			for row := range strings.Lines(q.TextFigure()) {
-				front.WriteString("   " + strings.TrimRight(row, " \n") + "\n")
-			}
-			front.WriteByte('\n')
-
-			separator := " "
-			if q.History != nil || q.IsOpen {
-				separator = "\n"
-			}
-			fmt.Fprintf(&key, "%d. %s%s%s\n", i+1, q.KeyHeading(), separator, strings.Join(q.Proof, "\n"))
-			if q.Replay != "" {
-				fmt.Fprintf(&key, "  In the visualizer: %s\n", q.Replay)
-			}
-			key.WriteByte('\n')
+		for i := range sheet.questions {
+			front.WriteString(questionText(i+1, &sheet.questions[i]) + "\n")
+			key.WriteString(keyText(i+1, &sheet.questions[i]) + "\n")
 		}
 	}
 	return front.String() + key.String()
+}
+
+func hasOpenPart(q exam.SheetQuestion) bool {
+	return slices.ContainsFunc(q.Parts, func(p exam.Part) bool { return p.IsOpen })
+}
+
+// questionText prints a question for the students. An only part comes first, and several come below the figure.
+func questionText(number int, q *exam.SheetQuestion) string {
+	lines := []string{q.Text, q.Premises(false)}
+	lines = append(lines, strings.Split(q.TextFigure(), "\n")...)
+	if len(q.Parts) == 1 {
+		lines = slices.Insert(lines, 1, q.Parts[0].Question)
+	} else {
+		for i, part := range q.Parts {
+			lines = append(lines, q.PartLabel(i)+part.Question+" "+q.PremisesOfPart(i))
+		}
+	}
+
+	var text strings.Builder
+	indent := fmt.Sprintf("%d. ", number)
+	for _, line := range lines {
+		if line != "" {
+			text.WriteString(indent + strings.TrimRight(line, " ") + "\n")
+			indent = "   "
+		}
+	}
+	return text.String()
+}
+
+// keyText prints a question's answers. A teacher's question repeats its premises, so that the key stands alone.
+func keyText(number int, q *exam.SheetQuestion) string {
+	var text strings.Builder
+	for i, part := range q.Parts {
+		separator := " "
+		if q.History != nil || part.IsOpen {
+			separator = "\n"
+		}
+		fmt.Fprintf(&text, "%d. %s%s%s%s\n", number, q.PartLabel(i), q.KeyHeading(i), separator, strings.Join(part.Proof, "\n"))
+		if premises := q.PremisesOfPart(i); premises != "" {
+			fmt.Fprintf(&text, "  Premises of this part: %s\n", premises)
+		}
+	}
+	if premises := q.Premises(false); q.IsOwn && premises != "" {
+		fmt.Fprintf(&text, "Premises of question %d: %s\n", number, premises)
+	}
+	if q.Replay != "" {
+		fmt.Fprintf(&text, "  In the visualizer: %s\n", q.Replay)
+	}
+	return text.String()
 }

@@ -1,0 +1,73 @@
+package exam
+
+import (
+	"regexp"
+	"strings"
+
+	"raftarium/internal/plaintext"
+)
+
+// The names of the directives in a teacher's file.
+const (
+	directiveAbout = "about"
+	directiveText  = "text"
+)
+
+// directive is a comment such as "# about: safe".
+type directive struct {
+	line  int
+	value string
+}
+
+// directives holds the comments that matter in a teacher's file.
+type directives struct {
+	abouts, texts []directive
+	// colonless lists comments such as "# about safe". They're mistakes if a valid question follows the word.
+	colonless []directive
+}
+
+// readDirectives finds the directives in text. A directive may have its own line, or follow a row.
+func readDirectives(text string) (d directives) {
+	for i, line := range strings.Split(text, "\n") {
+		_, comment, _ := strings.Cut(withoutCellMarks(line), "#")
+		name, value := plaintext.CutDirective(comment)
+		switch fields := strings.Fields(strings.TrimLeft(comment, "#")); {
+		case name == directiveText:
+			d.texts = append(d.texts, directive{i + 1, value})
+		case name == directiveAbout:
+			d.abouts = append(d.abouts, directive{i + 1, questionIn(value)})
+		case len(fields) > 1 && strings.EqualFold(fields[0], directiveAbout):
+			d.colonless = append(d.colonless, directive{i + 1, questionIn(strings.Join(fields[1:], " "))})
+		}
+	}
+	return d
+}
+
+// questionIn removes a second comment, and a spreadsheet's empty cell, from the value of "# about:".
+func questionIn(value string) string {
+	value, _, _ = strings.Cut(value, "#")
+	return strings.TrimSpace(strings.TrimRight(value, ",; "))
+}
+
+var (
+	// quotedCell matches a comment that a spreadsheet has put in quotes, and the empty cells after it.
+	quotedCell = regexp.MustCompile(`^\s*"(\s*#.*)"[,;\s]*$`)
+	emptyCells = regexp.MustCompile(`[,;\t]{2,}$`)
+)
+
+// withoutCellMarks returns a line as it was typed, if a spreadsheet has saved it.
+func withoutCellMarks(line string) string {
+	if m := quotedCell.FindStringSubmatch(line); m != nil {
+		return strings.ReplaceAll(m[1], `""`, `"`)
+	}
+	return emptyCells.ReplaceAllString(line, "")
+}
+
+// introduction joins the "# text:" lines. Students see no other comment.
+func (d *directives) introduction() string {
+	var lines []string
+	for _, text := range d.texts {
+		lines = append(lines, text.value)
+	}
+	return strings.TrimSpace(strings.Join(lines, " "))
+}
