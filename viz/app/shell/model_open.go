@@ -352,7 +352,7 @@ func (m *model) savedPosition() (l link.Start, ok bool) {
 	if err != nil {
 		m.screen.Warn("The saved position was ignored: " + err.Error() + ".")
 	}
-	return l, l.At > 0 || l.Events > 0
+	return l, l != link.Start{}
 }
 
 // goToSavedPosition pauses at the saved position, and reports whether there is one.

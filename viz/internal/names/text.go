@@ -1,6 +1,7 @@
 package names
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
@@ -50,3 +51,8 @@ func Printable(text string, limit int) string {
 
 // MaxValues limits how many possible values the interface lists for a result or a key.
 const MaxValues = 24
+
+var backquoted = regexp.MustCompile("`([^`\n]+)`")
+
+// ForScreen puts the examples in a message between quotation marks. Parsers write for a terminal, and use backticks.
+func ForScreen(message string) string { return backquoted.ReplaceAllString(message, "“$1”") }

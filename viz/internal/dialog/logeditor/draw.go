@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -51,7 +52,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	footer := widget.CutBottom(&body, c.ControlHeight())
 	keys := widget.CutBottom(&body, float32(keyRows)*(c.ControlHeight()+buttonGap)+buttonGap)
 	status := e.status(c.Theme)
-	status.detail = backquoted.ReplaceAllString(status.detail, "“$1”")
+	status.detail = names.ForScreen(status.detail)
 	banner := widget.CutTop(&body, bannerHeight(c, body, narrow))
 	rows := float32(max(len(e.Logs), minServers) + 1) // with the new-server row
 	rowHeight := draw.Clamp((body.H-c.Size(minRowHeight+helpHeight))/rows, c.Size(minRowHeight), c.Size(maxRowHeight))

@@ -1,7 +1,6 @@
 package logeditor
 
 import (
-	"regexp"
 	"strings"
 
 	"raftarium/viz/draw"
@@ -16,9 +15,6 @@ type status struct {
 	color   draw.Color
 	hasRun  bool // "Show me" can play a run that produces the logs
 }
-
-// backquoted matches an example in the parser's messages, which are written for a terminal.
-var backquoted = regexp.MustCompile("`([^`]*)`")
 
 // bannerHeight returns the banner's height in a dialog with the given body. Only a large dialog has room for the detail.
 func bannerHeight(c widget.Surface, body draw.Rect, narrow bool) float32 {

@@ -4,7 +4,10 @@
 // draws nothing, and the contents of dialogs and panels belong to the shell.
 package onscreen
 
-import "raftarium/viz/internal/frame/popup"
+import (
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/names"
+)
 
 // State records what is open on screen. The zero value shows just the cluster.
 type State struct {
@@ -168,6 +171,7 @@ func (s *State) ShowsToastText() bool { return s.toast != nil && s.toast.ShowsTe
 
 // ShowToast replaces the current toast with t.
 func (s *State) ShowToast(t popup.Toast) {
+	t.Text = names.ForScreen(t.Text)
 	s.toast = &t
 }
 
@@ -200,7 +204,7 @@ func (s *State) Summarize(text, line string) {
 // Announce shows text instead of the caption, keeping the current toast's Undo link.
 func (s *State) Announce(text string) {
 	t := s.Toast()
-	t.Text = text
+	t.Text = names.ForScreen(text)
 	t.Silent = false
 	s.toast = &t
 }

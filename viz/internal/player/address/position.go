@@ -14,18 +14,22 @@ import (
 
 // A saved file ends with a comment that says where the playhead was in the file's current future:
 //
-//	# position: at=1.5s event=420
+//	# position: at=1.5s event=420 about=electable:s3
 //
 // It can't stand at the top, where a comment is the scenario's title. It has no digest, because users edit these files.
 const positionPrefix = "# position: "
 
-// positionComment returns the comment for l's time and event.
+// positionComment returns the comment for l's time, event and open card.
 func positionComment(l link.Start) string {
-	return fmt.Sprintf("%sat=%s event=%d\n", positionPrefix, strings.Replace(l.At.String(), "µ", "u", 1), l.Events)
+	comment := fmt.Sprintf("%sat=%s event=%d", positionPrefix, strings.Replace(l.At.String(), "µ", "u", 1), l.Events)
+	if l.About != "" {
+		comment += " about=" + l.About
+	}
+	return comment + "\n"
 }
 
-// SavedPosition returns the time and the event count in a scenario's last position comment, or the zero value if it has
-// none. The event count is optional. A comment whose value doesn't begin with "at=" is just a comment.
+// SavedPosition returns the time, the event count and the open card in a scenario's last position comment, or the zero value if it has
+// none. Only the time is required. A comment whose value doesn't begin with "at=" is just a comment.
 func SavedPosition(scenario string) (position link.Start, err error) {
 	for i, line := range slices.Backward(strings.Split(scenario, "\n")) {
 		_, comment, _ := strings.Cut(line, "#")
@@ -42,10 +46,11 @@ func SavedPosition(scenario string) (position link.Start, err error) {
 	return link.Start{}, nil
 }
 
-// parsePosition parses "at=1.5s event=420" or "at=1.5s".
+// parsePosition parses the value of a position comment, whatever its spacing.
 func parsePosition(value string) (position link.Start, ok bool) {
 	value, _, _ = strings.Cut(value, "#")
-	at, events, hasEvents := strings.Cut(strings.Join(strings.Fields(value), ""), "event=")
+	value, position.About, _ = strings.Cut(strings.Join(strings.Fields(value), ""), "about=")
+	at, events, hasEvents := strings.Cut(value, "event=")
 	var err error
 	if position.At, err = time.ParseDuration(strings.TrimPrefix(at, "at=")); err != nil || position.At < 0 {
 		return position, false
