@@ -1,6 +1,7 @@
 package logeditor
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -59,8 +60,11 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 
 	// The banner never grows, so a detail that doesn't fit there replaces the help. So does text that the grid can't show.
 	var notes []string
-	if typed := e.typing.note(); typed != "" {
-		notes = append(notes, typed)
+	notice, button := e.notice(c)
+	for _, note := range []string{notice, e.faultsNote(), e.typing.note()} {
+		if note != "" {
+			notes = append(notes, note)
+		}
 	}
 	if detailFits := status.draw(c, banner); !detailFits {
 		notes = append(notes, status.detail)
@@ -69,8 +73,17 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	if len(notes) > 0 {
 		note, ink = strings.Join(notes, " "), c.Theme.Text
 	}
-	below := widget.CutBottom(&body, c.ParagraphHeight(body.W, note, draw.Sans, ui.SizeBody)+4)
+	var buttonRoom, minHeight float32
+	if button.ID != "" {
+		buttonRoom = c.ButtonWidth(button) + buttonGap
+		minHeight = c.ControlHeight()
+	}
+	below := widget.CutBottom(&body, max(c.ParagraphHeight(body.W-buttonRoom, note, draw.Sans, ui.SizeBody), minHeight)+4)
 	e.drawGrid(c, d, body, rowHeight)
+	if button.ID != "" {
+		c.Button(widget.MiddleRow(widget.CutRight(&below, c.ButtonWidth(button)), c.ControlHeight(), 0), button)
+		widget.CutRight(&below, buttonGap)
+	}
 	c.Paragraph(below, note, draw.Sans, ui.SizeBody, ink)
 	c.Add(ui.Node{ID: "editor/help", Role: ui.RoleText, Label: note, Rect: below})
 
@@ -80,11 +93,49 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	e.drawButtons(c, d, footer)
 }
 
+// notice returns the text that stays below the logs until the user deals with it, and the button for that. Without a
+// notice, both are zero.
+func (e *Editor) notice(c widget.Surface) (text string, button ui.Button) {
+	if e.typing.err != nil {
+		return "", ui.Button{}
+	}
+	if shown := e.shownUnread(); len(shown) > 0 {
+		var lines []string
+		for _, u := range shown {
+			lines = append(lines, "“"+script.Caption(words.Head(u.Text, 60))+"”")
+		}
+		if more := len(e.premises.Unread) - len(shown); more > 0 {
+			lines = append(lines, fmt.Sprint(more, " more"))
+		}
+		return "Not read: " + words.List(lines) + ".", ui.Button{ID: c.On("editor/dismiss", e.dismissUnread), Label: "Dismiss", Centered: true}
+	}
+	if removed := e.removedRows(); removed != nil {
+		text = "The new rows replaced the table, which removed " + words.Names(removed) + "."
+		return text, ui.Button{ID: c.On("editor/keep", e.keepRemovedRows), Label: "Put back", Centered: true}
+	}
+	return "", ui.Button{}
+}
+
+// faultsNote states the premises that no row shows, or returns "".
+func (e *Editor) faultsNote() string {
+	var groups, sentences []string
+	for _, group := range e.premises.Partition {
+		groups = append(groups, words.Names(group))
+	}
+	if groups != nil {
+		sentences = append(sentences, "Partition: "+strings.Join(groups, " | ")+".")
+	}
+	if e.premises.Lasting && e.HasPremises() {
+		sentences = append(sentences, "The faults last.")
+	}
+	return strings.Join(sentences, " ")
+}
+
 func help(touch bool) string {
 	if touch {
-		return "Enter each entry's term. “+ Server” adds an empty log. Tap an index to mark the entries up to it as committed."
+		return "Enter each entry's term. “+ Server” adds an empty log. Tap an index to mark it as committed, or a name to mark a crash or the leader."
 	}
-	return "Type or paste a row of terms for each server, with “-” for an empty log. Click an index to mark the entries up to it as committed."
+	return "Type or paste a row of terms for each server, with “-” for an empty log. Click an index to mark the entries up to it as committed, or a name to mark a crash or the leader."
 }
 
 func (e *Editor) drawButtons(c widget.Surface, d *widget.Dialog, footer draw.Rect) {
@@ -116,6 +167,9 @@ func (e *Editor) status(th *ui.Theme) status {
 		return status{heading: "That didn't work.", detail: e.errorText, color: th.Warning}
 	case e.typing.err != nil:
 		return status{heading: "Not a set of logs yet.", detail: words.Capitalize(e.typing.err.Error()) + ".", color: th.Text}
+	case len(e.premises.Unread) > 0:
+		advice := cmp.Or(e.premises.Unread[0].Advice, "if it says who leads, who is down or what is committed, mark that in the logs")
+		return status{heading: "Some text wasn't read.", detail: names.Sentence(advice) + " Then dismiss it.", color: th.Warning}
 	case o.Impossible:
 		s = status{heading: "Impossible.", detail: o.Reason, color: th.Danger}
 	case e.contradiction != nil:
@@ -194,6 +248,7 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect, heigh
 	// Shrink the cells to fit the longest log plus its empty cell. Once they reach their minimum width, the grid
 	// scrolls.
 	g := grid{names: c.Size(namesWidth), terms: c.Size(termsWidth)}
+	g.names += e.statesWidth(c)
 	available := r.W - g.names - g.terms - termsGap
 	g.pitch = float32(int(min(max(available/float32(longest+1), c.Size(minCellWidth)), c.Size(maxCellWidth))))
 	g.textSize = draw.Clamp(float32(int(0.42*min(g.pitch, height)/c.Size(1))), ui.SizeBody, 19)
@@ -213,6 +268,29 @@ func (e *Editor) drawGrid(c widget.Surface, d *widget.Dialog, r draw.Rect, heigh
 	committed := e.CommittedLog()
 	heights := slices.Repeat([]float32{height}, min(len(e.Logs)+1, script.MaxServers))
 	d.List(c, r, "editor/logs", "Logs", heights, func(row int, r draw.Rect) { e.drawRow(c, g, row, r, committed) })
+}
+
+// statesWidth returns the room that the longest state, such as "crashed", needs after a server's name.
+func (e *Editor) statesWidth(c widget.Surface) (width float32) {
+	for _, id := range script.FirstServers(len(e.Logs)) {
+		if state := stateOf(e.premises, id); state != "" {
+			width = max(width, c.Width(draw.SansBold, ui.SizeSmall, state)+termsGap)
+		}
+	}
+	return width
+}
+
+// drawName draws a server's name and its state. A click changes the state.
+func (e *Editor) drawName(c widget.Surface, g grid, r draw.Rect, id raft.ID) {
+	name, state := words.Name(id), stateOf(e.premises, id)
+	r.W = g.names
+	c.List.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, c.Size(g.textSize), draw.Left, c.Theme.Text)
+	if state != "" {
+		at := draw.Point{X: r.X + c.Size(namesWidth), Y: r.Center().Y}
+		c.List.Text(at, state, draw.SansBold, c.Size(ui.SizeSmall), draw.Left, c.Theme.Warning)
+	}
+	node := c.On(fmt.Sprint("editor/state/", int(id)), func() { e.cycleState(id) })
+	c.Add(ui.Node{ID: node, Role: ui.RoleImage, Label: "State of " + name, Value: cmp.Or(state, "follower"), Rect: r})
 }
 
 // drawIndexes draws the row above the logs, and underlines the committed indexes. longest is the length of
@@ -266,8 +344,9 @@ func (e *Editor) drawRow(c widget.Surface, g grid, row int, r draw.Rect, committ
 		return
 	}
 
+	e.drawName(c, g, r, id)
+
 	// Current terms are bold if the user entered them, and dim if inferred.
-	c.List.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, c.Size(g.textSize), draw.Left, th.Text)
 	current := fmt.Sprint(e.Complete().Term(id))
 	font, ink := draw.Sans, th.Dim
 	if _, set := e.Terms[id]; set {

@@ -23,6 +23,11 @@ import (
 // Editor holds a draft of each server's initial log. Call [Editor.Load] before using the zero value.
 type Editor struct {
 	script.Given // Terms holds only the current terms that the user entered
+	// premises holds the servers' states, any partition, and the unread lines that the user hasn't dismissed.
+	premises script.Premises
+	// replaced is the draft that a table with fewer rows has replaced, until the user keeps its other rows or moves on.
+	replaced draft
+
 	// row and column are the 0-based cursor position. The cursor can be one past the last server or entry, where typing
 	// adds a new one. Current terms are in column termColumn.
 	row, column int
@@ -44,16 +49,23 @@ type Editor struct {
 	keep     bool      // see Keep
 	versions []version // undo history, ending with the current draft
 
-	checkedText string // the draft that verdict applies to, in scenario file syntax
+	checkedText string // the draft that verdict applies to, as a table
 	verdict            // cached validation result
+}
+
+// draft is a copy of the editor's contents, which is never modified.
+type draft struct {
+	script.Given
+	premises script.Premises
 }
 
 // termColumn is the column that shows each server's current term.
 const termColumn = -1
 
 // Load starts a new draft for the given number of servers from a copy of g. Undo brings the previous draft back.
-func (e *Editor) Load(g script.Given, servers int) {
+func (e *Editor) Load(g script.Given, servers int, premises script.Premises) {
 	e.replace(g, servers)
+	e.premises = premises
 	e.changed()
 	e.keep = false
 }
@@ -72,6 +84,14 @@ func (e *Editor) replace(g script.Given, servers int) {
 	// Keep checkedText and its verdict, so that the next call to changed can tell whether the draft differs.
 	*e = Editor{keep: e.keep, versions: e.versions, checkedText: e.checkedText, verdict: e.verdict}
 	e.Given = clone(g, servers)
+}
+
+func (e *Editor) snapshot() draft { return draft{clone(e.Given, len(e.Logs)), e.premises} }
+
+func (e *Editor) restore(d draft) {
+	e.Given = clone(d.Given, len(d.Logs))
+	e.premises = d.premises
+	e.replaced = draft{}
 }
 
 // clone returns a deep copy of g with a log for each of the given number of servers.
@@ -103,6 +123,7 @@ func LogsOf(v *cluster.View) script.Given {
 // changed clamps the cursor, saves the draft for Undo, and revalidates it if necessary.
 func (e *Editor) changed() {
 	maps.DeleteFunc(e.Terms, func(id raft.ID, _ raft.Term) bool { return int(id) > len(e.Logs) })
+	e.premises = withinServers(e.premises, len(e.Logs))
 	e.row = min(max(e.row, 0), len(e.Logs), script.MaxServers-1)
 	e.column = min(max(e.column, termColumn), len(e.Log(e.server())))
 	if e.row == len(e.Logs) {
@@ -113,23 +134,36 @@ func (e *Editor) changed() {
 	e.errorText = ""
 	e.remark = ""
 
-	lines := e.String() // Given.String, which does not include the cursor
+	lines := e.premises.Table(e.Given, len(e.Logs)) // without the cursor
 	e.record(lines != e.checkedText)
 	if lines != e.checkedText {
 		e.keep = true
 		e.checkedText = lines
 		e.verdict = checkLogs(e.Given, len(e.Logs))
+		if len(e.premises.Leaders) > 0 && !e.origin.Impossible {
+			e.origin = originWithLeaders(e.Given, e.premises)
+		}
 	}
 }
 
 // Valid reports whether a run can start from the draft. It does not prove that Raft can produce the logs.
-func (e *Editor) Valid() bool { return e.contradiction == nil && e.typing.err == nil }
+func (e *Editor) Valid() bool {
+	return e.contradiction == nil && e.typing.err == nil && len(e.premises.Unread) == 0
+}
 
 // Complete returns the draft with the inferred current term filled in wherever the user didn't enter one.
 func (e *Editor) Complete() script.Given { return withTerm(e.Given, len(e.Logs), e.inferred) }
 
+// HasPremises reports whether a server leads, is down or is cut off. Only [Editor.Scenario] includes that.
+func (e *Editor) HasPremises() bool { return hasPremises(e.premises) }
+
 // Scenario returns a scenario with the complete draft and the default settings.
-func (e *Editor) Scenario() *script.Scenario { return scenarioOf(e.Complete(), len(e.Logs)) }
+func (e *Editor) Scenario() (*script.Scenario, error) {
+	if e.HasPremises() {
+		return questionOf(e.Complete(), e.premises)
+	}
+	return scenarioOf(e.Complete(), len(e.Logs)), nil
+}
 
 // ShowProblem shows an error in place of the verdict, until the next change.
 func (e *Editor) ShowProblem(text string) { e.errorText = text }
@@ -203,7 +237,7 @@ func (e *Editor) extendsTypedRows(k Key) bool {
 // typeText adds text to the typed rows.
 func (e *Editor) typeText(text string) {
 	if !e.typing.isActive() {
-		e.typing = typing{row: e.row, before: clone(e.Given, len(e.Logs))}
+		e.typing = typing{row: e.row, before: e.snapshot()}
 	}
 	e.typing.text += text
 	e.keep = true
@@ -214,7 +248,7 @@ func (e *Editor) typeText(text string) {
 func (e *Editor) readTypedRows() {
 	t := e.typing
 	if !t.isActive() { // Backspace has removed all of the text
-		e.Given = clone(t.before, len(t.before.Logs))
+		e.restore(t.before)
 		e.typing = typing{}
 		e.row = t.row
 		e.column = 0
@@ -225,7 +259,7 @@ func (e *Editor) readTypedRows() {
 	var logs script.PastedLogs
 	logs, t.err = t.read()
 	if t.err == nil {
-		e.Given = clone(t.before, len(t.before.Logs))
+		e.restore(t.before)
 		e.row = t.row
 		e.insert(logs)
 		if t.lineIsBlank() {
@@ -292,7 +326,54 @@ func (e *Editor) moveCursor(row, column int) {
 // resize adds an empty log or removes the last one, to reach the given number of servers if that is allowed.
 func (e *Editor) resize(servers int) {
 	e.Given = clone(e.Given, min(max(servers, 1), script.MaxServers))
+	e.replaced = draft{}
 	e.inNumber = false
+	e.typing = typing{}
+	e.changed()
+}
+
+// cycleState makes a follower crashed, a crashed server the leader, and any other server a follower.
+func (e *Editor) cycleState(id raft.ID) {
+	if e.typing.err != nil {
+		return
+	}
+	e.premises = withNextState(e.premises, id)
+	e.typing = typing{}
+	e.changed()
+}
+
+// dismissUnread drops the unread lines that are on screen.
+func (e *Editor) dismissUnread() {
+	e.premises.Unread = e.premises.Unread[len(e.shownUnread()):]
+	e.typing = typing{}
+	e.changed()
+}
+
+func (e *Editor) shownUnread() []script.UnreadLine {
+	const maxShown = 3 // more would hide the logs on a phone
+	return e.premises.Unread[:min(len(e.premises.Unread), maxShown)]
+}
+
+// removedRows returns the servers that a shorter table has removed, unless all of their logs were empty.
+func (e *Editor) removedRows() []raft.ID {
+	old := e.replaced.Logs
+	kept := min(len(e.Logs), len(old))
+	if !slices.ContainsFunc(old[kept:], func(log []raft.Term) bool { return len(log) > 0 }) {
+		return nil
+	}
+	return script.FirstServers(len(old))[kept:]
+}
+
+// keepRemovedRows brings the removed rows back, below the new ones.
+func (e *Editor) keepRemovedRows() {
+	for _, id := range e.removedRows() {
+		e.Logs = append(e.Logs, slices.Clone(e.replaced.Log(id)))
+		if term, isStated := e.replaced.Terms[id]; isStated {
+			e.Terms[id] = term
+		}
+		e.premises = withStateFrom(e.premises, id, e.replaced.premises, id)
+	}
+	e.replaced = draft{}
 	e.typing = typing{}
 	e.changed()
 }
@@ -326,7 +407,10 @@ func (e *Editor) Paste(logs script.PastedLogs) {
 func (e *Editor) insert(logs script.PastedLogs) {
 	g := logs.Given
 	if len(g.Logs) > 1 {
+		old := e.snapshot()
 		e.replace(g, len(g.Logs))
+		e.premises = logs.Premises
+		e.replaced = old
 		e.row = len(g.Logs) - 1
 		e.column = len(g.Logs[e.row])
 		return
@@ -342,9 +426,13 @@ func (e *Editor) insert(logs script.PastedLogs) {
 		e.Terms[server] = term
 	}
 	e.Committed = cmp.Or(g.Committed, e.Committed)
+	if logs.Only != raft.None || hasPremises(logs.Premises) { // terms without a label keep the row's state
+		e.premises = withStateFrom(e.premises, server, logs.Premises, cmp.Or(logs.Only, 1))
+	}
+	e.premises.Unread = slices.Concat(e.premises.Unread, logs.Premises.Unread)
 }
 
-// Empty removes all entries and current terms, and clears the commit index.
+// Empty removes all entries, current terms and premises, and clears the commit index.
 func (e *Editor) Empty() {
 	e.replace(script.Given{}, len(e.Logs))
 	e.changed()
@@ -401,7 +489,7 @@ const maxUndo = 200
 
 // version is a snapshot of the draft and cursor.
 type version struct {
-	script.Given
+	draft
 	row, column    int
 	typing         typing
 	typedSeparator bool
@@ -410,7 +498,7 @@ type version struct {
 // record pushes the current draft onto the undo history. If isNew is false, the draft hasn't changed and it overwrites
 // the latest version instead, so that cursor movements don't become undo steps.
 func (e *Editor) record(isNew bool) {
-	v := version{Given: clone(e.Given, len(e.Logs)), row: e.row, column: e.column, typing: e.typing, typedSeparator: e.typedSeparator}
+	v := version{draft: e.snapshot(), row: e.row, column: e.column, typing: e.typing, typedSeparator: e.typedSeparator}
 	if !isNew && len(e.versions) > 0 {
 		e.versions = e.versions[:len(e.versions)-1]
 	}
@@ -424,7 +512,7 @@ func (e *Editor) Undo() {
 	}
 	v := e.versions[len(e.versions)-2]
 	e.versions = e.versions[:len(e.versions)-2] // changed records v again
-	e.Given = v.Given
+	e.restore(v.draft)
 	e.typedSeparator = v.typedSeparator
 	e.typing = v.typing
 	e.row = v.row

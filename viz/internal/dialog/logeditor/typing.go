@@ -17,8 +17,8 @@ import (
 // The zero value means that the user isn't typing rows.
 type typing struct {
 	text   string
-	row    int          // the cursor's row at the first key
-	before script.Given // the draft at the first key; never modified
+	row    int   // the cursor's row at the first key
+	before draft // the draft at the first key
 	// committed is the commit index that the user has marked since, or nil. It overrides the text's.
 	committed *raft.Index
 	err       error // why text can't be read yet, or nil; until it can, the cursor stays, so that no text is lost
