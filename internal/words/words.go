@@ -53,13 +53,7 @@ func Client(id kv.ClientID) string { return "C" + Digits(id) }
 func Upper(id fmt.Stringer) string { return strings.ToUpper(id.String()) }
 
 // Names lists servers: "S1, S2 and S3".
-func Names(ids []raft.ID) string {
-	list := make([]string, len(ids))
-	for i, id := range ids {
-		list[i] = Name(id)
-	}
-	return List(list)
-}
+func Names(ids []raft.ID) string { return Labels(nil).Names(ids) }
 
 // Set lists the servers in a bitmask, where bit 0 is S1.
 func Set(set uint32) string {

@@ -47,6 +47,10 @@ func (run *demoRun) do(format string, args ...any) {
 	run.act(a)
 }
 
+func (run *demoRun) name(id raft.ID) string { return run.session.labels().Name(id) }
+
+func (run *demoRun) names(ids []raft.ID) string { return run.session.labels().Names(ids) }
+
 func (run *demoRun) addToCaption(format string, args ...any) {
 	run.nextCaption = append(run.nextCaption, fmt.Sprintf(format, args...))
 }
@@ -109,7 +113,7 @@ func (run *demoRun) serversWhere(meets func(*server) bool) []raft.ID {
 func (run *demoRun) applyVerb(verb, one, many string, meets func(*server) bool) {
 	if ids := run.serversWhere(meets); len(ids) > 0 {
 		run.do("%s %v", verb, script.Target{IDs: ids})
-		run.addToCaption(words.ByCount(len(ids), one, many), words.Names(ids))
+		run.addToCaption(words.ByCount(len(ids), one, many), run.names(ids))
 	}
 }
 

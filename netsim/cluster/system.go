@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"raftarium/internal/words"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
@@ -131,6 +132,9 @@ func (sys *system) currentLog(s *server) proof.Log {
 // durableLog returns the log that a crash would leave.
 func (sys *system) durableLog(s *server) proof.Log { return sys.currentLog(&server{disk: s.disk}) }
 
+// labels returns the servers' names in an exam answer.
+func (sys *system) labels() words.Labels { return sys.cfg.Given.Labels }
+
 // examCluster is like proofCluster, for an exam answer. A server that is labelled as leader runs as a follower, but at
 // the start of the run, a proof must allow for its leading.
 func (sys *system) examCluster() *proof.Cluster {
@@ -155,7 +159,7 @@ func (sys *system) proofCluster() *proof.Cluster {
 
 	c := &proof.Cluster{
 		Now: sys.sim.Now(), Servers: make([]proof.Server, len(sys.servers)), Founders: sys.cfg.Servers, Without: sys.rules.without,
-		CodeDoubt: whyNotStandardRaft(sys), Judge: sys.judge,
+		CodeDoubt: whyNotStandardRaft(sys), Judge: sys.judge, Labels: sys.labels(),
 		Undelivered: func(yield func(any) bool) { undelivered(sys, yield) },
 		Log:         logOf,
 		DurableLog:  func(id raft.ID) proof.Log { return sys.durableLog(sys.servers.byID(id)) },

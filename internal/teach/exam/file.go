@@ -118,7 +118,7 @@ func (f *File) logQuestion(ctx context.Context, code cluster.Code, sc *script.Sc
 		return q, f.ErrorAt(0, "logs on a sheet can have at most %d servers and %d entries", maxFigureRows, maxFigureColumns)
 	}
 
-	logs := logExam{code: code, scenario: sc, rows: rows}
+	logs := newLogExam(code, sc, rows)
 	for _, comment := range f.colonless {
 		if _, err := logs.parse(comment.value); err == nil {
 			return q, f.ErrorAt(comment.line, "found `# about %[1]s`, but a question needs a colon: write `# about: %[1]s`", comment.value)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,6 +19,17 @@ type logExam struct {
 	code     cluster.Code
 	scenario *script.Scenario
 	rows     []script.FigureRow
+	labels   words.Labels
+}
+
+// newLogExam prepares the answers about sc, whose figure has the given rows.
+func newLogExam(code cluster.Code, sc *script.Scenario, rows []script.FigureRow) *logExam {
+	e := &logExam{code: code, scenario: new(*sc), rows: rows}
+	for _, row := range rows {
+		e.labels = append(e.labels, row.Name)
+	}
+	e.scenario.Config.Given.Labels = e.labels
+	return e
 }
 
 // listQuestions words the questions about all servers or entries. listed is the decision that puts one on the list.
@@ -44,27 +54,22 @@ func (e *logExam) question(ctx context.Context, about string) (Part, error) {
 	}
 	for _, a := range answers {
 		if a.Decision == cluster.NotDecided {
-			return Part{}, fmt.Errorf("the key would have no answer. %s", e.relabel(a.Question+" "+a.String()))
+			return Part{}, fmt.Errorf("the key would have no answer. %s %v", a.Question, &a)
 		}
 	}
 
 	out := Part{setting: e.assumptions(q), IsOpen: q.All}
 	if q.All {
 		out.Question = listQuestions[q.Kind].text
-		out.verdict, out.Proof = listKey(q.Kind, asked, answers)
+		out.verdict, out.Proof = e.listKey(q.Kind, asked, answers)
 	} else {
 		a := &answers[0]
 		out.Question = a.Question
-		out.verdict = words.Capitalize(string(a.Decision)) + restartClause(a) + "."
-		out.Proof = proofLines(a)
+		out.verdict = words.Capitalize(string(a.Decision)) + e.restartClause(a) + "."
+		out.Proof = proofLines(a, e.labels)
 	}
 	if q.Kind == aboutElectable && slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return r.Down }) {
 		out.Proof[0] += " Crashed servers vote too, because they may restart."
-	}
-	out.Question = e.relabel(out.Question)
-	out.verdict = e.relabel(out.verdict)
-	for i, line := range out.Proof {
-		out.Proof[i] = e.relabel(line)
 	}
 	return out, nil
 }
@@ -73,12 +78,10 @@ func (e *logExam) question(ctx context.Context, about string) (Part, error) {
 func (e *logExam) parse(about string) (Question, error) {
 	bare := func(name string) string { return strings.ToLower(strings.Trim(name, " ().")) }
 	kind, server, _ := strings.Cut(about, ":")
-	var names []string
 	for i, row := range e.rows {
 		if bare(kind) == aboutElectable && bare(server) == bare(row.Name) {
 			about = fmt.Sprintf("%s:s%d", aboutElectable, i+1)
 		}
-		names = append(names, row.Name)
 	}
 	if IsQuestion(about) {
 		if q, err := ParseQuestion(about); err == nil {
@@ -86,14 +89,13 @@ func (e *logExam) parse(about string) (Question, error) {
 		}
 	}
 	return Question{}, fmt.Errorf("found %q, but expected possible, electable, safe or committable, or a question like safe:4:2 "+
-		"(index 4, term 2) or electable:%s. The servers are %s", about, names[0], words.List(names))
+		"(index 4, term 2) or electable:%s. The servers are %s", about, e.labels[0], words.List(e.labels))
 }
 
 // answer expands q, and answers each part. Only AboutPossible accepts logs that a run rejects.
 func (e *logExam) answer(ctx context.Context, q Question) (asked []Question, answers []cluster.Answer, err error) {
 	if q.Kind == AboutPossible {
-		a, err := cluster.Possible(e.code, e.scenario)
-		a.Reason = strings.TrimSuffix(a.Reason, cluster.NoDemo)
+		a, err := cluster.PossibleOnPaper(e.scenario)
 		i := slices.IndexFunc(e.rows, func(r script.FigureRow) bool { return r.Leader && !r.HasTerm })
 		if i >= 0 && a.Decision == cluster.Yes { // the key's run could end with another leader
 			err = fmt.Errorf("the key needs the term of the leader %q: write it like `S1 (leader, term 3): 1 1 2`", e.rows[i].Name)
@@ -105,9 +107,10 @@ func (e *logExam) answer(ctx context.Context, q Question) (asked []Question, ans
 		return nil, nil, err
 	}
 	if origin, err := e.scenario.Origin(); err == nil && origin.Impossible {
-		return nil, nil, fmt.Errorf("these logs are impossible, so ask only `# about: possible`. %s", e.relabel(origin.Reason))
+		return nil, nil, fmt.Errorf("these logs are impossible, so ask only `# about: possible`. %s", origin.Reason)
 	}
 
+	s.ImplyEntry = q.All
 	var v cluster.View
 	s.View(&v)
 	asked = q.Expand(&v)
@@ -142,11 +145,11 @@ func askEach(ctx context.Context, s *cluster.Session, asked []Question) (answers
 }
 
 // restartClause returns a phrase like ", after a restart of S2" if a yes needs that, or "".
-func restartClause(a *cluster.Answer) string {
+func (e *logExam) restartClause(a *cluster.Answer) string {
 	if a.WhileDown != cluster.No {
 		return ""
 	}
-	return ", after a restart of " + words.Names(a.Down)
+	return ", after a restart of " + e.labels.Names(a.Down)
 }
 
 // assumptions states what q's answer depends on, apart from the figure.
@@ -174,20 +177,8 @@ func (e *logExam) assumptions(q Question) string {
 	return strings.Join(append(text, "No message is in flight. Any server may crash or restart, and links may fail, but no disk fails."), " ")
 }
 
-var serverName = regexp.MustCompile(`\bS\d+\b`)
-
-// relabel replaces S1, S2 and so on with the teacher's labels.
-func (e *logExam) relabel(text string) string {
-	return serverName.ReplaceAllStringFunc(text, func(name string) string {
-		if n, _ := strconv.Atoi(name[1:]); n >= 1 && n <= len(e.rows) {
-			return e.rows[n-1].Name
-		}
-		return name
-	})
-}
-
 // listKey returns the answer to a question about all servers or entries. Its proof has a line for each distinct reason.
-func listKey(kind string, asked []Question, answers []cluster.Answer) (verdict string, proof []string) {
+func (e *logExam) listKey(kind string, asked []Question, answers []cluster.Answer) (verdict string, proof []string) {
 	var listed []script.Fact
 	var reasons []string
 	subjects := map[string][]script.Fact{}
@@ -196,7 +187,7 @@ func listKey(kind string, asked []Question, answers []cluster.Answer) (verdict s
 		if a.Decision == listQuestions[kind].listed {
 			listed = append(listed, fact)
 		}
-		reason := reasonInList(kind, fact, &a)
+		reason := e.reasonInList(kind, &a)
 		if subjects[reason] == nil {
 			reasons = append(reasons, reason)
 		}
@@ -207,15 +198,15 @@ func listKey(kind string, asked []Question, answers []cluster.Answer) (verdict s
 		proof = []string{"A voter refuses a log that is less up to date than its own (election restriction, §5.4.1)."}
 	}
 	for _, reason := range reasons {
-		proof = append(proof, "  "+nameSubjects(subjects[reason])+": "+reason)
+		proof = append(proof, "  "+e.nameSubjects(subjects[reason])+": "+reason)
 	}
-	return cmp.Or(nameSubjects(listed), "None") + ".", proof
+	return cmp.Or(e.nameSubjects(listed), "None") + ".", proof
 }
 
 // reasonInList returns a's decision and reason without naming its subject, so that equal reasons have equal texts.
-func reasonInList(kind string, subject script.Fact, a *cluster.Answer) string {
+func (e *logExam) reasonInList(kind string, a *cluster.Answer) string {
 	if kind == aboutElectable {
-		return fmt.Sprintf("%s, with %s%s.", a.Decision, describeVotes(a.Votes), restartClause(a))
+		return fmt.Sprintf("%s, with %s%s.", a.Decision, e.describeVotes(a.Votes), e.restartClause(a))
 	}
 	outcome := "can be committed"
 	switch {
@@ -226,23 +217,22 @@ func reasonInList(kind string, subject script.Fact, a *cluster.Answer) string {
 	case a.Decision == cluster.No:
 		outcome = "can't be committed"
 	}
-	entry := fmt.Sprintf("ntry %d of term %d ", subject.N, subject.Term)
-	return outcome + restartClause(a) + ". " + strings.NewReplacer("E"+entry, "The entry ", "e"+entry, "the entry ").Replace(a.Reason)
+	return outcome + e.restartClause(a) + ". " + a.Reason
 }
 
 // describeVotes returns a phrase like "2 of 3 votes (S1 and S3)".
-func describeVotes(votes []cluster.Vote) string {
+func (e *logExam) describeVotes(votes []cluster.Vote) string {
 	var granted []raft.ID
 	for _, vote := range votes {
 		if vote.Granted {
 			granted = append(granted, vote.Server)
 		}
 	}
-	return fmt.Sprintf("%d of %s (%s)", len(granted), words.Count(len(votes), "vote"), words.Names(granted))
+	return fmt.Sprintf("%d of %s (%s)", len(granted), words.Count(len(votes), "vote"), e.labels.Names(granted))
 }
 
 // nameSubjects lists servers, or entries as in "Entries 1 and 2 of term 1; entry 3 of term 2".
-func nameSubjects(facts []script.Fact) string {
+func (e *logExam) nameSubjects(facts []script.Fact) string {
 	var servers []raft.ID
 	var terms []raft.Term
 	indexes := map[raft.Term][]string{}
@@ -257,7 +247,7 @@ func nameSubjects(facts []script.Fact) string {
 		indexes[f.Term] = append(indexes[f.Term], strconv.Itoa(f.N))
 	}
 	if servers != nil {
-		return words.Names(servers)
+		return e.labels.Names(servers)
 	}
 
 	var parts []string

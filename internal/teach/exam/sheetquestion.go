@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/teach/history"
 	"raftarium/internal/teach/practice"
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -33,7 +34,7 @@ func GeneratedLogQuestion(q *practice.Question, program string) SheetQuestion {
 	for i, log := range q.Logs {
 		rows = append(rows, script.FigureRow{Name: "S" + strconv.Itoa(i+1), Log: log})
 	}
-	part := Part{Question: q.Answer.Question, setting: q.Setting, verdict: q.Answer.Verdict(), Proof: proofLines(&q.Answer)}
+	part := Part{Question: q.Answer.Question, setting: q.Setting, verdict: q.Answer.Verdict(), Proof: proofLines(&q.Answer, nil)}
 	out := SheetQuestion{Table: logTable(rows), Parts: []Part{part}}
 	if q.Scenario != "" {
 		out.Replay = fmt.Sprintf("%s %s%d", program, PracticePrefix, q.Number)
@@ -183,10 +184,10 @@ func historyPart(a *history.Answer) Part {
 }
 
 // proofLines returns an answer's reason and its votes, as a [Part] holds them.
-func proofLines(a *cluster.Answer) []string {
+func proofLines(a *cluster.Answer, labels words.Labels) []string {
 	lines := strings.Split(a.Reason, "\n")
 	for _, vote := range a.Votes {
-		lines = append(lines, "  "+vote.String())
+		lines = append(lines, "  "+vote.Text(labels))
 	}
 	return lines
 }

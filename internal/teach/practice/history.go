@@ -137,7 +137,7 @@ func (h *history) playTerm(servers int) {
 
 	// Every server got the vote request, so all of them are in this term.
 	round := origin.Round{Term: term, Leader: g.leader, Logs: logsOf(h.session)}
-	text := round.Text(before, slices.Repeat([]raft.Term{term}, servers))
+	text := round.Text(before, slices.Repeat([]raft.Term{term}, servers), nil)
 	h.story = append(h.story, text)
 	h.do("note %v Then it crashes and restarts.", text)
 	h.connect(g.keep(0))

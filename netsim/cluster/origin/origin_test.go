@@ -204,5 +204,5 @@ func TestStoryNamesVotersAndReceivers(t *testing.T) {
 		{"S1 wins term 1 with the votes of S1, S2 and S3.", "appends entries 1-2 and copies entry 1 to S2"},
 		{"S2 wins term 2 with the votes of S2 and S3.", "appends entry 2 and copies entries 1-2 to S3"},
 	}
-	expect.DeepEqual(t, "Story() of a run in which S1 leads term 1 and S2 term 2", r.Story(), want)
+	expect.DeepEqual(t, "Story() of a run in which S1 leads term 1 and S2 term 2", r.Story(nil), want)
 }

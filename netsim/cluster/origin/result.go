@@ -29,11 +29,11 @@ type RoundText struct {
 // String describes the whole round in one line.
 func (t RoundText) String() string { return t.Election + " It " + t.Changes + "." }
 
-// Story describes each round of the run.
-func (r *Result) Story() (story []RoundText) {
+// Story describes each round of the run. labels may be nil.
+func (r *Result) Story(labels words.Labels) (story []RoundText) {
 	before := make([][]raft.Term, len(r.Terms))
 	for _, round := range r.Run {
-		story = append(story, round.Text(before, r.Terms))
+		story = append(story, round.Text(before, r.Terms, labels))
 		before = round.Logs
 	}
 	return story
@@ -49,12 +49,12 @@ func Summary(story []RoundText) string {
 }
 
 // Text describes the round. before holds the logs at its start, and finalTerms the servers' terms at the end of the run.
-func (r Round) Text(before [][]raft.Term, finalTerms []raft.Term) RoundText {
-	return RoundText{Election: r.electionText(before, finalTerms), Changes: r.changesText(before)}
+func (r Round) Text(before [][]raft.Term, finalTerms []raft.Term, labels words.Labels) RoundText {
+	return RoundText{Election: r.electionText(before, finalTerms, labels), Changes: r.changesText(before, labels)}
 }
 
 // electionText names the winner and its voters. A server whose final term is lower than the round's cannot have voted.
-func (r Round) electionText(before [][]raft.Term, finalTerms []raft.Term) string {
+func (r Round) electionText(before [][]raft.Term, finalTerms []raft.Term, labels words.Labels) string {
 	var voters []raft.ID
 	for i, log := range before {
 		if finalTerms[i] >= r.Term && mayVote(log, before[r.Leader-1]) {
@@ -62,11 +62,11 @@ func (r Round) electionText(before [][]raft.Term, finalTerms []raft.Term) string
 		}
 	}
 	votes := words.ByCount(len(voters), "vote", "votes")
-	return fmt.Sprintf("%s wins term %d with the %s of %s.", words.Name(r.Leader), r.Term, votes, words.Names(voters))
+	return fmt.Sprintf("%s wins term %d with the %s of %s.", labels.Name(r.Leader), r.Term, votes, labels.Names(voters))
 }
 
 // changesText describes the entries that the leader appends and copies.
-func (r Round) changesText(before [][]raft.Term) string {
+func (r Round) changesText(before [][]raft.Term, labels words.Labels) string {
 	appended := gainedEntries(before[r.Leader-1], r.Logs[r.Leader-1])
 
 	var copied []entryRange
@@ -89,7 +89,7 @@ func (r Round) changesText(before [][]raft.Term) string {
 		if len(copied) == 1 && entries == appended {
 			name = words.ByCount(entries.last-entries.first+1, "it", "them")
 		}
-		copies = append(copies, name+" to "+words.Names(receivers[entries]))
+		copies = append(copies, name+" to "+labels.Names(receivers[entries]))
 	}
 
 	switch {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/netsim/cluster/script/internal/lex"
 	"raftarium/raft"
@@ -24,6 +25,8 @@ type Given struct {
 	Terms map[raft.ID]raft.Term
 	// Committed is the number of committed entries. They're a prefix of the most up-to-date log.
 	Committed raft.Index
+	// Labels optionally names the servers in the answers to exam questions. It doesn't affect a run, and isn't saved.
+	Labels words.Labels
 }
 
 // Limits on Given values.
@@ -181,6 +184,7 @@ func (g Given) check(n int) (header string, err *Error) {
 	if g.IsZero() || !g.fits(n) {
 		return g.checkLimits(n)
 	}
+	g.Labels = nil // the message has a table, whose rows are S1, S2 and so on
 	c := findContradiction(g, n)
 	if c == nil {
 		return "", nil

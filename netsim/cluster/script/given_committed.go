@@ -1,7 +1,6 @@
 package script
 
 import (
-	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -70,13 +69,13 @@ func explainRival(t *logTable, entry, lastOnMajority Cell) *Contradiction {
 	rival := t.rivals(lastOnMajority)[0]
 	return contradiction(ruleCompleteness, append(t.copies(lastOnMajority), t.last(rival)),
 		"No leader can have committed index %d. The last entry on a majority is at index %d, of term %d. "+
-			"S%d's log shows that the leader of term %d was elected without that entry.",
-		t.Committed, lastOnMajority.Index, t.termOf(lastOnMajority), rival, t.termOf(t.last(rival)))
+			"%s's log shows that the leader of term %d was elected without that entry.",
+		t.Committed, lastOnMajority.Index, t.termOf(lastOnMajority), t.Labels.Name(rival), t.termOf(t.last(rival)))
 }
 
 // explainLoss explains that winner can be elected without the committed entry.
 func explainLoss(t *logTable, copies []Cell, winner raft.ID) *Contradiction {
 	return contradiction(ruleCompleteness, append(copies, t.last(winner)),
-		"The entry at index %d is marked as committed, but it can be lost. S%d doesn't have it, and can win an election with the votes of %s.",
-		t.Committed, winner, words.Names(t.voters(winner)))
+		"The entry at index %d is marked as committed, but it can be lost. %s doesn't have it, and can win an election with the votes of %s.",
+		t.Committed, t.Labels.Name(winner), t.Labels.Names(t.voters(winner)))
 }

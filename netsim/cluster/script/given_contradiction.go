@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/internal/words"
 	"raftarium/raft"
 )
 
@@ -64,13 +63,13 @@ func decreasingTerm(t *logTable) *Contradiction {
 	for c, term := range t.cells {
 		if before := t.termOf(c.previous()); term < before {
 			return contradiction(ruleTerms, []Cell{c.previous(), c},
-				"S%d has an entry from term %d at index %d, after one from term %d. But the leader of term %[2]d can't have had an entry from a later term.",
-				c.Server, term, c.Index, before)
+				"%s has an entry from term %d at index %d, after one from term %d. But the leader of term %[2]d can't have had an entry from a later term.",
+				t.Labels.Name(c.Server), term, c.Index, before)
 		}
 		if current := t.current[c.Server-1]; current < term {
 			return contradiction(ruleTerms, []Cell{c},
-				"S%d has an entry from term %d, but its current term is only %d. A server adopts the leader's term before it stores an entry.",
-				c.Server, term, current)
+				"%s has an entry from term %d, but its current term is only %d. A server adopts the leader's term before it stores an entry.",
+				t.Labels.Name(c.Server), term, current)
 		}
 	}
 	return nil
@@ -82,8 +81,8 @@ func logMismatch(t *logTable) *Contradiction {
 		for _, id := range t.servers[a.Server:] { // the servers after a.Server
 			if b := (Cell{id, a.Index}); t.has(id, a) && !t.has(id, a.previous()) {
 				return contradiction(ruleMatching, []Cell{b.previous(), b, a.previous(), a},
-					"S%d and S%d both have term %d at index %d, so their logs must be identical up to that index. But they differ at index %d.",
-					a.Server, id, term, a.Index, a.Index-1)
+					"%s and %s both have term %d at index %d, so their logs must be identical up to that index. But they differ at index %d.",
+					t.Labels.Name(a.Server), t.Labels.Name(id), term, a.Index, a.Index-1)
 			}
 		}
 	}
@@ -95,8 +94,8 @@ func secondLeader(t *logTable) *Contradiction {
 	for c, term := range t.cells {
 		if first := t.first[term]; t.termOf(c.previous()) != term && c.Index != first.Index {
 			return contradiction(ruleOneLeader, []Cell{c, first},
-				"Term %d begins at index %d on S%d, but at index %d on S%d. A term has at most one leader, which only appends to its log.",
-				term, first.Index, first.Server, c.Index, c.Server)
+				"Term %d begins at index %d on %s, but at index %d on %s. A term has at most one leader, which only appends to its log.",
+				term, first.Index, t.Labels.Name(first.Server), c.Index, t.Labels.Name(c.Server))
 		}
 	}
 	return nil
@@ -108,7 +107,7 @@ func tooFewInTerm(t *logTable) *Contradiction {
 		if reached := t.reached(term); len(reached) < t.quorum {
 			return contradiction(ruleMajority, t.copies(t.first[term]),
 				"The leader of term %d needed %d of %d votes, and each voter adopted its term. But only %s reached term %[1]d.",
-				term, t.quorum, len(t.servers), words.Names(reached))
+				term, t.quorum, len(t.servers), t.Labels.Names(reached))
 		}
 	}
 	return nil
@@ -139,11 +138,11 @@ func explainLostElection(t *logTable, term raft.Term, voters []raft.ID) *Contrad
 	}
 	others := ""
 	if behind := t.serversWhere(func(id raft.ID) bool { return t.current[id-1] < term }); len(behind) > 0 {
-		others = fmt.Sprintf(", and %s never reached term %d", words.Names(behind), term)
+		others = fmt.Sprintf(", and %s never reached term %d", t.Labels.Names(behind), term)
 	}
 	return contradiction(ruleRestriction, cells,
 		"The leader of term %d needed %d of %d votes. As a candidate, it had %s. But %s had a more up-to-date log%s.",
-		term, t.quorum, len(t.servers), log, words.Names(refusing), others)
+		term, t.quorum, len(t.servers), log, t.Labels.Names(refusing), others)
 }
 
 // markedLogs formats the logs as a table, with the marked cells in brackets. Each row starts with a newline.

@@ -63,20 +63,21 @@ func (c leaderClaim) decide() Origin {
 // quickObjection tries to refute the claim without searching. It returns the reason, or "".
 func (c leaderClaim) quickObjection() string {
 	t := newLogTable(c.given, c.servers)
+	name := c.given.Labels.Name
 	for i, id := range c.leaders {
 		term := c.given.Terms[id]
 		if term == 0 {
-			return fmt.Sprintf("S%d cannot lead term 0. The first election is for term 1.", id)
+			return fmt.Sprintf("%s cannot lead term 0. The first election is for term 1.", name(id))
 		}
 		for _, other := range c.leaders[:i] {
 			if c.given.Terms[other] == term {
-				return fmt.Sprintf("%s: S%d and S%d cannot both lead term %d.", ruleOneLeader, other, id, term)
+				return fmt.Sprintf("%s: %s and %s cannot both lead term %d.", ruleOneLeader, name(other), name(id), term)
 			}
 		}
 		for entry, entryTerm := range t.cells {
 			if entryTerm == term && !t.has(id, entry) {
-				return fmt.Sprintf("S%d cannot lead term %d, because it lacks the entry from that term that S%d has at index %d. "+
-					"Only that term's leader creates such entries, and a leader never deletes its entries (§5.3).", id, term, entry.Server, entry.Index)
+				return fmt.Sprintf("%s cannot lead term %d, because it lacks the entry from that term that %s has at index %d. "+
+					"Only that term's leader creates such entries, and a leader never deletes its entries (§5.3).", name(id), term, name(entry.Server), entry.Index)
 			}
 		}
 	}
@@ -85,7 +86,7 @@ func (c leaderClaim) quickObjection() string {
 
 // extendedLogs returns the disks after each leader has appended an entry of its term.
 func (c leaderClaim) extendedLogs() Given {
-	extended := Given{Committed: raft.Index(len(c.given.CommittedLog())), Terms: map[raft.ID]raft.Term{}}
+	extended := Given{Committed: raft.Index(len(c.given.CommittedLog())), Terms: map[raft.ID]raft.Term{}, Labels: c.given.Labels}
 	for _, id := range FirstServers(c.servers) {
 		log := slices.Clone(c.given.Log(id))
 		term, stated := c.given.Terms[id]
@@ -130,7 +131,7 @@ func (c leaderClaim) withoutAddedEntries(extended []Round) (run []Round, ok bool
 func (c leaderClaim) clause() string {
 	var parts []string
 	for _, id := range c.leaders {
-		parts = append(parts, fmt.Sprintf("S%d leads term %d", id, c.given.Terms[id]))
+		parts = append(parts, fmt.Sprintf("%s leads term %d", c.given.Labels.Name(id), c.given.Terms[id]))
 	}
 	return strings.Join(parts, " and ")
 }
@@ -156,7 +157,7 @@ func (c leaderClaim) provedBy(run []Round, terms []raft.Term) Origin {
 	keepsTerm := func(id raft.ID) bool { return c.given.hasExplicitTerm(id) || c.given.Term(id) == c.latest }
 	if raised := slices.DeleteFunc(FirstServers(c.servers), keepsTerm); len(raised) > 0 {
 		reason = fmt.Sprintf("The logs are possible if %s %s in term %d. A leader is elected by a majority, so a majority must have reached its term.",
-			words.Names(raised), words.ByCount(len(raised), "is", "are"), c.latest)
+			c.given.Labels.Names(raised), words.ByCount(len(raised), "is", "are"), c.latest)
 	}
 	reason += " It is also possible that " + c.clause() + "."
 	return Origin{Possible: true, Reason: reason, Terms: terms, Run: run, Leaders: c.leaders}

@@ -68,7 +68,7 @@ func readPastedRows(text string) (PastedLogs, error) {
 		return PastedLogs{}, err
 	}
 	g := Given{Logs: p.Logs, Terms: p.Terms}
-	premises := newPremises(Source{Text: text}, g, len(g.Logs), rowExtras{conflict: p.Conflict, unread: p.Unread})
+	premises := newPremises(Source{Text: text}, g, len(g.Logs), rowExtras{conflict: logrows.CompareCommands(p.Rows, nil), unread: p.Unread})
 	premises.Leaders = p.Leaders
 	premises.OldLeaders = p.OldLeaders
 	premises.Down = p.Down

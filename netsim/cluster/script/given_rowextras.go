@@ -39,7 +39,8 @@ func readRowExtras(source Source, g Given) rowExtras {
 	}
 	remarks = append(remarks, leaderRemarks(g, p.Leaders)...)
 	return rowExtras{
-		rows: p.Rows, conflict: p.Conflict, leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down,
+		rows: p.Rows, conflict: logrows.CompareCommands(p.Rows, g.Labels),
+		leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down,
 		faults: p.faults, remarks: remarks, unread: p.Unread,
 	}
 }
@@ -77,7 +78,7 @@ func headerRowExtras(source Source, g Given) (extras rowExtras) {
 		extras.rows = append(extras.rows, row)
 	}
 
-	extras.conflict = logrows.CompareCommands(extras.rows)
+	extras.conflict = logrows.CompareCommands(extras.rows, g.Labels)
 	extras.remarks = slices.Concat(extras.remarks, downRemarks(extras.down), leaderRemarks(g, extras.leaders))
 	if hint := digitsHint(g); hint != "" {
 		extras.remarks = append(extras.remarks, hint)

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"raftarium/internal/words"
 )
 
 // People often write an entry's command after its term, as in "S1: 1(x=2) 1(y=3)". The logs keep only the terms, but we
@@ -61,15 +63,15 @@ func (r *row) commands(entries int) []string {
 
 // CompareCommands describes the first two entries that have the same index and term, but different commands. It returns
 // "" if there are none.
-func CompareCommands(rows []Row) string {
+func CompareCommands(rows []Row, labels words.Labels) string {
 	for k, b := range rows {
 		for _, a := range rows[:k] {
 			for i := range min(len(a.Log), len(b.Log)) {
 				first, second := normalizeCommand(a.Commands[i]), normalizeCommand(b.Commands[i])
 				if a.Log[i] == b.Log[i] && first != "" && second != "" && first != second {
-					return fmt.Sprintf("At index %d, in term %d, S%d has %.30q and S%d has %.30q. "+
+					return fmt.Sprintf("At index %d, in term %d, %s has %.30q and %s has %.30q. "+
 						"A leader creates at most one entry for each index in its term (Log Matching, §5.3).",
-						i+1, a.Log[i], a.ID, a.Commands[i], b.ID, b.Commands[i])
+						i+1, a.Log[i], labels.Name(a.ID), a.Commands[i], labels.Name(b.ID), b.Commands[i])
 				}
 			}
 		}

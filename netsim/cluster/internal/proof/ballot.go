@@ -37,7 +37,7 @@ func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 	campaignsAsNonvoter := slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
 	mayCampaign := config.IsVoter(s.ID) || campaignsAsNonvoter
 	if !mayCampaign && !s.wasVoter(c.Founders) && s.Status.Role != raft.Candidate {
-		return Ballot{Text: words.Name(s.ID) + " is not a voter in its own configuration, so it doesn't start elections (§6)"}
+		return Ballot{Text: c.Labels.Name(s.ID) + " is not a voter in its own configuration, so it doesn't start elections (§6)"}
 	}
 
 	b := Ballot{Votes: c.votesFor(s, config, down)}
@@ -53,7 +53,7 @@ func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 	}
 	b.Wins = mayCampaign && !slices.ContainsFunc(tallies, tally.fallsShort)
 	b.Open = !slices.ContainsFunc(tallies, tally.isHopeless)
-	b.Text = describeTallies(s.ID, tallies)
+	b.Text = describeTallies(c.Labels.Name(s.ID), tallies)
 	if !mayCampaign {
 		b.Text += "; it is not a voter now"
 	}
@@ -119,12 +119,12 @@ func (c *Cluster) countVotes(candidate *Server, voters, granted []raft.ID) tally
 	return t
 }
 
-func describeTallies(candidate raft.ID, tallies []tally) string {
+func describeTallies(candidate string, tallies []tally) string {
 	var counts []string
 	for _, t := range tallies {
 		counts = append(counts, fmt.Sprintf(" %d of %s and needs %d", t.granted, words.Count(t.voters, "vote"), t.needed))
 	}
-	return words.Name(candidate) + " gets" + strings.Join(counts, "; in the old configuration, it gets")
+	return candidate + " gets" + strings.Join(counts, "; in the old configuration, it gets")
 }
 
 // BallotDoubt explains why a server might win even though its ballot fails, or returns "".

@@ -35,6 +35,18 @@ type Cluster struct {
 	Log, DurableLog func(raft.ID) Log
 	// Undelivered yields the messages that are in flight or waiting for a disk or a paused server.
 	Undelivered iter.Seq[any]
+
+	Labels words.Labels // the servers' names in a proof's text
+	// Implied, if not zero, is an entry that the reader already has in mind. A proof calls it "the entry".
+	Implied Position
+}
+
+// EntryName returns a phrase like "entry 2 of term 1", or "the entry" for c.Implied.
+func (c *Cluster) EntryName(e Position) string {
+	if e == c.Implied {
+		return "the entry"
+	}
+	return e.String()
 }
 
 // Judge provides the checkers' findings about the run so far. [check.Judge] implements it.

@@ -32,7 +32,7 @@ func (c *Cluster) Safe(e Position) (proved bool, text string) {
 	}
 	committedTerm := c.Judge.CommittedTerm(e.Index)
 	if committedTerm == e.Term {
-		return true, fmt.Sprintf("%v is committed, so every later leader has it (Leader Completeness, §5.4.3)", e)
+		return true, fmt.Sprintf("%s is committed, so every later leader has it (Leader Completeness, §5.4.3)", c.EntryName(e))
 	}
 	if committedTerm != 0 {
 		return false, fmt.Sprintf("%v is committed instead", Position{e.Index, committedTerm})
@@ -47,7 +47,7 @@ func (c *Cluster) Safe(e Position) (proved bool, text string) {
 		for _, a := range c.anchorCandidates(e, holder) {
 			reason = c.whyNotAnchor(a)
 			if reason == "" {
-				return true, a.proofFor(e)
+				return true, a.proofFor(e, c.EntryName(e), c.Labels)
 			}
 		}
 	}
@@ -105,7 +105,7 @@ func (c *Cluster) threatFrom(s *Server, a anchorCandidate) string {
 	log := c.Log(s.ID)
 	for _, l := range []Log{log, c.DurableLog(s.ID)} {
 		if term := l.End().Term; term > a.entry.Term && !l.Has(a.entry) {
-			return fmt.Sprintf("%s lacks %v, and its log ends in the later term %d", words.Name(s.ID), a.entry, term)
+			return fmt.Sprintf("%s lacks %v, and its log ends in the later term %d", c.Labels.Name(s.ID), a.entry, term)
 		}
 	}
 
@@ -116,7 +116,7 @@ func (c *Cluster) threatFrom(s *Server, a anchorCandidate) string {
 	mayVote := func(id raft.ID) bool { return !slices.Contains(a.keepers, id) || mayHaveVoted(c.server(id), s) }
 	mayWin := len(sliceutil.Filter(a.voters, mayVote)) >= raft.Quorum(len(a.voters))
 	if s.leading() || mayWin {
-		return fmt.Sprintf("%s lacks %v, and may still append entries of term %d", words.Name(s.ID), a.entry, s.Status.Term)
+		return fmt.Sprintf("%s lacks %v, and may still append entries of term %d", c.Labels.Name(s.ID), a.entry, s.Status.Term)
 	}
 	return ""
 }
@@ -214,7 +214,7 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 			return false, "entries are on their way to a server or a disk"
 		}
 		if !slices.Contains(ahead, id) && c.server(id).leadsOrCampaigns() {
-			return false, words.Name(id) + " is a leader or a candidate"
+			return false, c.Labels.Name(id) + " is a leader or a candidate"
 		}
 	}
 
@@ -223,9 +223,9 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 			return false, "no server with the entry can win now, but a later leader may replace a voter's log with a less up-to-date one"
 		}
 	}
-	return true, fmt.Sprintf("no server with %v can win an election: %s %s a more up-to-date log, and the others aren't a majority "+
+	return true, fmt.Sprintf("no server with %s can win an election: %s %s a more up-to-date log, and the others aren't a majority "+
 		"(election restriction, §5.4.1). No later leader can change that, and a leader commits only entries that are in its log",
-		e, words.Names(ahead), words.ByCount(len(ahead), "has", "have"))
+		c.EntryName(e), c.Labels.Names(ahead), words.ByCount(len(ahead), "has", "have"))
 }
 
 // The proofs below assume that crashed servers stay down.

@@ -18,11 +18,14 @@ type Vote struct {
 }
 
 // String returns the vote with its reason.
-func (v Vote) String() string {
+func (v Vote) String() string { return v.Text(nil) }
+
+// Text is like String, with the voter's label.
+func (v Vote) Text(labels words.Labels) string {
 	if v.Granted {
-		return words.Name(v.Server) + " votes yes: " + v.Reason
+		return labels.Name(v.Server) + " votes yes: " + v.Reason
 	}
-	return words.Name(v.Server) + " votes no: " + v.Reason
+	return labels.Name(v.Server) + " votes no: " + v.Reason
 }
 
 func grant(reason, brief string) Vote { return Vote{Granted: true, Reason: reason, Brief: brief} }
