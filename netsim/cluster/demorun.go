@@ -117,21 +117,6 @@ func (run *demoRun) applyVerb(verb, one, many string, meets func(*server) bool) 
 	}
 }
 
-func (run *demoRun) healLinks() {
-	if len(run.session.Cuts()) > 0 {
-		run.do("heal")
-		run.addToCaption("The network heals.")
-	}
-}
-
-// cutLinks separates all servers, which also drops the messages in flight.
-func (run *demoRun) cutLinks() {
-	if len(run.session.servers.ids()) > 1 {
-		run.connectOnly(nil) // isolates every server
-		run.addToCaption("The links between the servers fail.")
-	}
-}
-
 // connectOnly connects the servers in group and isolates all others.
 func (run *demoRun) connectOnly(group []raft.ID) {
 	var parts []string

@@ -135,6 +135,10 @@ func (sys *system) durableLog(s *server) proof.Log { return sys.currentLog(&serv
 // labels returns the servers' names in an exam answer.
 func (sys *system) labels() words.Labels { return sys.cfg.Given.Labels }
 
+// faultsLast reports whether an exam answer must assume that no crashed server restarts, and no link heals. Like a
+// label, that premise only applies at the start of the run.
+func (sys *system) faultsLast() bool { return sys.Premises.Lasting && sys.sim.Now() == 0 }
+
 // examCluster is like proofCluster, for an exam answer. A server that is labelled as leader runs as a follower, but at
 // the start of the run, a proof must allow for its leading.
 func (sys *system) examCluster() *proof.Cluster {
@@ -161,6 +165,7 @@ func (sys *system) proofCluster() *proof.Cluster {
 		Now: sys.sim.Now(), Servers: make([]proof.Server, len(sys.servers)), Founders: sys.cfg.Servers, Without: sys.rules.without,
 		CodeDoubt: whyNotStandardRaft(sys), Judge: sys.judge, Labels: sys.labels(),
 		Undelivered: func(yield func(any) bool) { undelivered(sys, yield) },
+		IsCut:       func(from, to raft.ID) bool { return sys.sim.IsCut(serverNode(from), serverNode(to)) },
 		Log:         logOf,
 		DurableLog:  func(id raft.ID) proof.Log { return sys.durableLog(sys.servers.byID(id)) },
 	}

@@ -1,5 +1,6 @@
-// Package opener recognises the text that a user asks the visualizer to open. The command line and the visualizer share
-// it, so a text means the same whether it's named as a file, dropped, chosen from a list or pasted.
+// Package opener recognises a link in the text that a user asks the visualizer to open. The command line and the
+// visualizer share it, so a text means the same whether it's named as a file, dropped, chosen from a list or pasted.
+// Package textkind classifies all other texts.
 //
 // It only looks at the text. It never reads a file that the text names, or contacts a link's host.
 package opener
@@ -14,16 +15,10 @@ import (
 
 	"raftarium/internal/format/link"
 	"raftarium/internal/plaintext"
-	"raftarium/internal/teach/history"
+	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 )
-
-// IsHistory reports whether text is meant as a history of client operations, to be checked for linearizability.
-// Scenarios and recordings never are, whatever their notes contain.
-func IsHistory(text string) bool {
-	return !recording.Is(text) && history.Is(text) && !isScenario(text)
-}
 
 func isScenario(text string) bool {
 	_, err := script.Parse(strings.NewReader(text), "")
@@ -80,7 +75,7 @@ func holdsRun(fragment string) bool {
 	case err != nil:
 		return false
 	case start.History != "":
-		return history.Is(start.History)
+		return textkind.Of(start.History) == textkind.History
 	case start.Scenario != "":
 		return isScenario(start.Scenario) || recording.Is(start.Scenario)
 	}

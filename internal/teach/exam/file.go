@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/plaintext"
 	"raftarium/internal/teach/history"
+	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
@@ -51,12 +52,10 @@ func (f *File) Question(ctx context.Context, code cluster.Code) (q SheetQuestion
 		return q, err
 	}
 
-	// Logs come first, because a table with bars can resemble a history's diagram.
-	sc, err := script.Parse(strings.NewReader(f.text), f.name)
-	if err == nil {
-		q, err = f.logQuestion(ctx, code, sc)
-	} else if history.Is(f.text) && (len(f.abouts) == 0 || isValidHistory(f.text)) {
+	if textkind.Of(f.text) == textkind.History {
 		q, err = f.historyQuestion()
+	} else {
+		q, err = f.logQuestion(ctx, code)
 	}
 	q.IsOwn = true
 	q.Text = f.introduction()
@@ -75,11 +74,6 @@ func (f *File) checkText() error {
 		return f.ErrorAt(f.texts[0].line, "the `# text:` lines of a question can have at most %d characters", maxIntroduction)
 	}
 	return nil
-}
-
-func isValidHistory(text string) bool {
-	_, err := history.Read(text)
-	return err == nil
 }
 
 func (f *File) historyQuestion() (q SheetQuestion, err error) {
@@ -108,7 +102,11 @@ func (f *File) historyQuestion() (q SheetQuestion, err error) {
 	return q, nil
 }
 
-func (f *File) logQuestion(ctx context.Context, code cluster.Code, sc *script.Scenario) (q SheetQuestion, err error) {
+func (f *File) logQuestion(ctx context.Context, code cluster.Code) (q SheetQuestion, err error) {
+	sc, err := script.Parse(strings.NewReader(f.text), f.name)
+	if err != nil {
+		return q, err
+	}
 	rows, err := sc.Figure()
 	if err != nil {
 		return q, err

@@ -3,6 +3,7 @@ package exam
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,11 +21,12 @@ type logExam struct {
 	scenario *script.Scenario
 	rows     []script.FigureRow
 	labels   words.Labels
+	premises script.Premises
 }
 
 // newLogExam prepares the answers about sc, whose figure has the given rows.
 func newLogExam(code cluster.Code, sc *script.Scenario, rows []script.FigureRow) *logExam {
-	e := &logExam{code: code, scenario: new(*sc), rows: rows}
+	e := &logExam{code: code, scenario: new(*sc), rows: rows, premises: sc.Premises()}
 	for _, row := range rows {
 		e.labels = append(e.labels, row.Name)
 	}
@@ -58,18 +60,22 @@ func (e *logExam) question(ctx context.Context, about string) (Part, error) {
 		}
 	}
 
-	out := Part{setting: e.assumptions(q), IsOpen: q.All}
+	if len(answers) == 0 {
+		return Part{}, errors.New("no log has an entry to ask about")
+	}
+
+	out := Part{premises: slices.Concat(answers[0].Premises, e.assumptions(q)), IsOpen: q.All}
 	if q.All {
 		out.Question = listQuestions[q.Kind].text
 		out.verdict, out.Proof = e.listKey(q.Kind, asked, answers)
 	} else {
 		a := &answers[0]
 		out.Question = a.Question
-		out.verdict = words.Capitalize(string(a.Decision)) + e.restartClause(a) + "."
+		out.verdict = words.Capitalize(string(a.Decision)) + e.repairClause(a) + "."
 		out.Proof = proofLines(a, e.labels)
 	}
-	if q.Kind == aboutElectable && slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return r.Down }) {
-		out.Proof[0] += " Crashed servers vote too, because they may restart."
+	if q.Kind == aboutElectable {
+		out.Proof[0] += e.voterRemark()
 	}
 	return out, nil
 }
@@ -114,14 +120,16 @@ func (e *logExam) answer(ctx context.Context, q Question) (asked []Question, ans
 	var v cluster.View
 	s.View(&v)
 	asked = q.Expand(&v)
-	var allUp []cluster.Answer // so that every candidate's count includes the crashed servers
-	if q.Kind == aboutElectable {
-		if allUp, err = askEach(ctx, s, asked); err != nil {
+	var allUp []cluster.Answer // so that every candidate's count includes the servers that are down or cut off
+	if q.Kind == aboutElectable && !e.premises.Lasting {
+		beforeFaults := s.Checkpoint()
+		beforeFaults.Premises.DownOnlyInLabel = nil
+		if allUp, err = askEach(ctx, beforeFaults, asked); err != nil {
 			return nil, nil, err
 		}
 	}
 	for len(s.Ahead()) > 0 {
-		s.Perform() // a crash
+		s.Perform() // a crash or a partition
 	}
 	if answers, err = askEach(ctx, s, asked); err != nil {
 		return nil, nil, err
@@ -144,37 +152,43 @@ func askEach(ctx context.Context, s *cluster.Session, asked []Question) (answers
 	return answers, nil
 }
 
-// restartClause returns a phrase like ", after a restart of S2" if a yes needs that, or "".
-func (e *logExam) restartClause(a *cluster.Answer) string {
+// repairClause returns a phrase like ", after a restart of S2" if a yes needs a fault to end, or "".
+func (e *logExam) repairClause(a *cluster.Answer) string {
 	if a.WhileDown != cluster.No {
 		return ""
 	}
-	return ", after a restart of " + e.labels.Names(a.Down)
+	return ", " + a.Repair(e.labels)
 }
 
-// assumptions states what q's answer depends on, apart from the figure.
-func (e *logExam) assumptions(q Question) string {
-	var text []string
-	add := func(holds bool, sentence string) {
-		if holds {
-			text = append(text, sentence)
+// voterRemark returns the sentences that say how the faults affect the key's votes, each after a space.
+func (e *logExam) voterRemark() (text string) {
+	if len(e.premises.Down) > 0 {
+		text += words.Either(e.premises.Lasting, " Crashed servers don't vote.", " Crashed servers vote too, because they may restart.")
+	}
+	if e.premises.Partition != nil {
+		text += words.Either(e.premises.Lasting, " No vote crosses the partition.", " Votes from across the partition count too, because it may heal.")
+	}
+	return text
+}
+
+// assumptions states what q's answer depends on, apart from the figure and the answer's own premises.
+func (e *logExam) assumptions(q Question) (sentences []string) {
+	if q.Kind != AboutPossible {
+		future := "Any server may crash or restart, and links may fail or heal, but no disk fails."
+		if e.premises.Lasting {
+			future = "Any running server may crash and restart, and working links may fail and heal, but no disk fails."
 		}
-	}
-	some := func(fits func(script.FigureRow) bool) bool { return slices.ContainsFunc(e.rows, fits) }
-	given := e.scenario.Config.Given
-	add(given.Committed > 0, fmt.Sprintf("The entries up to index %d of the most up-to-date log are committed.", given.Committed))
-
-	if q.Kind == AboutPossible {
-		lacksTerm := some(func(r script.FigureRow) bool { return !r.HasTerm })
-		leaderHasTerm := some(func(r script.FigureRow) bool { return r.Leader && r.HasTerm })
-		add(lacksTerm && leaderHasTerm, "A server whose current term isn't shown has seen no term above those of the leaders and entries.")
-		add(lacksTerm && !leaderHasTerm, "A current term that isn't shown may have any value.")
-		return strings.Join(append(text, "A leader may send just part of its log. The membership is fixed, and no disk fails."), " ")
+		return []string{"No message is in flight.", future}
 	}
 
-	mayLead := slices.ContainsFunc(slices.Concat(e.scenario.Premises().Leaders, e.scenario.Premises().OldLeaders), func(id raft.ID) bool { return !e.rows[id-1].Down })
-	add(!mayLead, "No running server is a leader.")
-	return strings.Join(append(text, "No message is in flight. Any server may crash or restart, and links may fail, but no disk fails."), " ")
+	lacksTerm := slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return !r.HasTerm })
+	leaderHasTerm := slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return r.Leader && r.HasTerm })
+	if lacksTerm && leaderHasTerm {
+		sentences = append(sentences, "A server whose current term isn't shown has seen no term above those of the leaders and entries.")
+	} else if lacksTerm {
+		sentences = append(sentences, "A current term that isn't shown may have any value.")
+	}
+	return append(sentences, "A leader may send just part of its log.", "The membership is fixed, and no disk fails.")
 }
 
 // listKey returns the answer to a question about all servers or entries. Its proof has a line for each distinct reason.
@@ -206,7 +220,10 @@ func (e *logExam) listKey(kind string, asked []Question, answers []cluster.Answe
 // reasonInList returns a's decision and reason without naming its subject, so that equal reasons have equal texts.
 func (e *logExam) reasonInList(kind string, a *cluster.Answer) string {
 	if kind == aboutElectable {
-		return fmt.Sprintf("%s, with %s%s.", a.Decision, e.describeVotes(a.Votes), e.restartClause(a))
+		if len(a.Votes) == 0 {
+			return fmt.Sprintf("%s, because a crashed server starts no election.", a.Decision)
+		}
+		return fmt.Sprintf("%s, with %s%s.", a.Decision, e.describeVotes(a.Votes), e.repairClause(a))
 	}
 	outcome := "can be committed"
 	switch {
@@ -217,7 +234,7 @@ func (e *logExam) reasonInList(kind string, a *cluster.Answer) string {
 	case a.Decision == cluster.No:
 		outcome = "can't be committed"
 	}
-	return outcome + e.restartClause(a) + ". " + a.Reason
+	return outcome + e.repairClause(a) + ". " + a.Reason
 }
 
 // describeVotes returns a phrase like "2 of 3 votes (S1 and S3)".

@@ -34,7 +34,7 @@ func GeneratedLogQuestion(q *practice.Question, program string) SheetQuestion {
 	for i, log := range q.Logs {
 		rows = append(rows, script.FigureRow{Name: "S" + strconv.Itoa(i+1), Log: log})
 	}
-	part := Part{Question: q.Answer.Question, setting: q.Setting, verdict: q.Answer.Verdict(), Proof: proofLines(&q.Answer, nil)}
+	part := Part{Question: q.Answer.Question, premises: []string{q.Setting}, verdict: q.Answer.Verdict(), Proof: proofLines(&q.Answer, nil)}
 	out := SheetQuestion{Table: logTable(rows), Parts: []Part{part}}
 	if q.Scenario != "" {
 		out.Replay = fmt.Sprintf("%s %s%d", program, PracticePrefix, q.Number)
@@ -57,8 +57,8 @@ type SheetQuestion struct {
 // Part is one thing that a [SheetQuestion] asks about its figure.
 type Part struct {
 	Question string
-	setting  string // the premises, apart from a table
-	IsOpen   bool   // the answer is a list, rather than yes or no
+	premises []string // sentences; a table isn't one of them
+	IsOpen   bool     // the answer is a list, rather than yes or no
 
 	verdict string
 	Proof   []string // paragraphs, and list items, which are indented
@@ -82,23 +82,21 @@ func (q *SheetQuestion) KeyHeading(i int) string {
 
 // PremisesOfPart returns what part i assumes in addition to [SheetQuestion.Premises].
 func (q *SheetQuestion) PremisesOfPart(i int) string {
-	own := slices.DeleteFunc(q.Parts[i].premises(), q.isShared)
+	own := slices.DeleteFunc(slices.Clone(q.Parts[i].premises), q.isShared)
 	return strings.Join(own, " ")
 }
 
 // isShared reports whether every part has the premise.
 func (q *SheetQuestion) isShared(premise string) bool {
-	return !slices.ContainsFunc(q.Parts, func(p Part) bool { return !slices.Contains(p.premises(), premise) })
+	return !slices.ContainsFunc(q.Parts, func(p Part) bool { return !slices.Contains(p.premises, premise) })
 }
-
-func (p Part) premises() []string { return []string{p.setting} }
 
 // Premises returns what all parts assume, and how to read a history's figure. hasBars tells whether a history is drawn,
 // or shown as text.
 func (q *SheetQuestion) Premises(hasBars bool) string {
 	h := q.History
 	if h == nil {
-		shared := slices.DeleteFunc(q.Parts[0].premises(), func(premise string) bool { return !q.isShared(premise) })
+		shared := slices.DeleteFunc(slices.Clone(q.Parts[0].premises), func(premise string) bool { return !q.isShared(premise) })
 		return strings.Join(shared, " ")
 	}
 	if h.Generated() && !hasBars {

@@ -25,6 +25,9 @@ import (
 // maxRowsOnlyLines allows for table borders, an accompanying question and the header lines.
 const maxRowsOnlyLines = 6 * MaxServers
 
+// tableHeaders are the headers that a rows-only file may have.
+var tableHeaders = []string{"term", "committed", "servers"}
+
 // rowsOnlyFile is a parsed rows-only file.
 type rowsOnlyFile struct {
 	logrows.LogSet
@@ -48,7 +51,7 @@ func splitRowsOnly(text string) (table, headers string, ok bool) {
 		case isFaultLine(line):
 			table += "#\n"
 			headers += "\n"
-		case name == "term", name == "committed", name == "servers":
+		case slices.Contains(tableHeaders, name):
 			table += "#\n" // an empty line could be an empty log
 			headers += line + "\n"
 		case isHeader(line), startsLikeScenarioLine(line):
@@ -59,6 +62,22 @@ func splitRowsOnly(text string) (table, headers string, ok bool) {
 		}
 	}
 	return table, headers, true
+}
+
+// IsTableLine reports whether a line has a form that a table of logs may contain: a row of terms, a line about faults,
+// or one of the headers "term", "committed" and "servers".
+func IsTableLine(line string) bool {
+	if name := headerName(line); name != "" {
+		return slices.Contains(tableHeaders, name)
+	}
+	return isFaultLine(line) || (!startsLikeScenarioLine(line) && logrows.IsRow(line))
+}
+
+// IsScenarioLine reports whether a line is a valid header, or begins like a step.
+func IsScenarioLine(line string) bool {
+	standard, _ := standardLine(line)
+	var parsed parsedLine
+	return parsed.isValid(standard, startOfFile) || parsed.hasTime
 }
 
 // startsLikeScenarioLine reports whether a line is a step, or has the form of a mistyped step or header: it begins with

@@ -89,7 +89,7 @@ func replay(t *testing.T, sc *script.Scenario, d *cluster.Demo, f script.Fact) {
 	s := start(t, parse(t, file.String()))
 	for s.Events() < d.Stops[len(d.Stops)-1].Event && s.Step() {
 	}
-	// A server that stays down may keep the entry, if a later term has committed an entry up to its index.
+	// A server that stays down or cut off may keep the entry, if a later term has committed an entry up to its index.
 	superseded := false
 	for i := range raft.Index(f.N) {
 		superseded = superseded || s.Judge().CommittedTerm(i+1) > f.Term
@@ -100,7 +100,7 @@ func replay(t *testing.T, sc *script.Scenario, d *cluster.Demo, f script.Fact) {
 	for _, id := range script.FirstServers(sc.Config.Servers) {
 		if f.Kind == script.FactSafe && !s.Glance(id).Away {
 			term, _ := s.OnDisk(id, raft.Index(f.N))
-			mayKeep := !s.Glance(id).Up && superseded
+			mayKeep := (!s.Glance(id).Up || len(s.Cuts()) > 0) && superseded
 			if term == f.Term && !mayKeep {
 				t.Fatalf("the demonstration %q leaves entry %d of term %d on %v's disk, want it lost:\n%s", d.Title, f.N, f.Term, id, &file)
 			}

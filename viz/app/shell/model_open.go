@@ -10,6 +10,7 @@ import (
 	"raftarium/internal/format/link"
 	"raftarium/internal/format/opener"
 	"raftarium/internal/teach/scenarios"
+	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
@@ -314,7 +315,7 @@ func (m *model) openUserFile(f File) {
 		m.openUserAddress(url)
 		return
 	}
-	if opener.IsHistory(f.Text) {
+	if textkind.Of(f.Text) == textkind.History {
 		openWrittenHistory{text: f.Text}.apply(m)
 		return
 	}

@@ -20,6 +20,7 @@ import (
 	"raftarium/internal/format/link"
 	"raftarium/internal/teach/exam"
 	"raftarium/internal/teach/history"
+	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/check"
 )
 
@@ -127,6 +128,9 @@ func (o *historyOptions) read(ctx context.Context, s cli.Streams) (*history.Hist
 	})
 	if err != nil {
 		return nil, "", err
+	}
+	if kind := textkind.Of(text); kind != textkind.History && kind != textkind.Unknown {
+		return nil, "", cli.Misusef("%s is %s, but a history lists client operations, like `c1 0 4 put x 1`", name, kind)
 	}
 	h, err := history.ReadLong(text)
 	if err == nil && o.picture.File != "" {

@@ -11,6 +11,7 @@ import (
 	"raftarium/internal/format/link"
 	"raftarium/internal/format/opener"
 	"raftarium/internal/teach/history"
+	"raftarium/internal/teach/textkind"
 )
 
 // ForWindow is like Resolve, but accepts everything that the window opens.
@@ -23,7 +24,7 @@ func ForWindow(ctx context.Context, p cli.Program, o Options, s cli.Streams) (cl
 	}
 
 	text := peekFile(o.Scenario)
-	if opener.IsHistory(text) {
+	if textkind.Of(text) == textkind.History {
 		return historyOpening(o, o.Scenario, text)
 	}
 	if address, ok := opener.AddressInFile(text); ok {

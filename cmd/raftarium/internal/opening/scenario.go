@@ -1,6 +1,7 @@
 package opening
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 	"raftarium/internal/teach/exam"
 	"raftarium/internal/teach/practice"
 	"raftarium/internal/teach/scenarios"
+	"raftarium/internal/teach/textkind"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -144,7 +146,16 @@ func ReadScenario(name string, p cli.Program, s cli.Streams, flags func(*script.
 		defer f.Close()
 		r, sourceName = f, file
 	}
-	in := eagerGCReader{Reader: r}
+
+	head, err := io.ReadAll(io.LimitReader(r, textkind.HeadSize))
+	if err != nil {
+		return nil, fmt.Errorf("reading the scenario: %w", err)
+	}
+	if textkind.Of(string(head)) == textkind.History {
+		return nil, cli.Misusef("%s is a history of client operations, not a scenario or a set of logs: check it with `%s history %s`",
+			script.Visible(sourceName), p.CommandName(), cli.Quote(name))
+	}
+	in := eagerGCReader{Reader: io.MultiReader(bytes.NewReader(head), r)}
 	defer in.restoreGC()
 	sc, err := script.ParseFor(&in, sourceName, p.Code.Known(), flags)
 	if cli.IsMisuse(err) {

@@ -24,10 +24,12 @@ type answerJSON struct {
 	Reason   string     `json:"reason"`
 	Votes    []voteJSON `json:"votes,omitempty"`
 	Scenario string     `json:"scenario,omitempty"`
-	// WhileDown is the decision if the servers in Down stay down.
-	WhileDown string   `json:"while_down,omitempty"`
-	Down      []int    `json:"down,omitempty"`
-	Warnings  []string `json:"warnings,omitempty"`
+	Premises string     `json:"premises"`
+	// WhileDown is the decision if the servers in Down stay down, and a partition lasts.
+	WhileDown   string   `json:"while_down,omitempty"`
+	Down        []int    `json:"down,omitempty"`
+	Partitioned bool     `json:"partitioned,omitempty"`
+	Warnings    []string `json:"warnings,omitempty"`
 
 	brief string // the question and the decision, as text
 	text  string // brief, followed by the remarks and the example run
@@ -101,8 +103,8 @@ func (e *examiner) possible() (*answerJSON, error) {
 func (e *examiner) formatAnswer(a *cluster.Answer, warnings []string, at time.Duration) (*answerJSON, error) {
 	out := &answerJSON{
 		Question: a.Question, Decision: string(a.Decision), Reason: a.Reason, WhileDown: string(a.WhileDown),
-		Warnings: warnings,
-		brief:    a.Question + "\n" + decisionText(a),
+		Partitioned: a.Partitioned, Premises: strings.Join(a.Premises, " "), Warnings: warnings,
+		brief: a.Question + "\n" + decisionText(a),
 	}
 	out.text = out.brief + strings.Join(out.remarks(), "")
 	for _, id := range a.Down {
@@ -154,8 +156,9 @@ func answerKey(answers []answerJSON) string {
 	return strings.Join(parts, "\n")
 }
 
-// remarks returns a line for each warning.
-func (a *answerJSON) remarks() (lines []string) {
+// remarks returns a line for the premises, and one for each warning.
+func (a *answerJSON) remarks() []string {
+	lines := []string{"Premises: " + a.Premises + "\n"}
 	for _, warning := range a.Warnings {
 		lines = append(lines, "warning: "+warning+"\n")
 	}

@@ -13,6 +13,7 @@ import (
 	"raftarium/internal/host/outfile"
 	"raftarium/internal/plaintext"
 	"raftarium/internal/teach/history"
+	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -69,7 +70,10 @@ func inputKind(contents string) string {
 
 // validInputKind is like inputKind, but recognizes only text that parses.
 func validInputKind(contents string) string {
-	if _, err := history.ReadLong(contents); err == nil && history.Is(contents) {
+	if textkind.Of(contents) == textkind.History {
+		if _, err := history.ReadLong(contents); err != nil {
+			return notAnInput
+		}
 		return historyInput
 	}
 

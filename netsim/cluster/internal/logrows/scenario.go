@@ -27,6 +27,13 @@ func Resembles(text string) bool {
 	return isBroken || (len(logs) > 1 && slices.ContainsFunc(logs, isCertainLog))
 }
 
+// IsRow reports whether a line has the form of a log. A history's initial value, as in "x = 1", doesn't.
+func IsRow(line string) bool {
+	r := newRow(line)
+	isAssignment := r.separator == "=" && r.kind != numbered && !r.isListOfNumbers()
+	return r.isNumeric() && (isCertainLog(r) || r.delimited) && !isAssignment
+}
+
 func isCertainLog(r row) bool {
 	hasServerLabel := r.kind != freeform && r.kind != unlabelled && r.delimited // "leader: x"
 	isShortLog := (r.kind == numbered || r.belowHashHeading) && r.isNumeric()   // "S1 1"

@@ -24,12 +24,12 @@ type Ballot struct {
 }
 
 // Ballot works out how the servers would vote for candidate.
-func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.BallotWithout(candidate, nil) }
+func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.BallotDuring(candidate, Faults{}) }
 
-// BallotWithout is like Ballot, but assumes that the given servers stay down.
-func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
-	if slices.Contains(down, candidate) {
-		return Ballot{Text: "the candidate is down"}
+// BallotDuring is like Ballot, but assumes that the given faults last.
+func (c *Cluster) BallotDuring(candidate raft.ID, faults Faults) Ballot {
+	if slices.Contains(faults.Down, candidate) {
+		return Ballot{Text: c.Labels.Name(candidate) + " is down"}
 	}
 
 	s := c.server(candidate)
@@ -40,7 +40,7 @@ func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 		return Ballot{Text: c.Labels.Name(s.ID) + " is not a voter in its own configuration, so it doesn't start elections (§6)"}
 	}
 
-	b := Ballot{Votes: c.votesFor(s, config, down)}
+	b := Ballot{Votes: c.votesFor(s, config, faults)}
 	for _, v := range b.Votes {
 		if v.Granted {
 			b.Granted = append(b.Granted, v.Server)
@@ -61,15 +61,17 @@ func (c *Cluster) BallotWithout(candidate raft.ID, down []raft.ID) Ballot {
 }
 
 // votesFor returns how each voter in config would vote.
-func (c *Cluster) votesFor(candidate *Server, config raft.Config, down []raft.ID) (votes []Vote) {
+func (c *Cluster) votesFor(candidate *Server, config raft.Config, faults Faults) (votes []Vote) {
 	candidateEnd := c.Log(candidate.ID).End()
 	for _, id := range sliceutil.Filter(config.Members(), config.IsVoter) {
 		var v Vote
 		switch {
-		case slices.Contains(down, id):
+		case slices.Contains(faults.Down, id):
 			v = refuse("it is down", "down")
 		case id == candidate.ID:
 			v = grant("it is the candidate", "the candidate")
+		case faults.Partitioned && (c.IsCut(candidate.ID, id) || c.IsCut(id, candidate.ID)):
+			v = refuse("it is cut off from the candidate", "cut off")
 		default:
 			v = VoteOn(c.Log(id).End(), candidateEnd, c.Without)
 		}

@@ -35,6 +35,7 @@ type Cluster struct {
 	Log, DurableLog func(raft.ID) Log
 	// Undelivered yields the messages that are in flight or waiting for a disk or a paused server.
 	Undelivered iter.Seq[any]
+	IsCut       func(from, to raft.ID) bool
 
 	Labels words.Labels // the servers' names in a proof's text
 	// Implied, if not zero, is an entry that the reader already has in mind. A proof calls it "the entry".
@@ -82,14 +83,17 @@ func (c *Cluster) onNetwork() []raft.ID {
 	return sliceutil.Filter(c.everJoined(), func(id raft.ID) bool { return !c.server(id).Away })
 }
 
-// Down returns the servers on the network that are down.
-func (c *Cluster) Down() []raft.ID {
-	return sliceutil.Filter(c.onNetwork(), func(id raft.ID) bool { return !c.server(id).Up })
-}
-
-// anyLeadsOrCampaigns reports whether ids includes a running leader or candidate.
-func (c *Cluster) anyLeadsOrCampaigns(ids []raft.ID) bool {
-	return slices.ContainsFunc(ids, func(id raft.ID) bool { return c.server(id).leadsOrCampaigns() })
+// Faults returns the current faults among the servers on the network.
+func (c *Cluster) Faults() (f Faults) {
+	servers := c.onNetwork()
+	for _, id := range servers {
+		if !c.server(id).Up {
+			f.Down = append(f.Down, id)
+		}
+		isCutOff := func(other raft.ID) bool { return c.IsCut(id, other) }
+		f.Partitioned = f.Partitioned || slices.ContainsFunc(servers, isCutOff)
+	}
+	return f
 }
 
 // isWriting reports whether a server has a pending write, or its log ends differently in memory and on disk.

@@ -151,7 +151,7 @@ func (c *Cluster) Doomed(e Position) (proved bool, text string) {
 	if proved, text := c.conflictsWithSafeEntry(e, holders[0]); proved {
 		return true, text
 	}
-	return c.holdersCannotWin(e, holders)
+	return c.holdersCannotWin(e, holders, c.everJoined())
 }
 
 // conflictsWithSafeEntry tries to prove that another log has a safe entry that excludes e. holder is a server that has
@@ -185,7 +185,8 @@ func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved boo
 	return false, ""
 }
 
-// holdersCannotWin tries to prove that no server holding e can ever become leader.
+// holdersCannotWin tries to prove that no server holding e can ever become leader. servers lists those that may vote,
+// including the holders.
 //
 // Call a log "ahead" if it's more up-to-date than every log containing e. A server that is ahead won't vote for a
 // holder (§5.4.1), so unless the remaining servers form a majority, no holder can win now.
@@ -195,15 +196,14 @@ func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved boo
 // in term 3, S1's log is 1 4, and S2's is 1 2 5. If S2 is elected and sends only its second entry, S1 ends up with 1 2
 // and will vote for a holder. This can't happen if all the logs that are ahead agree before the first entry that puts
 // them ahead, because a leader can then only replace one such entry with another.
-func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, text string) {
+func (c *Cluster) holdersCannotWin(e Position, holders, servers []raft.ID) (proved bool, text string) {
 	if c.hasReconfigured() {
 		return false, "the membership has changed"
 	}
 
-	servers := c.everJoined()
 	holdersEnd := c.mostUpToDateEnd(holders)
 	ahead := sliceutil.Filter(servers, func(id raft.ID) bool { return c.Log(id).End().isMoreUpToDate(holdersEnd) })
-	if len(servers)-len(ahead) >= raft.Quorum(len(servers)) {
+	if len(servers)-len(ahead) >= raft.Quorum(len(c.everJoined())) {
 		return false, "a server with the entry may get a majority of votes"
 	}
 
@@ -226,46 +226,4 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 	return true, fmt.Sprintf("no server with %s can win an election: %s %s a more up-to-date log, and the others aren't a majority "+
 		"(election restriction, §5.4.1). No later leader can change that, and a leader commits only entries that are in its log",
 		c.EntryName(e), c.Labels.Names(ahead), words.ByCount(len(ahead), "has", "have"))
-}
-
-// The proofs below assume that crashed servers stay down.
-
-// upServers returns the running servers. provable is false if the proofs below don't apply, because Doubt reports a
-// problem or the membership has changed.
-func (c *Cluster) upServers() (ids []raft.ID, provable bool) {
-	ids = sliceutil.Filter(c.everJoined(), func(id raft.ID) bool { return c.server(id).Up })
-	return ids, c.Doubt() == "" && !c.hasReconfigured()
-}
-
-// SafeWhileDown tries to prove that the running servers can't lose e. That requires that no server without e is a
-// leader or candidate, or could win a new election.
-func (c *Cluster) SafeWhileDown(e Position) bool {
-	up, provable := c.upServers()
-	keepers := c.Keepers(e, up)
-	others := sliceutil.Filter(up, func(id raft.ID) bool { return !slices.Contains(keepers, id) })
-	if !provable || c.Judge.CommittedTerm(e.Index) != 0 {
-		return false
-	}
-	if len(c.pendingTerms()) > 0 || c.anyLeadsOrCampaigns(others) {
-		return false // the logs may change without a new election
-	}
-
-	quorum := raft.Quorum(len(c.everJoined()))
-	if len(up) < quorum {
-		return true
-	}
-	// The others can elect one of their own if they are a majority. A log that ends in a later term may also get the
-	// votes of the keepers.
-	endsInLaterTerm := func(id raft.ID) bool { return max(c.Log(id).End().Term, c.DurableLog(id).End().Term) > e.Term }
-	return len(others) < quorum && !slices.ContainsFunc(others, endsInLaterTerm)
-}
-
-// TooFewUp tries to prove that the running servers can't commit e, either because none of them holds it, or because
-// they lack both a majority and a leader.
-func (c *Cluster) TooFewUp(e Position) bool {
-	up, provable := c.upServers()
-	isUp := func(id raft.ID) bool { return c.server(id).Up }
-	noneCanGetIt := len(c.pendingTerms()) == 0 && !slices.ContainsFunc(c.Holders(e), isUp)
-	noLeaderPossible := len(up) < raft.Quorum(len(c.everJoined())) && !c.anyLeadsOrCampaigns(up)
-	return provable && (noneCanGetIt || noLeaderPossible)
 }

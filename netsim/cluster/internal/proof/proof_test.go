@@ -26,6 +26,7 @@ func newInstant(logs ...string) *instant {
 	c.Founders, c.Judge = 3, noFindings{}
 	c.Log = func(id raft.ID) Log { return logOf(c.memory[id-1]) }
 	c.DurableLog = func(id raft.ID) Log { return logOf(c.disk[id-1]) }
+	c.IsCut = func(from, to raft.ID) bool { return false }
 	c.Undelivered = func(yield func(any) bool) { slices.Values(c.inFlight)(yield) }
 	for id := range raft.ID(3) {
 		c.Servers = append(c.Servers, Server{ID: id + 1, Joined: true, Up: true, Status: &raft.Status{Term: 3}})
@@ -143,20 +144,21 @@ func TestABallotStaysOpenWhileAVoteMayBeInFlight(t *testing.T) {
 }
 
 func TestProofsWithoutRestartsCountDisksAndMessages(t *testing.T) {
-	withDown := func(id raft.ID, prove func(*Cluster, Position) bool) func(*instant) (bool, string) {
+	withDown := func(id raft.ID, prove func(*Cluster, Position) (bool, string)) func(*instant) (bool, string) {
 		return func(c *instant) (bool, string) {
 			c.Servers[id-1].Up = false
-			return prove(&c.Cluster, Position{2, 2}), "none"
+			proved, _ := prove(&c.Cluster, Position{2, 2})
+			return proved, "none"
 		}
 	}
-	try(t, "entry 2 of term 2 is safe while S3 is down", []string{"12", "1", "13"}, withDown(3, (*Cluster).SafeWhileDown), []variant{
+	try(t, "entry 2 of term 2 is safe while S3 is down", []string{"12", "1", "13"}, withDown(3, SafeWhileFaultsLast), []variant{
 		{"a copy only in memory", func(c *instant) { c.disk[0] = "1" }, "none"},
 		{"a rival only on a disk", func(c *instant) { c.disk[1] = "13" }, "none"},
 		{"a rival only in memory", func(c *instant) { c.memory[1] = "13" }, "none"},
 		{"a rival in a message", func(c *instant) { c.send(appendOf(3)) }, "none"},
 		{"a candidate without a copy", func(c *instant) { c.set(2, raft.Candidate, 4, 2) }, "none"},
 	})
-	try(t, "entry 2 of term 2 can't commit while S1 is down", []string{"12", "1", "1"}, withDown(1, (*Cluster).TooFewUp), []variant{
+	try(t, "entry 2 of term 2 can't commit while S1 is down", []string{"12", "1", "1"}, withDown(1, DoomedWhileFaultsLast), []variant{
 		{"a copy only on a disk", func(c *instant) { c.disk[1] = "12" }, "none"},
 		{"a copy only in memory", func(c *instant) { c.memory[1] = "12" }, "none"},
 		{"a copy in a message", func(c *instant) { c.send(appendOf(2)) }, "none"},

@@ -7,6 +7,7 @@ package exam
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
@@ -117,6 +118,7 @@ func (p *AnswerPanel) card(c widget.Surface, in In) *card {
 	card.addLead("outlook/answer", p.verdict(in.View), c.Theme.Text)
 	card.addText("outlook/reason", p.Answer.Reason, c.Theme.Text)
 	card.addLaterVotes(&p.Answer)
+	card.addText("outlook/premises", "Premises: "+strings.Join(p.Answer.Premises, " "), c.Theme.Text)
 	for i, text := range p.Remarks {
 		if text != "" {
 			card.addText("outlook/remark/"+strconv.Itoa(i+1), text, c.Theme.Warning)
