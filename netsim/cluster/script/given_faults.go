@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -62,6 +63,25 @@ func readFaultLines(text string, rows []logrows.Row) (f faultLines, err error) {
 		}
 	}
 	return f, nil
+}
+
+// adviseOnFaultLines rewords a scenario's errors in the lines that only a table can have.
+func adviseOnFaultLines(source Source, err error) {
+	mistakes, ok := errors.AsType[*Errors](err)
+	if !ok || len(source.Text) > logrows.MaxText {
+		return
+	}
+	lines := strings.Split(source.Text, "\n")
+	hasLogs := slices.ContainsFunc(lines, func(line string) bool { return headerName(line) == "log" || logrows.IsRow(line) })
+	for _, e := range mistakes.List {
+		if !hasLogs || e.Line < 1 || !isFaultLine(lines[e.Line-1]) {
+			continue
+		}
+		e.Want = "in a file with steps or `log` lines, a partition is a step, like `at 0s partition s1 s2 | s3`"
+		if lineWords(lines[e.Line-1])[0] != "partition" {
+			e.Want = "`faults last` needs a table without steps or `log` lines: write rows like `S1 (crashed): 1 1`, and a line " + partitionExample
+		}
+	}
 }
 
 const partitionExample = "like `partition S1 S2 | S3 S4 S5`"

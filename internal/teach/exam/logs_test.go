@@ -1,0 +1,70 @@
+package exam
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/tests/builtin"
+)
+
+// keyOf returns all the text of the parts in a teacher's file.
+func keyOf(t *testing.T, text string) (string, error) {
+	t.Helper()
+	q, err := NewFile("f", text).Question(t.Context(), builtin.Code())
+	return fmt.Sprint(q.Parts), err
+}
+
+// The rule: the premises, the questions and the key call the servers by the teacher's labels, exactly as typed.
+func TestTheKeyUsesOnlyTheTeachersLabels(t *testing.T) {
+	otherName := regexp.MustCompile(`\b(S\d|Ann|Bob|Cy)\b`)
+	random := rand.New(rand.NewPCG(227, 2))
+	pick := func(texts ...string) string { return texts[random.IntN(len(texts))] }
+	keys := 0
+	for range 60 {
+		table := "index: 1 2 3\n"
+		for _, name := range []string{"ann", "bob", "cy"} {
+			table += name + pick("", "", "", " (crashed)", " (leader, term 2)") + ": " + pick("1", "1 1", "1 1", "1 1 2", "1 2", "2 1") + "\n"
+		}
+		table += pick("", "", "committed 1\n") + pick("", "partition bob\n") + pick("", "faults last\n")
+		for _, about := range []string{"possible", "electable", "safe", "committable", "electable:bob"} {
+			key, err := keyOf(t, table+"# about: "+about)
+			if err != nil {
+				continue
+			}
+			keys++
+			if name := otherName.FindString(key); name != "" {
+				t.Fatalf("the key to %q for\n%scalls a server %s, want its label:\n%s", about, table, name, key)
+			}
+		}
+	}
+	if keys < 80 {
+		t.Errorf("got %d keys, want at least 80", keys)
+	}
+}
+
+func TestACommandThatLooksLikeAServerIsQuotedUnchanged(t *testing.T) {
+	key, _ := keyOf(t, "# about: possible\nAnn: 1(ping S2)\nBob: 1(ping S3)\nCy: -\n")
+	expect.Contains(t, "the key", strings.ToLower(key), `ann has "ping s2" and bob has "ping s3"`)
+}
+
+func TestTheKeyAnswersWithTheFaultsThatThePremisesState(t *testing.T) {
+	const table = "# about: electable\nAnn: 1 1\nBob: 1\nCy (crashed): 1\n"
+	for lines, want := range map[string][]string{
+		"":              {"Cy is down.", "Ann, Bob and Cy.", "Bob and Cy: yes, with 2 of 3 votes (Bob and Cy), after a restart of Cy."},
+		"committed 1":   {"Cy is down.", "up to index 1", "Ann, Bob and Cy."},
+		"faults last":   {"Cy is down and never restarts.", "Bob: no, with 1 of 3 votes (Bob).", "Cy: no, because a crashed server"},
+		"partition Ann": {"A partition separates Ann from Bob and Cy.", "once the network heals"},
+	} {
+		key, err := keyOf(t, table+lines)
+		if err != nil {
+			t.Fatalf("with %q: %v", lines, err)
+		}
+		for _, part := range want {
+			expect.Contains(t, fmt.Sprintf("the key with %q", lines), key, part)
+		}
+	}
+}
