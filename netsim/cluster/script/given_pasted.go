@@ -75,59 +75,18 @@ func readPastedRows(text string) (PastedLogs, error) {
 	return PastedLogs{Given: g, Only: p.Only, Premises: premises, Remarks: slices.Concat(p.Remarks, sizeRemarks(len(p.Logs)))}, nil
 }
 
-// ReadLogs is like [ReadTable], for a caller that keeps only the [Given]. It returns an error if an answer about that
-// alone could differ from the answer about the whole text.
+// ReadLogs is like [ReadTable], for a caller that keeps only the result's exported fields. It returns an error if the
+// text gets no answer for a reason that those can't hold, such as two commands in one entry.
 func ReadLogs(text string) (PastedLogs, error) {
 	pasted, err := ReadTable(text)
-	if err == nil {
-		err = checkPasted(pasted.Given, pasted.Premises)
+	refusals := pasted.Premises.refusals
+	if pasted.Premises.Unread != nil {
+		refusals = refusals[1:] // the caller shows those lines
 	}
-	if err != nil {
-		return PastedLogs{}, err
+	if len(refusals) > 0 {
+		return PastedLogs{}, errors.New(refusals[0].reason)
 	}
-	return pasted, nil
-}
-
-func checkPasted(g Given, p Premises) error {
-	const asFile = "To keep it, save the text and open it as a file."
-	if len(p.Unread) > 0 {
-		return errors.New(describeUnread(p.Unread[0]))
-	}
-	if err := p.Check(AboutAll); err != nil {
-		return err
-	}
-	if len(p.Down) > 0 {
-		return fmt.Errorf("the editor can't hold a crashed server such as S%d. %s", p.Down[0], asFile)
-	}
-	if p.Partition != nil {
-		return errors.New("the editor can't hold a partition. " + asFile)
-	}
-	if len(g.Logs) == 1 { // a single row is only a part of the cluster
-		return nil
-	}
-	if reasons := leaderWarnings(g, len(g.Logs), p.Leaders); reasons != nil {
-		return errors.New(reasons[0])
-	}
-	for _, id := range slices.Concat(p.Leaders, p.OldLeaders) {
-		// The latest term's leader changes no answer, because a majority found its log up to date.
-		isLatest := slices.Contains(p.Leaders, id) && g.Terms[id] == g.highestTerm()
-		if g.hasExplicitTerm(id) && !isLatest && lacksOlderEntry(g, id) {
-			return fmt.Errorf("the editor can't hold a leader of an earlier term such as S%d. %s", id, asFile)
-		}
-	}
-	return nil
-}
-
-// lacksOlderEntry reports whether a server lacks an entry from before its current term. As leader, it could overwrite
-// that entry.
-func lacksOlderEntry(g Given, id raft.ID) bool {
-	t := newLogTable(g, len(g.Logs))
-	for entry, term := range t.cells {
-		if term < g.Terms[id] && !t.has(id, entry) {
-			return true
-		}
-	}
-	return false
+	return pasted, err
 }
 
 // hasHeaders reports whether text contains a scenario header that describes the logs.

@@ -136,13 +136,7 @@ func (p Premises) Table(g Given, n int) string {
 		writeRow("index", indexes)
 	}
 	for _, id := range FirstServers(n) {
-		cells := []string{"-"}
-		if log := g.Log(id); len(log) == 1 && log[0] > 9 {
-			cells = []string{fmt.Sprint(log)} // "12" could be two entries
-		} else if len(log) > 0 {
-			cells = strings.Fields(strings.Trim(fmt.Sprint(log), "[]"))
-		}
-		writeRow(p.label(g, id), cells)
+		writeRow(p.label(g, id), cellsOf(g.Log(id)))
 	}
 	_ = w.Flush() // a strings.Builder can't fail
 
@@ -160,6 +154,37 @@ func (p Premises) Table(g Given, n int) string {
 		lines = append(lines, faultsLast)
 	}
 	return strings.Join(lines, "\n") + "\n"
+}
+
+// Header is like [Given.String], but keeps the premises that only a label can state. Each server with such a label gets
+// a row in place of its "log" and "term" lines. The scenario's steps must state the crashes and the partition.
+func (p Premises) Header(g Given) string {
+	p.Down = p.DownOnlyInLabel
+	header := g.String()
+	for _, id := range slices.Concat(p.Leaders, p.OldLeaders, p.Down) {
+		var kept string
+		for line := range strings.Lines(header) {
+			switch words := strings.Fields(line); {
+			case words[1] != id.String():
+				kept += line
+			case words[0] == "log":
+				kept += p.label(g, id) + ": " + strings.Join(cellsOf(g.Log(id)), " ") + "\n"
+			}
+		}
+		header = kept
+	}
+	return header
+}
+
+// cellsOf returns a log's terms as a row writes them.
+func cellsOf(log []raft.Term) []string {
+	switch {
+	case len(log) == 0:
+		return []string{"-"}
+	case len(log) == 1 && log[0] > 9:
+		return []string{fmt.Sprint(log)} // "12" could be two entries
+	}
+	return strings.Fields(strings.Trim(fmt.Sprint(log), "[]"))
 }
 
 // label returns a row's label, such as "S1 (leader, term 3)".

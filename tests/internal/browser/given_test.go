@@ -3,9 +3,21 @@
 package browser
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
+
+// paste sends text to the page as if it came from the clipboard.
+func (r *rig) paste(text string) {
+	r.t.Helper()
+	_, err := Eval[bool](r.Page, fmt.Sprintf(`(() => {
+		const clipboardData = new DataTransfer();
+		clipboardData.setData('text/plain', %q);
+		return document.activeElement.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
+	})()`, text))
+	r.ok(err)
+}
 
 func TestLogsAreTypedAndPasted(t *testing.T) {
 	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
@@ -17,14 +29,29 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 		r.ok(r.Frames(2))
 	}
 	r.state("the five typed logs of Figure 8, with 3 entries on S1 and 2 on S5", func(s State) bool { return len(s.Servers) == 5 && s.Servers[0].Last == 3 && s.Servers[4].Last == 2 })
-	_, err := Eval[bool](r.Page, `(() => {
-		const clipboardData = new DataTransfer();
-		clipboardData.setData('text/plain', 'S1: 1 1 2\nS2: 1 1\nS3: 1');
-		return document.activeElement.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
-	})()`)
-	r.ok(err)
+	r.paste("S1: 1 1 2\nS2: 1 1\nS3: 1")
 	r.click("dialog/ok")
 	r.state("three pasted logs, with 3 entries on S1", func(s State) bool { return len(s.Servers) == 3 && s.Servers[0].Last == 3 })
+}
+
+func TestAPastedQuestionSurvivesAReload(t *testing.T) {
+	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
+	r.paste("S1 (crashed): 1 1 2\nS2 (crashed): 1 1 2\nS3: 1 1\nS4: 1\nS5: 1\nWer gewinnt?")
+	r.click("editor/dismiss")
+	r.click("dialog/ok")
+	r.click("cell/3/2")
+	want := r.node("outlook/answer").Label
+	r.until("the address names the question", func() bool {
+		address, err := Eval[string](r.Page, `location.hash`)
+		r.ok(err)
+		return strings.Contains(address, "about=")
+	})
+
+	r.ok(r.Reload())
+	if got := r.node("outlook/answer").Label; got != want {
+		t.Errorf("after a reload, the answer is %q, want %q", got, want)
+	}
+	r.state("S1 and S2 are down in a paused run", func(s State) bool { return !s.Playing && !s.Servers[0].Up && !s.Servers[1].Up })
 }
 
 func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {

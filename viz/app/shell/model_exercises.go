@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"errors"
 	"strings"
 	"time"
 
@@ -51,6 +52,10 @@ func (m *model) askExamQuestion(question exam.Ask) {
 		ask = func(f script.Fact) (cluster.Answer, error) { return p.World.Committable(raft.Index(f.N), f.Term) }
 	}
 	answer, err := ask(question.About)
+	if _, isRefusal := errors.AsType[*script.Error](err); isRefusal { // it may list several lines
+		m.showError("The question has no answer", err.Error())
+		return
+	}
 	if err != nil {
 		m.sayProblem(err.Error())
 		return
@@ -155,21 +160,27 @@ func (m *model) openPracticeRun() {
 // the logs at the playhead.
 func (m *model) editLogs() {
 	c := &m.player.Base.Config
-	isOtherQuestion := m.hasInitialLogs() && c.Given.String() != m.editorQuestion
+	isOtherQuestion := m.hasInitialLogs() && m.questionOfRun() != m.editorQuestion
 	switch {
 	case m.editor.HasWork() && !isOtherQuestion:
 	case m.hasInitialLogs():
-		m.editor.Load(logeditor.WithoutInferredTerms(c.Given, c.Servers), c.Servers)
+		m.editor.Load(logeditor.WithoutInferredTerms(c.Given, c.Servers), c.Servers, m.player.Base.Premises())
 	default:
-		m.editor.Load(logeditor.LogsOf(m.view), len(m.view.Servers))
+		m.editor.Load(logeditor.LogsOf(m.view), len(m.view.Servers), script.Premises{})
 	}
 	m.showEditor()
+}
+
+// questionOfRun returns the run's prepared logs and their premises as a table.
+func (m *model) questionOfRun() string {
+	sc := m.player.Base
+	return sc.Premises().Table(sc.Config.Given, sc.Config.Servers)
 }
 
 // showEditor pauses the run and shows the draft.
 func (m *model) showEditor() {
 	if m.hasInitialLogs() {
-		m.editorQuestion = m.player.Base.Config.Given.String()
+		m.editorQuestion = m.questionOfRun()
 	}
 	m.player.Halt()
 	showDialog{onscreen.DialogLogs}.apply(m)
@@ -180,8 +191,13 @@ func (m *model) startFromLogs() {
 	if !m.editor.Valid() {
 		return
 	}
+	question, err := m.editor.Scenario()
+	if err != nil {
+		m.editor.ShowProblem(err.Error())
+		return
+	}
 	o := openRequest{
-		scenario: m.setup().WithLogs(m.editor.Complete(), len(m.editor.Logs), m.rules),
+		scenario: m.setup().WithLogs(question, m.rules),
 		name:     freePlay,
 		from:     onscreen.FromLogEditor,
 		toast:    popup.Toast{Text: "Started a new run from your logs.", Silent: true}, // the caption introduces the questions
@@ -206,7 +222,12 @@ func (m *model) showRunWarnings() {
 
 // showOriginOfLogs shows that Raft can reach the draft's logs, by opening a run that builds them up from empty.
 func (m *model) showOriginOfLogs() {
-	a, err := cluster.Possible(m.code, m.editor.Scenario())
+	sc, err := m.editor.Scenario()
+	if err != nil {
+		m.editor.ShowProblem(err.Error())
+		return
+	}
+	a, err := cluster.Possible(m.code, sc)
 	if err != nil || a.Demo == nil {
 		m.editor.ShowProblem("These logs are possible, but raftarium can't show a run that produces them.")
 		return

@@ -125,7 +125,7 @@ func (e *Editor) faultsNote() string {
 	if groups != nil {
 		sentences = append(sentences, "Partition: "+strings.Join(groups, " | ")+".")
 	}
-	if e.premises.Lasting && e.HasPremises() {
+	if e.premises.Lasting && hasPremises(e.premises) {
 		sentences = append(sentences, "The faults last.")
 	}
 	return strings.Join(sentences, " ")

@@ -154,12 +154,9 @@ func (e *Editor) Valid() bool {
 // Complete returns the draft with the inferred current term filled in wherever the user didn't enter one.
 func (e *Editor) Complete() script.Given { return withTerm(e.Given, len(e.Logs), e.inferred) }
 
-// HasPremises reports whether a server leads, is down or is cut off. Only [Editor.Scenario] includes that.
-func (e *Editor) HasPremises() bool { return hasPremises(e.premises) }
-
-// Scenario returns a scenario with the complete draft and the default settings.
+// Scenario returns a scenario with the complete draft, its premises and the default settings.
 func (e *Editor) Scenario() (*script.Scenario, error) {
-	if e.HasPremises() {
+	if hasPremises(e.premises) {
 		return questionOf(e.Complete(), e.premises)
 	}
 	return scenarioOf(e.Complete(), len(e.Logs)), nil

@@ -13,7 +13,7 @@ import (
 // typed returns an editor of two servers after some keys.
 func typed(keys string) *Editor {
 	var e Editor
-	e.Load(script.Given{}, 2)
+	e.Load(script.Given{}, 2, script.Premises{})
 	for key := range strings.SplitSeq(keys, "/") {
 		e.Press(Key(key))
 	}

@@ -83,7 +83,11 @@ func withinServers(p script.Premises, n int) script.Premises {
 
 // questionOf returns the scenario of a file with the logs g and the premises p.
 func questionOf(g script.Given, p script.Premises) (*script.Scenario, error) {
-	return script.Parse(strings.NewReader(p.Table(g, len(g.Logs))), "")
+	table := p.Table(g, len(g.Logs))
+	if len(g.Logs) == 1 { // a single row would be a part of the default cluster
+		table = "servers 1\n" + table
+	}
+	return script.Parse(strings.NewReader(table), "")
 }
 
 // originWithLeaders says whether Raft can produce the logs with the leaders in p.

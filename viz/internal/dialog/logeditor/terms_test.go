@@ -55,7 +55,7 @@ func TestTheEditorInfersUnspecifiedTermsInsteadOfRefusingLogs(t *testing.T) {
 	for range 600 {
 		g := randomDraft(random)
 		var e Editor
-		e.Load(g, 3)
+		e.Load(g, 3, script.Premises{})
 		complete := e.Complete()
 		starts, possible := bestChoice(g)
 		if e.Valid() != starts {
@@ -68,7 +68,10 @@ func TestTheEditorInfersUnspecifiedTermsInsteadOfRefusingLogs(t *testing.T) {
 			refused++
 			continue
 		}
-		sc := e.Scenario()
+		sc, err := e.Scenario()
+		if err != nil {
+			t.Fatalf("the draft\n%shas no scenario: %v", g, err)
+		}
 		if err := sc.Config.Check(nil); err != nil {
 			t.Fatalf("the draft\n%sstarts as\n%swith the error %v, want none", g, complete, err)
 		}
@@ -81,7 +84,7 @@ func TestTheEditorInfersUnspecifiedTermsInsteadOfRefusingLogs(t *testing.T) {
 			}
 		}
 		var again Editor
-		again.Load(WithoutInferredTerms(complete, 3), 3)
+		again.Load(WithoutInferredTerms(complete, 3), 3, script.Premises{})
 		if again.Complete().String() != complete.String() {
 			t.Fatalf("the completed draft\n%sopens again as\n%swant it unchanged", complete, again.Complete())
 		}

@@ -73,12 +73,12 @@ var (
 	termWithZeros = regexp.MustCompile(`[1-9]0*`)
 )
 
-// read parses the text like a paste. It also accepts three things that a paste refuses: a table without any entry, which
-// is how a question may begin; "110" for the terms 1 and 10, because the keypad has no space; and plain terms that could
-// be a heading or server numbers, because the grid already shows them as a server's log.
+// read parses the text like a paste. It also accepts three things that a paste refuses or leaves unread: a table without
+// any entry, which is how a question may begin; "110" for the terms 1 and 10, because the keypad has no space; and plain
+// terms that could be a heading or server numbers, because the grid already shows them as a server's log.
 func (t *typing) read() (script.PastedLogs, error) {
 	logs, err := script.ReadLogs(t.text)
-	if err == nil {
+	if err == nil && logs.Premises.Unread == nil {
 		return logs, nil
 	}
 	if rows := len(strings.Fields(t.text)); onlyEmptyLogs.MatchString(t.text) && rows <= script.MaxServers {
@@ -96,7 +96,7 @@ func (t *typing) read() (script.PastedLogs, error) {
 		}
 		lines[i] = fmt.Sprintf("S%d: %s", t.row+i+1, line)
 	}
-	if labelled, err := script.ReadLogs(strings.Join(lines, "\n")); err == nil {
+	if labelled, err := script.ReadLogs(strings.Join(lines, "\n")); err == nil && labelled.Premises.Unread == nil {
 		return labelled, nil
 	}
 	return logs, err // this error quotes only what the user typed

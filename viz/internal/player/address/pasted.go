@@ -1,6 +1,7 @@
 package address
 
 import (
+	"slices"
 	"strings"
 
 	"raftarium/internal/plaintext"
@@ -27,7 +28,19 @@ func IsRun(text string) bool {
 
 // describesRun reports whether sc has more than the log editor can hold.
 func describesRun(sc *script.Scenario) bool {
-	hasActions := len(sc.Steps) > 0 || len(sc.Futures) > 0
+	hasActions := (len(sc.Steps) > 0 && !IsQuestion(sc)) || len(sc.Futures) > 0
 	hasOnlySettings := len(sc.Set) > 0 && sc.Config.Given.IsZero()
 	return hasActions || hasOnlySettings || len(sc.Config.Without) > 0
+}
+
+// IsQuestion reports whether sc has initial logs, and no steps apart from crashes and a partition at 0s. Those steps
+// state an exam question's premises.
+func IsQuestion(sc *script.Scenario) bool {
+	isOtherStep := func(step script.Step) bool {
+		crash, _ := step.Action.(script.Crash)
+		_, isPartition := step.Action.(script.Partition)
+		isFault := len(crash.Servers.IDs) > 0 || isPartition
+		return step.At != 0 || !isFault
+	}
+	return !sc.Config.Given.IsZero() && !slices.ContainsFunc(sc.Steps, isOtherStep)
 }

@@ -28,8 +28,19 @@ func positionComment(l link.Start) string {
 	return comment + "\n"
 }
 
-// SavedPosition returns the time, the event count and the open card in a scenario's last position comment, or the zero value if it has
-// none. Only the time is required. A comment whose value doesn't begin with "at=" is just a comment.
+// withoutPositionComment returns a scenario without the position that was saved with it.
+func withoutPositionComment(scenario string) string {
+	var kept strings.Builder
+	for line := range strings.Lines(scenario) {
+		if !strings.HasPrefix(line, positionPrefix+"at=") {
+			kept.WriteString(line)
+		}
+	}
+	return strings.TrimRight(kept.String(), "\n") + "\n"
+}
+
+// SavedPosition returns the time, the event count and the open card in a scenario's last position comment, or the zero
+// value if it has none. Only the time is required. A comment whose value doesn't begin with "at=" is just a comment.
 func SavedPosition(scenario string) (position link.Start, err error) {
 	for i, line := range slices.Backward(strings.Split(scenario, "\n")) {
 		_, comment, _ := strings.Cut(line, "#")

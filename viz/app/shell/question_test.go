@@ -1,0 +1,163 @@
+package shell
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/panel/exam"
+)
+
+const crashedTable = "S1 (crashed): 1 1 2\nS2: 1 1 2\nS3: 1 1\nS4: 1\nS5: 1\n"
+
+func TestAPastedCrashIsAStateOfItsRow(t *testing.T) {
+	r := open(t, editorWindow)
+	r.Apply(Paste{crashedTable})
+	r.tick(1)
+	expect.Equal(t, "the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogLogs))
+	expect.Equal(t, "S1's state", r.node("editor/state/1").Value, "crashed")
+
+	r.click("editor/state/2")
+	r.click("dialog/ok")
+	r.tick(TicksPerSecond)
+	expect.Equal(t, "the time", r.view.Now, 0)
+	expect.Equal(t, "S1 is up", r.server(1).Up, false)
+	expect.Equal(t, "S2 is up", r.server(2).Up, false)
+
+	r.key("@")
+	expect.Equal(t, "S2's state in the reopened editor", r.node("editor/state/2").Value, "crashed")
+	r.click("editor/state/2")
+	expect.Equal(t, "S2's next state", r.node("editor/state/2").Value, "leader")
+	r.shortcut("Z")
+	expect.Equal(t, "S2's state after Ctrl+Z", r.node("editor/state/2").Value, "crashed")
+}
+
+func TestUnreadLinesStayUntilTheyAreDismissed(t *testing.T) {
+	for _, size := range laptopAndPhone {
+		r := open(t, size)
+		r.Apply(Paste{"Fünf Server\n" + crashedTable + "Jetzt fällt S2 aus.\nWer gewinnt?\nWarum?"})
+		r.key("ArrowUp")
+		r.key("Escape")
+		r.key("@")
+		expect.Contains(t, "the text below the logs", r.node("editor/help").Label, "Fünf Server", "Jetzt fällt S2 aus.", "1 more")
+		expect.Contains(t, "the status", r.node("editor/status").Label, "wasn't read")
+		checkLayout(t, r)
+
+		r.click("editor/dismiss")
+		expect.Contains(t, "the text after one click", r.node("editor/help").Label, "Warum?")
+		expect.Equal(t, "Start is disabled while a line is unread", r.node("dialog/ok").Disabled, true)
+		r.click("editor/dismiss")
+		expect.Equal(t, "Start is disabled afterwards", r.node("dialog/ok").Disabled, false)
+	}
+}
+
+func TestRetypingTwoRowsSaysThatTheOthersAreGone(t *testing.T) {
+	r := open(t, editorWindow)
+	r.Apply(Paste{"S1: 1 1\nS2: 1 1\nS3: 1\nS4 (crashed): 1\nS5: 1"})
+	r.tick(1)
+	r.click("editor/1/1")
+	r.typeRows("1 1 2\n1 1 2")
+	expect.Contains(t, "the text below the logs", r.node("editor/help").Label, "removed S3, S4 and S5")
+
+	r.click("editor/keep")
+	expect.Equal(t, "the draft", r.editor.String(), "log s1 1 1 2\nlog s2 1 1 2\nlog s3 1\nlog s4 1\nlog s5 1\n")
+	expect.Equal(t, "S4's state", r.node("editor/state/4").Value, "crashed")
+}
+
+func TestTheEditorChecksALeadersLabel(t *testing.T) {
+	r := open(t, editorWindow)
+	r.Apply(Paste{"S1: 1 2\nS2: 1 2\nS3 (leader, term 3): 1"})
+	r.tick(1)
+	expect.Contains(t, "the status", r.node("editor/status").Label, "Impossible.")
+}
+
+// openQuestion describes the premises, and the answer or the refusal that is on screen.
+func (r *rig) openQuestion() string {
+	r.settle()
+	p := r.player.Base.Premises()
+	state := fmt.Sprint(p.Table(r.player.Base.Config.Given, len(r.view.Servers)), len(p.Unread), " unread, playing ", r.player.Playing)
+	if r.showsExamAnswer() {
+		state += fmt.Sprint("\n", r.examAnswer.Answer.Question, r.examAnswer.Answer.Verdict())
+	}
+	return state
+}
+
+// The rule: Save, Share and a reload keep the whole question.
+func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
+	asks := []exam.Ask{
+		{About: script.Fact{Kind: script.FactElectable, Server: 3}},
+		{About: script.Fact{Kind: script.FactSafe, N: 1, Term: raft.Term(1)}},
+		{About: script.Fact{Kind: script.FactSafe, N: 2, Term: raft.Term(1)}, Commit: true},
+	}
+	ways := map[string]func(r *rig) *rig{
+		"a reload": (*rig).afterReload,
+		"Share": func(r *rig) *rig {
+			r.Apply((*model).copyLink)
+			_, fragment, _ := strings.Cut(r.host.copied, "#")
+			other := open(t, laptop)
+			other.OpenAddress(fragment, true)
+			return other
+		},
+		"Save": func(r *rig) *rig {
+			r.shortcut("S")
+			return dropFile(t, r.host.saved)
+		},
+	}
+	for i, table := range []string{
+		crashedTable,
+		"S1 (leader, term 2): 1 1 2\nS2: 1 1\nS3: 1\n",
+		"Leader: 1 1 2\nFollower A (crashed): 1 1\nFollower B: -\ncommitted 1\n",
+		"S1: 1 1\nS2: 1 1\nS3: 1 1\npartition S1 S2 | S3\n",
+		crashedTable + "faults last\n",
+		"servers 3\nS1 (crashed): 1 1\nS2 (old leader, term 1): 1 1\nlog s3 1\n",
+	} {
+		pasted := open(t, laptop)
+		pasted.Apply(Paste{table})
+		pasted.key("Enter")
+		for start, r := range map[string]*rig{"pasted": pasted, "dropped": open(t, laptop)} {
+			if start == "dropped" {
+				r.openUserFile(File{Name: "a.txt", Text: table})
+			}
+			r.Apply(asks[i%len(asks)])
+			want := r.openQuestion()
+			expect.Equal(t, fmt.Sprintf("%q, %s: an answer is open", table, start), r.showsExamAnswer(), true)
+			for way, reopen := range ways {
+				expect.Equal(t, fmt.Sprintf("%q, %s, after %s", table, start, way), reopen(r).openQuestion(), want)
+			}
+		}
+	}
+}
+
+func TestAPremiseInTheEditorChangesNoSetting(t *testing.T) {
+	for _, table := range []string{"S1: 1 1\nS2: 1\nS3: 1", "S1: 1 2"} {
+		plain, marked := open(t, editorWindow), open(t, editorWindow)
+		for _, r := range []*rig{plain, marked} {
+			r.Apply(Paste{table})
+			r.tick(1)
+		}
+		marked.click("editor/state/1")
+		plain.click("dialog/ok")
+		marked.click("dialog/ok")
+		expect.DeepEqual(t, "the settings of "+table+" with S1 crashed", marked.player.Base.Config, plain.player.Base.Config)
+	}
+}
+
+func TestALeadersLabelSurvivesAnAction(t *testing.T) {
+	r := open(t, laptop)
+	r.openUserFile(File{Name: "a.txt", Text: "S1 (leader, term 2): 1 1 2\nS2: 1 1\nS3: 1\n"})
+	r.mustDo("crash s3")
+	expect.DeepEqual(t, "the leaders after a reload", r.afterReload().afterReload().player.World.Premises.Leaders, []raft.ID{1})
+}
+
+func TestAReloadDoesNotTurnARefusalIntoAnAnswer(t *testing.T) {
+	r := open(t, laptop)
+	r.openUserFile(File{Name: "a.txt", Text: crashedTable + "Jetzt fällt S2 aus."})
+	r = r.afterReload()
+	r.Apply(exam.Ask{About: script.Fact{Kind: script.FactElectable, Server: 3}})
+	expect.Contains(t, "the message", r.message.Text, "Jetzt fällt S2 aus.")
+	expect.Equal(t, "the message has backticks", strings.Contains(r.message.Text, "`"), false)
+}
