@@ -84,9 +84,12 @@ func (r diagramReader) addDrawnOperation(o Op, d drawing) (outside string, err e
 // addBetweenBars parses and adds an operation whose text still includes its strokes.
 func (r diagramReader) addBetweenBars(o Op, text string) error {
 	isPadding := func(c rune) bool { return isStroke(c) || unicode.IsSpace(c) }
-	text, remark := cutRemark(strings.TrimFunc(text, isPadding))
-	if err := r.addWords(o, strings.TrimFunc(text, isPadding)); err != nil {
-		return err
+	text = strings.TrimFunc(text, isPadding)
+	operation, remark := cutRemark(text)
+	if err := r.addWords(o, strings.TrimFunc(operation, isPadding)); err != nil {
+		if remark == "" || r.addWords(o, text) != nil { // "get x (a)" needs its parentheses
+			return err
+		}
 	}
 	r.keepUnread(o.Line, remark)
 	return nil

@@ -57,6 +57,9 @@ func (r initialReader) read(s statement) error {
 	list := parseAssignments(s.text)
 	if list == nil {
 		list = parseInitial(s.text, h.Keys[0] == noKey)
+		if couldBeSentence(s.text, list) {
+			return errors.New("write an initial value like " + example)
+		}
 	}
 
 	states := map[string]state{}
@@ -84,6 +87,14 @@ func (r initialReader) read(s statement) error {
 	}
 	maps.Copy(h.initial, states)
 	return nil
+}
+
+// couldBeSentence reports whether a line without equals signs begins like a sentence, and has a word as a value:
+// "Initial state" or "Initially x unknown".
+func couldBeSentence(line string, list []assignment) bool {
+	words, _ := split(line)
+	isKeyword := words[0].text == "initial" || words[0].text == "init"
+	return !isKeyword && slices.ContainsFunc(list, func(a assignment) bool { return !a.value.quoted && isLettersOnly(a.value.text) })
 }
 
 // keyNamed resolves a name in an assignment to a key, and reports whether the history uses that key.

@@ -31,6 +31,20 @@ func (r *operationReader) addOperation(o Op, words []word) error {
 	return err
 }
 
+// addWithRemark adds an operation that ends in parentheses, and records them as unread. If the operation is incomplete
+// without them, as in "get x (a)", they stand in for its result.
+func (r *operationReader) addWithRemark(o Op, remark string, withoutRemark, withRemark []word) error {
+	unread := UnreadLine{Line: o.Line, Text: remark}
+	if err := r.addOperation(o, withoutRemark); err != nil {
+		if r.addOperation(o, withRemark) != nil {
+			return err
+		}
+		unread.hint = "if this belongs to the operation, remove the parentheses"
+	}
+	r.history.Unread = append(r.history.Unread, unread)
+	return nil
+}
+
 // readOperation parses o's kind, arguments and result from words, and appends o to the history.
 func (r *operationReader) readOperation(o Op, words []word) error {
 	if len(words) == 0 {
@@ -212,7 +226,7 @@ func (r *operationReader) readWriteResult(o *Op, result word, rest []word) ([]wo
 		return nil, fmt.Errorf("a Put can return %s only if it has a version: write it like %s. "+
 			"If your store has no versions and the Put may have taken effect, remove the result, and %s", result.text, r.example(VersionedPut), noReplyAdvice(r.history))
 	default:
-		return nil, r.impossibleResult(o, result)
+		return nil, fmt.Errorf("%w. If this is a comment, begin it with #", r.impossibleResult(o, result))
 	}
 	return rest, nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"sort"
 	"strconv"
 	"strings"
@@ -23,7 +24,10 @@ type statement struct {
 	text string
 }
 
-// statementsOf skips blank lines, comments, and rulers such as "|---|---|" or ";;;".
+// codeFence matches a line that opens or closes a block of code in Markdown.
+var codeFence = regexp.MustCompile("^\\s*(```|~~~)[a-z]*\\s*$")
+
+// statementsOf skips blank lines, comments, code fences, and rulers such as "|---|---|" or ";;;".
 func statementsOf(all []string) (statements []statement) {
 	isContent := func(r rune) bool {
 		return !unicode.IsSpace(r) && !isStroke(r) && !isBar(r) && !strings.ContainsRune(",;:+`", r)
@@ -33,7 +37,7 @@ func statementsOf(all []string) (statements []statement) {
 		if isComment {
 			code = strings.TrimSuffix(code, `"`) // a spreadsheet quotes a comment that has commas
 		}
-		if strings.ContainsFunc(code, isContent) {
+		if strings.ContainsFunc(code, isContent) && !codeFence.MatchString(code) {
 			statements = append(statements, statement{i + 1, line})
 		}
 	}
@@ -47,6 +51,7 @@ type reader struct {
 	intervals map[int]interval // written times, keyed by line number
 	heading   heading          // the zero value until the table's heading is read
 	others    []statement      // neither rows nor a heading; they wait until the keys are known
+	doubtful  []int            // the indexes in Ops of rows that could be sentences, such as "At 10:30 we start"
 
 	operations *operationReader
 	diagram    diagramReader
@@ -82,6 +87,7 @@ func (r *reader) readAll(all []string) (*History, error) {
 
 	nameUnlabelledRows(h.Ops)
 	h.Unread = append(h.Unread, unreadLabels(h.Ops)...)
+	h.Unread = append(h.Unread, unreadDoubtfulRows(h.Ops, r.doubtful, all)...)
 	h.Clients, h.Keys = listClientsAndKeys(h.Ops)
 	for _, s := range r.others {
 		r.readOther(s, statements)
@@ -129,7 +135,7 @@ func (r *reader) readLine(s statement) error {
 	}
 
 	row, fits := r.heading.arrange(s.text)
-	if !fits || beginsWithInitial(s.text) {
+	if !fits || beginsWithInitial(s.text) || beginsWithMarks(s.text) {
 		r.others = append(r.others, s)
 		return nil
 	}
@@ -204,20 +210,25 @@ func (r *reader) readTableRow(number int, line string) error {
 	}
 	r.intervals[number] = times
 
-	// Parentheses directly after the verb, or in a comment, aren't a remark.
-	code, _, _ := strings.Cut(line, " #")
-	if operation, remark := cutRemark(code); remark != "" {
-		if shorter, _ := cells(operation); len(shorter) > operationColumn+1 || isShortForm(wordAt(shorter, operationColumn)) {
-			r.history.Unread = append(r.history.Unread, UnreadLine{Line: number, Text: remark})
-			words = shorter
-		}
-	}
-
 	o := Op{Line: number, Client: client} // setTimes fills in the times later
 	if times.pending {
 		o.End = Never
 	}
-	return r.operations.addOperation(o, words[operationColumn:])
+
+	// Parentheses directly after the verb, or in a comment, aren't a remark.
+	code, _, _ := strings.Cut(line, " #")
+	operation, remark := cutRemark(code)
+	shorter, _ := cells(operation)
+	verb := wordAt(words, operationColumn)
+	if remark != "" && (len(shorter) > operationColumn+1 || isShortForm(verb)) {
+		return r.operations.addWithRemark(o, remark, shorter[min(operationColumn, len(shorter)):], words[operationColumn:])
+	}
+
+	err = r.operations.addOperation(o, words[operationColumn:])
+	if err == nil && isShortForm(verb) && isLettersOnly(verb.text) && verb.text == strings.ToLower(verb.text) {
+		r.doubtful = append(r.doubtful, len(r.history.Ops)-1)
+	}
+	return err
 }
 
 var errTableAndDiagram = errors.New("a history must be either a table or a diagram, not both, because their times have different units")

@@ -69,6 +69,29 @@ var (
 	loneCell = regexp.MustCompile(`^("[^"]*"|[^,;\t]+)[,;\t]+$`)
 )
 
+// marks matches a number and then marks in parentheses, as in "Question 3 (5 points): ...".
+var marks = regexp.MustCompile(`^\s*\S+\s+[\d.]+:?\s*\(\d+\s+\pL+\.?\)`)
+
+// beginsWithMarks reports whether a line's two numbers are a question's number and its marks, rather than times.
+func beginsWithMarks(line string) bool {
+	return marks.MatchString(line) && !isValidRow(line) && !isDiagramRow(line)
+}
+
+// unreadDoubtfulRows returns the doubtful rows whose key no other row uses. Their operation is a short form in lower
+// case, so "we" could write to the key e.
+func unreadDoubtfulRows(ops []Op, doubtful []int, lines []string) (unread []UnreadLine) {
+	rowsWithKey := map[string]int{}
+	for _, o := range ops {
+		rowsWithKey[o.Key]++
+	}
+	for _, i := range doubtful {
+		if o := ops[i]; rowsWithKey[o.Key] == 1 {
+			unread = append(unread, UnreadLine{o.Line, lines[o.Line-1], "if this is an operation, write its verb in full, like `put x 1`"})
+		}
+	}
+	return unread
+}
+
 // isTitle reports whether the first of the statements has one of the two forms of a title that we skip.
 func isTitle(statements []statement) bool {
 	first := statements[0].text

@@ -92,6 +92,29 @@ func TestOnlyTwoFormsOfTitleAreSkipped(t *testing.T) {
 	}
 }
 
+// The rule: a history that an earlier release opened still shows its operations.
+func TestTextThatResemblesNotationIsUnread(t *testing.T) {
+	const table, diagram = "c1 0 4 put x 1\nc2 5 6 get x -> 1\n", "C1: |-Wx1-|\nC2: |-Rx1-|\n"
+	for text, wantUnread := range map[string]string{
+		"Question 3 (5 points): is this linearizable?\n" + table: "Question 3",
+		diagram + "Aufgabe 2 (4 Punkte) Begründen Sie.":          "Aufgabe 2",
+		table + "At 10:30 we start":                              "At 10:30",
+		table + "Clients 1, 2 all":                               "Clients 1, 2",
+		table + "Initially x unknown":                            "Initially",
+		"Initial state\nc1 0 4 write 1\nc2 5 6 read -> 1":        "Initial state",
+		table + "c3 7 8 get x (abgelehnt)":                       "(abgelehnt)",
+		table + "c3 7 8 cas x 2 3 (fail)":                        "(fail)",
+		diagram + "C3: |-get x (a)-|":                            "(a)",
+	} {
+		a := answer(t, text)
+		expect.Equal(t, "a refusal of\n"+text, a.Refused, true)
+		expect.Contains(t, "the unread text in\n"+text, fmt.Sprint(a.Unread), wantUnread)
+	}
+	for _, text := range []string{"```text\n" + table + "```", "c1 0 4 wxa\nc2 5 6 rxa", "Initial x 1\n" + table} {
+		expect.Equal(t, "the verdict on\n"+text, answer(t, text).Linearizable, check.Yes)
+	}
+}
+
 func TestADamagedCharacterStopsTheAnswer(t *testing.T) {
 	for _, damage := range []string{"\ufffd", "\x1b[2J"} {
 		a := answer(t, "c1 0 1 put x a\n# caf"+damage)

@@ -67,7 +67,7 @@ func (m *model) open(o openRequest) error {
 	if o.base != nil { // only now, because the guide looks for stops in the futures that the run really has
 		m.played.Base = o.base
 	}
-	if address.IsQuestion(o.scenario) { // its faults are a part of the initial state
+	if o.recording == nil && address.IsQuestion(o.scenario) { // its faults are part of the initial state
 		for range o.scenario.Steps {
 			m.travel.Step()
 		}
