@@ -47,6 +47,10 @@ func (run *demoRun) do(format string, args ...any) {
 	run.act(a)
 }
 
+func (run *demoRun) name(id raft.ID) string { return run.session.labels().Name(id) }
+
+func (run *demoRun) names(ids []raft.ID) string { return run.session.labels().Names(ids) }
+
 func (run *demoRun) addToCaption(format string, args ...any) {
 	run.nextCaption = append(run.nextCaption, fmt.Sprintf(format, args...))
 }
@@ -109,22 +113,7 @@ func (run *demoRun) serversWhere(meets func(*server) bool) []raft.ID {
 func (run *demoRun) applyVerb(verb, one, many string, meets func(*server) bool) {
 	if ids := run.serversWhere(meets); len(ids) > 0 {
 		run.do("%s %v", verb, script.Target{IDs: ids})
-		run.addToCaption(words.ByCount(len(ids), one, many), words.Names(ids))
-	}
-}
-
-func (run *demoRun) healLinks() {
-	if len(run.session.Cuts()) > 0 {
-		run.do("heal")
-		run.addToCaption("The network heals.")
-	}
-}
-
-// cutLinks separates all servers, which also drops the messages in flight.
-func (run *demoRun) cutLinks() {
-	if len(run.session.servers.ids()) > 1 {
-		run.connectOnly(nil) // isolates every server
-		run.addToCaption("The links between the servers fail.")
+		run.addToCaption(words.ByCount(len(ids), one, many), run.names(ids))
 	}
 }
 

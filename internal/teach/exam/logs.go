@@ -3,8 +3,8 @@ package exam
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,6 +20,18 @@ type logExam struct {
 	code     cluster.Code
 	scenario *script.Scenario
 	rows     []script.FigureRow
+	labels   words.Labels
+	premises script.Premises
+}
+
+// newLogExam prepares the answers about sc, whose figure has the given rows.
+func newLogExam(code cluster.Code, sc *script.Scenario, rows []script.FigureRow) *logExam {
+	e := &logExam{code: code, scenario: new(*sc), rows: rows, premises: sc.Premises()}
+	for _, row := range rows {
+		e.labels = append(e.labels, row.Name)
+	}
+	e.scenario.Config.Given.Labels = e.labels
+	return e
 }
 
 // listQuestions words the questions about all servers or entries. listed is the decision that puts one on the list.
@@ -44,27 +56,26 @@ func (e *logExam) question(ctx context.Context, about string) (Part, error) {
 	}
 	for _, a := range answers {
 		if a.Decision == cluster.NotDecided {
-			return Part{}, fmt.Errorf("the key would have no answer. %s", e.relabel(a.Question+" "+a.String()))
+			return Part{}, fmt.Errorf("the key would have no answer. %s %v", a.Question, &a)
 		}
 	}
 
-	out := Part{setting: e.assumptions(q), IsOpen: q.All}
+	if len(answers) == 0 {
+		return Part{}, errors.New("no log has an entry to ask about")
+	}
+
+	out := Part{premises: slices.Concat(answers[0].Premises, e.assumptions(q)), IsOpen: q.All}
 	if q.All {
 		out.Question = listQuestions[q.Kind].text
-		out.verdict, out.Proof = listKey(q.Kind, asked, answers)
+		out.verdict, out.Proof = e.listKey(q.Kind, asked, answers)
 	} else {
 		a := &answers[0]
 		out.Question = a.Question
-		out.verdict = words.Capitalize(string(a.Decision)) + restartClause(a) + "."
-		out.Proof = proofLines(a)
+		out.verdict = words.Capitalize(string(a.Decision)) + e.repairClause(a) + "."
+		out.Proof = proofLines(a, e.labels)
 	}
-	if q.Kind == aboutElectable && slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return r.Down }) {
-		out.Proof[0] += " Crashed servers vote too, because they may restart."
-	}
-	out.Question = e.relabel(out.Question)
-	out.verdict = e.relabel(out.verdict)
-	for i, line := range out.Proof {
-		out.Proof[i] = e.relabel(line)
+	if q.Kind == aboutElectable {
+		out.Proof[0] += e.voterRemark()
 	}
 	return out, nil
 }
@@ -73,12 +84,10 @@ func (e *logExam) question(ctx context.Context, about string) (Part, error) {
 func (e *logExam) parse(about string) (Question, error) {
 	bare := func(name string) string { return strings.ToLower(strings.Trim(name, " ().")) }
 	kind, server, _ := strings.Cut(about, ":")
-	var names []string
 	for i, row := range e.rows {
 		if bare(kind) == aboutElectable && bare(server) == bare(row.Name) {
 			about = fmt.Sprintf("%s:s%d", aboutElectable, i+1)
 		}
-		names = append(names, row.Name)
 	}
 	if IsQuestion(about) {
 		if q, err := ParseQuestion(about); err == nil {
@@ -86,14 +95,13 @@ func (e *logExam) parse(about string) (Question, error) {
 		}
 	}
 	return Question{}, fmt.Errorf("found %q, but expected possible, electable, safe or committable, or a question like safe:4:2 "+
-		"(index 4, term 2) or electable:%s. The servers are %s", about, names[0], words.List(names))
+		"(index 4, term 2) or electable:%s. The servers are %s", about, e.labels[0], words.List(e.labels))
 }
 
 // answer expands q, and answers each part. Only AboutPossible accepts logs that a run rejects.
 func (e *logExam) answer(ctx context.Context, q Question) (asked []Question, answers []cluster.Answer, err error) {
 	if q.Kind == AboutPossible {
-		a, err := cluster.Possible(e.code, e.scenario)
-		a.Reason = strings.TrimSuffix(a.Reason, cluster.NoDemo)
+		a, err := cluster.PossibleOnPaper(e.scenario)
 		i := slices.IndexFunc(e.rows, func(r script.FigureRow) bool { return r.Leader && !r.HasTerm })
 		if i >= 0 && a.Decision == cluster.Yes { // the key's run could end with another leader
 			err = fmt.Errorf("the key needs the term of the leader %q: write it like `S1 (leader, term 3): 1 1 2`", e.rows[i].Name)
@@ -105,20 +113,23 @@ func (e *logExam) answer(ctx context.Context, q Question) (asked []Question, ans
 		return nil, nil, err
 	}
 	if origin, err := e.scenario.Origin(); err == nil && origin.Impossible {
-		return nil, nil, fmt.Errorf("these logs are impossible, so ask only `# about: possible`. %s", e.relabel(origin.Reason))
+		return nil, nil, fmt.Errorf("these logs are impossible, so ask only `# about: possible`. %s", origin.Reason)
 	}
 
+	s.ImplyEntry = q.All
 	var v cluster.View
 	s.View(&v)
 	asked = q.Expand(&v)
-	var allUp []cluster.Answer // so that every candidate's count includes the crashed servers
-	if q.Kind == aboutElectable {
-		if allUp, err = askEach(ctx, s, asked); err != nil {
+	var allUp []cluster.Answer // so that every candidate's count includes the servers that are down or cut off
+	if q.Kind == aboutElectable && !e.premises.Lasting {
+		beforeFaults := s.Checkpoint()
+		beforeFaults.Premises.DownOnlyInLabel = nil
+		if allUp, err = askEach(ctx, beforeFaults, asked); err != nil {
 			return nil, nil, err
 		}
 	}
 	for len(s.Ahead()) > 0 {
-		s.Perform() // a crash
+		s.Perform() // a crash or a partition
 	}
 	if answers, err = askEach(ctx, s, asked); err != nil {
 		return nil, nil, err
@@ -141,53 +152,47 @@ func askEach(ctx context.Context, s *cluster.Session, asked []Question) (answers
 	return answers, nil
 }
 
-// restartClause returns a phrase like ", after a restart of S2" if a yes needs that, or "".
-func restartClause(a *cluster.Answer) string {
+// repairClause returns a phrase like ", after a restart of S2" if a yes needs a fault to end, or "".
+func (e *logExam) repairClause(a *cluster.Answer) string {
 	if a.WhileDown != cluster.No {
 		return ""
 	}
-	return ", after a restart of " + words.Names(a.Down)
+	return ", " + a.Repair(e.labels)
 }
 
-// assumptions states what q's answer depends on, apart from the figure.
-func (e *logExam) assumptions(q Question) string {
-	var text []string
-	add := func(holds bool, sentence string) {
-		if holds {
-			text = append(text, sentence)
-		}
+// voterRemark returns the sentences that say how the faults affect the key's votes, each after a space.
+func (e *logExam) voterRemark() (text string) {
+	if len(e.premises.Down) > 0 {
+		text += words.Either(e.premises.Lasting, " Crashed servers don't vote.", " Crashed servers vote too, because they may restart.")
 	}
-	some := func(fits func(script.FigureRow) bool) bool { return slices.ContainsFunc(e.rows, fits) }
-	given := e.scenario.Config.Given
-	add(given.Committed > 0, fmt.Sprintf("The entries up to index %d of the most up-to-date log are committed.", given.Committed))
-
-	if q.Kind == AboutPossible {
-		lacksTerm := some(func(r script.FigureRow) bool { return !r.HasTerm })
-		leaderHasTerm := some(func(r script.FigureRow) bool { return r.Leader && r.HasTerm })
-		add(lacksTerm && leaderHasTerm, "A server whose current term isn't shown has seen no term above those of the leaders and entries.")
-		add(lacksTerm && !leaderHasTerm, "A current term that isn't shown may have any value.")
-		return strings.Join(append(text, "A leader may send just part of its log. The membership is fixed, and no disk fails."), " ")
+	if e.premises.Partition != nil {
+		text += words.Either(e.premises.Lasting, " No vote crosses the partition.", " Votes from across the partition count too, because it may heal.")
 	}
-
-	mayLead := slices.ContainsFunc(slices.Concat(e.scenario.Premises().Leaders, e.scenario.Premises().OldLeaders), func(id raft.ID) bool { return !e.rows[id-1].Down })
-	add(!mayLead, "No running server is a leader.")
-	return strings.Join(append(text, "No message is in flight. Any server may crash or restart, and links may fail, but no disk fails."), " ")
+	return text
 }
 
-var serverName = regexp.MustCompile(`\bS\d+\b`)
-
-// relabel replaces S1, S2 and so on with the teacher's labels.
-func (e *logExam) relabel(text string) string {
-	return serverName.ReplaceAllStringFunc(text, func(name string) string {
-		if n, _ := strconv.Atoi(name[1:]); n >= 1 && n <= len(e.rows) {
-			return e.rows[n-1].Name
+// assumptions states what q's answer depends on, apart from the figure and the answer's own premises.
+func (e *logExam) assumptions(q Question) (sentences []string) {
+	if q.Kind != AboutPossible {
+		future := "Any server may crash or restart, and links may fail or heal, but no disk fails."
+		if e.premises.Lasting {
+			future = "Any running server may crash and restart, and working links may fail and heal, but no disk fails."
 		}
-		return name
-	})
+		return []string{"No message is in flight.", future}
+	}
+
+	lacksTerm := slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return !r.HasTerm })
+	leaderHasTerm := slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return r.Leader && r.HasTerm })
+	if lacksTerm && leaderHasTerm {
+		sentences = append(sentences, "A server whose current term isn't shown has seen no term above those of the leaders and entries.")
+	} else if lacksTerm {
+		sentences = append(sentences, "A current term that isn't shown may have any value.")
+	}
+	return append(sentences, "A leader may send just part of its log.", "The membership is fixed, and no disk fails.")
 }
 
 // listKey returns the answer to a question about all servers or entries. Its proof has a line for each distinct reason.
-func listKey(kind string, asked []Question, answers []cluster.Answer) (verdict string, proof []string) {
+func (e *logExam) listKey(kind string, asked []Question, answers []cluster.Answer) (verdict string, proof []string) {
 	var listed []script.Fact
 	var reasons []string
 	subjects := map[string][]script.Fact{}
@@ -196,7 +201,7 @@ func listKey(kind string, asked []Question, answers []cluster.Answer) (verdict s
 		if a.Decision == listQuestions[kind].listed {
 			listed = append(listed, fact)
 		}
-		reason := reasonInList(kind, fact, &a)
+		reason := e.reasonInList(kind, &a)
 		if subjects[reason] == nil {
 			reasons = append(reasons, reason)
 		}
@@ -207,15 +212,18 @@ func listKey(kind string, asked []Question, answers []cluster.Answer) (verdict s
 		proof = []string{"A voter refuses a log that is less up to date than its own (election restriction, §5.4.1)."}
 	}
 	for _, reason := range reasons {
-		proof = append(proof, "  "+nameSubjects(subjects[reason])+": "+reason)
+		proof = append(proof, "  "+e.nameSubjects(subjects[reason])+": "+reason)
 	}
-	return cmp.Or(nameSubjects(listed), "None") + ".", proof
+	return cmp.Or(e.nameSubjects(listed), "None") + ".", proof
 }
 
 // reasonInList returns a's decision and reason without naming its subject, so that equal reasons have equal texts.
-func reasonInList(kind string, subject script.Fact, a *cluster.Answer) string {
+func (e *logExam) reasonInList(kind string, a *cluster.Answer) string {
 	if kind == aboutElectable {
-		return fmt.Sprintf("%s, with %s%s.", a.Decision, describeVotes(a.Votes), restartClause(a))
+		if len(a.Votes) == 0 {
+			return fmt.Sprintf("%s, because a crashed server starts no election.", a.Decision)
+		}
+		return fmt.Sprintf("%s, with %s%s.", a.Decision, e.describeVotes(a.Votes), e.repairClause(a))
 	}
 	outcome := "can be committed"
 	switch {
@@ -226,23 +234,22 @@ func reasonInList(kind string, subject script.Fact, a *cluster.Answer) string {
 	case a.Decision == cluster.No:
 		outcome = "can't be committed"
 	}
-	entry := fmt.Sprintf("ntry %d of term %d ", subject.N, subject.Term)
-	return outcome + restartClause(a) + ". " + strings.NewReplacer("E"+entry, "The entry ", "e"+entry, "the entry ").Replace(a.Reason)
+	return outcome + e.repairClause(a) + ". " + a.Reason
 }
 
 // describeVotes returns a phrase like "2 of 3 votes (S1 and S3)".
-func describeVotes(votes []cluster.Vote) string {
+func (e *logExam) describeVotes(votes []cluster.Vote) string {
 	var granted []raft.ID
 	for _, vote := range votes {
 		if vote.Granted {
 			granted = append(granted, vote.Server)
 		}
 	}
-	return fmt.Sprintf("%d of %s (%s)", len(granted), words.Count(len(votes), "vote"), words.Names(granted))
+	return fmt.Sprintf("%d of %s (%s)", len(granted), words.Count(len(votes), "vote"), e.labels.Names(granted))
 }
 
 // nameSubjects lists servers, or entries as in "Entries 1 and 2 of term 1; entry 3 of term 2".
-func nameSubjects(facts []script.Fact) string {
+func (e *logExam) nameSubjects(facts []script.Fact) string {
 	var servers []raft.ID
 	var terms []raft.Term
 	indexes := map[raft.Term][]string{}
@@ -257,7 +264,7 @@ func nameSubjects(facts []script.Fact) string {
 		indexes[f.Term] = append(indexes[f.Term], strconv.Itoa(f.N))
 	}
 	if servers != nil {
-		return words.Names(servers)
+		return e.labels.Names(servers)
 	}
 
 	var parts []string
