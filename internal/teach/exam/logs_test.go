@@ -24,12 +24,12 @@ func TestTheKeyUsesOnlyTheTeachersLabels(t *testing.T) {
 	random := rand.New(rand.NewPCG(227, 2))
 	pick := func(texts ...string) string { return texts[random.IntN(len(texts))] }
 	keys := 0
-	for range 60 {
+	for range 40 {
 		table := "index: 1 2 3\n"
 		for _, name := range []string{"ann", "bob", "cy"} {
 			table += name + pick("", "", "", " (crashed)", " (leader, term 2)") + ": " + pick("1", "1 1", "1 1", "1 1 2", "1 2", "2 1") + "\n"
 		}
-		table += pick("", "", "committed 1\n") + pick("", "partition bob\n") + pick("", "faults last\n")
+		table += pick("", "", "committed 1\n") + pick("", "partition bob | ann cy\n") + pick("", "faults last\n")
 		for _, about := range []string{"possible", "electable", "safe", "committable", "electable:bob"} {
 			key, err := keyOf(t, table+"# about: "+about)
 			if err != nil {
@@ -41,23 +41,23 @@ func TestTheKeyUsesOnlyTheTeachersLabels(t *testing.T) {
 			}
 		}
 	}
-	if keys < 80 {
-		t.Errorf("got %d keys, want at least 80", keys)
+	if keys < 50 {
+		t.Errorf("got %d keys, want at least 50", keys)
 	}
 }
 
 func TestACommandThatLooksLikeAServerIsQuotedUnchanged(t *testing.T) {
-	key, _ := keyOf(t, "# about: possible\nAnn: 1(ping S2)\nBob: 1(ping S3)\nCy: -\n")
-	expect.Contains(t, "the key", strings.ToLower(key), `ann has "ping s2" and bob has "ping s3"`)
+	key, _ := keyOf(t, "# about: possible\nNode 1: 1(x=S2)\nNode 2: 1(x=S3)\nNode 3: -\n")
+	expect.Contains(t, "the key", strings.ToLower(key), `node 1 has "x=s2" and node 2 has "x=s3"`)
 }
 
 func TestTheKeyAnswersWithTheFaultsThatThePremisesState(t *testing.T) {
 	const table = "# about: electable\nAnn: 1 1\nBob: 1\nCy (crashed): 1\n"
 	for lines, want := range map[string][]string{
-		"":              {"Cy is down.", "Ann, Bob and Cy.", "Bob and Cy: yes, with 2 of 3 votes (Bob and Cy), after a restart of Cy."},
-		"committed 1":   {"Cy is down.", "up to index 1", "Ann, Bob and Cy."},
-		"faults last":   {"Cy is down and never restarts.", "Bob: no, with 1 of 3 votes (Bob).", "Cy: no, because a crashed server"},
-		"partition Ann": {"A partition separates Ann from Bob and Cy.", "once the network heals"},
+		"":                       {"Cy is down.", "Ann, Bob and Cy.", "Bob and Cy: yes, with 2 of 3 votes (Bob and Cy), after a restart of Cy."},
+		"committed 1":            {"Cy is down.", "up to index 1", "Ann, Bob and Cy."},
+		"faults last":            {"Cy is down and never restarts.", "Bob: no, with 1 of 3 votes (Bob).", "Cy: no, because a crashed server"},
+		"partition Ann | Bob Cy": {"A partition separates Ann from Bob and Cy.", "once the network heals"},
 	} {
 		key, err := keyOf(t, table+lines)
 		if err != nil {

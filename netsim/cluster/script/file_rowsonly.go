@@ -115,9 +115,9 @@ func parseRowsOnly(text string) (f rowsOnlyFile, ok bool, err error) {
 	if !ok || err != nil {
 		return f, ok, err
 	}
-	if f.faults, err = readFaultLines(text, f.Rows); err != nil {
-		return f, true, err
-	}
+	faults, unread := readFaultLines(text, f.Rows)
+	f.faults = faults
+	f.Unread = append(f.Unread, unread...)
 	f.headers, err = readLines(Source{Text: headers}, nil)
 	return f, true, err
 }

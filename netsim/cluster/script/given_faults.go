@@ -29,28 +29,31 @@ type faultLines struct {
 // lineWords returns a line's words in lower case, without its comment. A bar is a word of its own.
 func lineWords(line string) []string {
 	line, _, _ = strings.Cut(strings.ToLower(line), "#")
-	return strings.Fields(strings.NewReplacer("|", " | ", ",", " ", ";", " ", ":", " ", "{", " ", "}", " ").Replace(line))
+	return strings.Fields(punctuation.Replace(line))
 }
+
+var punctuation = strings.NewReplacer("|", " | ", ",", " ", ";", " ", ":", " ", "{", " ", "}", " ")
 
 // isFaultLine reports whether a line has the form of a line about faults. "Partition tolerance" doesn't.
 func isFaultLine(line string) bool {
 	words := lineWords(line)
-	if len(words) < 2 {
-		return false
+	if len(words) < 2 || words[0] != "partition" {
+		return strings.Join(words, " ") == faultsLast
 	}
 	_, err := ParseAction(line)
 	hasGroups := words[1] != "|" && slices.Contains(words, "|")
-	return (words[0] == "partition" && (hasGroups || err == nil)) || strings.Join(words, " ") == faultsLast
+	return hasGroups || err == nil
 }
 
-// readFaultLines reads the lines about faults in a table with the given rows.
-func readFaultLines(text string, rows []logrows.Row) (f faultLines, err error) {
+// readFaultLines reads the lines about faults in a table with the given rows. A line with a mistake is unread, because
+// a stored table may have it as a remark, and must still run.
+func readFaultLines(text string, rows []logrows.Row) (f faultLines, unread []UnreadLine) {
 	for n, line := range (Source{Text: text}).numberedLines {
 		if !isFaultLine(strings.TrimSpace(line)) {
 			continue
 		}
-		words := lineWords(line)
-		switch {
+		var err error
+		switch words := lineWords(line); {
 		case words[0] != "partition":
 			f.lasting = true
 		case f.partition != nil:
@@ -59,10 +62,10 @@ func readFaultLines(text string, rows []logrows.Row) (f faultLines, err error) {
 			f.partition, err = readGroups(words[1:], rows)
 		}
 		if err != nil {
-			return f, &logrows.Error{Line: n, Err: err}
+			unread = append(unread, UnreadLine{Line: n, Advice: err.Error()})
 		}
 	}
-	return f, nil
+	return f, unread
 }
 
 // adviseOnFaultLines rewords a scenario's errors in the lines that only a table can have.
@@ -72,9 +75,9 @@ func adviseOnFaultLines(source Source, err error) {
 		return
 	}
 	lines := strings.Split(source.Text, "\n")
-	hasLogs := slices.ContainsFunc(lines, func(line string) bool { return headerName(line) == "log" || logrows.IsRow(line) })
+	isLog := func(line string) bool { return headerName(line) == "log" || logrows.IsRow(line) }
 	for _, e := range mistakes.List {
-		if !hasLogs || e.Line < 1 || !isFaultLine(lines[e.Line-1]) {
+		if e.Line < 1 || !isFaultLine(lines[e.Line-1]) || !slices.ContainsFunc(lines, isLog) {
 			continue
 		}
 		e.Want = "in a file with steps or `log` lines, a partition is a step, like `at 0s partition s1 s2 | s3`"

@@ -151,7 +151,11 @@ func TestAmbiguousRowsAreRefused(t *testing.T) {
 		"S1: 1\nQuestion 3:\nS2: 1":          "line 2",
 		"|Node|1|2|\n|---|\n|1|1|2|\n|2|1||": "first column",
 	} {
-		if p, err := script.ReadLogs(text); err == nil || !strings.Contains(err.Error(), cause) {
+		p, err := script.ReadLogs(text)
+		if err == nil {
+			err = p.Premises.Check(script.AboutAll) // the editor shows unread lines instead of an answer
+		}
+		if err == nil || !strings.Contains(err.Error(), cause) {
 			t.Errorf("ReadLogs(%q) = %v, %v; want an error containing %q", text, p.Given.Logs, err, cause)
 		}
 	}

@@ -131,11 +131,12 @@ func TestAPartitionLineUsesTheTablesLabels(t *testing.T) {
 		}
 	}
 	for line, want := range map[string]string{
-		"partition S1 | S4":           `f:4:1: "s4" isn't the label of one row`,
+		"partition S1 | S4":           `line 4, "partition S1 | S4": "s4" isn't the label of one row`,
 		"partition S1 | S1":           "already in a group",
 		"partition S1 | S2 for a bit": `"for" isn't the label`,
 		"partition s1\npartition s2":  "only one `partition` line",
 	} {
+		parse(t, table+line) // the table still runs
 		_, err := reading(table + line)
 		expect.Contains(t, "the error for "+line, fmt.Sprint(err), want)
 	}

@@ -1,6 +1,7 @@
 package script_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -173,13 +174,17 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 			expect.Equal(t, fmt.Sprintf("Origin().Possible for %q", c.text), o.Possible, c.possible)
 			expect.Equal(t, fmt.Sprintf("Origin().Impossible for %q", c.text), o.Impossible, !c.possible)
 			expect.Contains(t, fmt.Sprintf("Origin().Reason for %q", c.text), o.Reason, c.reason)
-			_, err = script.ReadLogs(c.text)
+			pasted, err := script.ReadLogs(c.text)
 			if err != nil && c.possible {
 				t.Fatalf("ReadLogs(%q) failed: %v", c.text, err)
 			}
 			if !c.possible {
 				expect.Contains(t, fmt.Sprintf("warnings of Parse(%q)", c.text), strings.Join(sc.Warnings(), " "), c.reason)
-				expect.Contains(t, fmt.Sprintf("error of ReadLogs(%q)", c.text), fmt.Sprint(err), c.reason)
+				if err == nil { // the editor keeps the labels, and asks about the table that it writes
+					again, _ := parse(t, pasted.Premises.Table(pasted.Given, len(pasted.Given.Logs))).Origin()
+					err = errors.New(again.Reason)
+				}
+				expect.Contains(t, fmt.Sprintf("the objection to ReadLogs(%q)", c.text), err.Error(), c.reason)
 			}
 		})
 	}

@@ -128,7 +128,7 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	if expect.Len(t, "steps that the label (crashed) adds", sc.Steps, 1) {
 		expect.Equal(t, "the step that the label (crashed) adds", sc.Steps[0].Action.String(), "crash s1")
 	}
-	_, err := script.ReadLogs(rows)
-	expect.Contains(t, "the error for pasted logs", fmt.Sprint(err), "crashed server such as S1")
+	pasted, _ := script.ReadLogs(rows)
+	expect.DeepEqual(t, "the crashed servers in pasted logs", pasted.Premises.Down, []raft.ID{1})
 	expect.Contains(t, "the remarks on a file with steps", strings.Join(parse(t, rows+"at 1s heal").Remarks(), " "), "doesn't crash S1")
 }

@@ -2,6 +2,7 @@ package logrows
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -31,8 +32,12 @@ func Resembles(text string) bool {
 func IsRow(line string) bool {
 	r := newRow(line)
 	isAssignment := r.separator == "=" && r.kind != numbered && !r.isListOfNumbers()
-	return r.isNumeric() && (isCertainLog(r) || r.delimited) && !isAssignment
+	hasEntries := r.isNumeric() || tuples.MatchString(r.cells)
+	return hasEntries && (isCertainLog(r) || r.delimited) && !isAssignment
 }
+
+// tuples matches entries that have an index, a term and a command, as in "(1,1,a) (2,2,b)".
+var tuples = regexp.MustCompile(`^( *\(\d+, *\d+,[^,()]*\),?)+ *$`)
 
 func isCertainLog(r row) bool {
 	hasServerLabel := r.kind != freeform && r.kind != unlabelled && r.delimited // "leader: x"
