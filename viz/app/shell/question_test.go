@@ -142,7 +142,7 @@ func TestAPremiseInTheEditorChangesNoSetting(t *testing.T) {
 		marked.click("editor/state/1")
 		plain.click("dialog/ok")
 		marked.click("dialog/ok")
-		expect.DeepEqual(t, "the settings of "+table+" with S1 crashed", marked.player.Base.Config, plain.player.Base.Config)
+		expect.Equal(t, "the settings of "+table+" with S1 crashed", fmt.Sprint(marked.player.Base.Config), fmt.Sprint(plain.player.Base.Config))
 	}
 }
 

@@ -103,8 +103,9 @@ func TestTypingAQuestionGivesTheSameLogsAsPastingIt(t *testing.T) {
 			typed.typeRows(question)
 
 			when := fmt.Sprintf("%q typed over %s, compared with pasting it", question, name)
-			if _, err := script.ReadLogs(question); err != nil { // the first row may look like a heading
-				isRefused := strings.HasPrefix(typed.node("editor/status").Label, "Not a set")
+			if logs, err := script.ReadLogs(question); err != nil || logs.Premises.Unread != nil { // the first row may look like a heading
+				status := typed.node("editor/status").Label
+				isRefused := strings.HasPrefix(status, "Not a set") || strings.HasPrefix(status, "Some text wasn't read")
 				expect.Equal(t, when+": refused like the paste, unless it has no labels", isRefused, strings.Contains(question, ":"))
 				continue
 			}
