@@ -40,6 +40,8 @@ func TestAPastedQuestionSurvivesAReload(t *testing.T) {
 	r.click("editor/dismiss")
 	r.click("dialog/ok")
 	r.click("cell/3/2")
+	r.click("card/explanation")
+	r.click("steps/outlook")
 	want := r.node("outlook/answer").Label
 	r.until("the address names the question", func() bool {
 		address, err := Eval[string](r.Page, `location.hash`)

@@ -61,7 +61,7 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 	// The banner never grows, so a detail that doesn't fit there replaces the help. So does text that the grid can't show.
 	var notes []string
 	notice, button := e.notice(c)
-	for _, note := range []string{notice, e.faultsNote(), e.typing.note()} {
+	for _, note := range []string{e.faultsNote(), notice, e.typing.note()} {
 		if note != "" {
 			notes = append(notes, note)
 		}
