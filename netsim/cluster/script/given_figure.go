@@ -47,6 +47,9 @@ func newFigure(s *Scenario) ([]FigureRow, error) {
 		})
 	}
 	for _, typed := range extras.rows {
+		if typed.Candidate {
+			return refuse(0, fmt.Sprintf("a figure can't show that %s is a candidate, because the key counts only new elections: remove that word", typed.Name))
+		}
 		row := &rows[typed.ID-1]
 		if typed.Name != "" && !strings.EqualFold(typed.Name, row.Name) {
 			row.Name = typed.Name

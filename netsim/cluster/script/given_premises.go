@@ -8,7 +8,6 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
@@ -99,7 +98,7 @@ func (p *Premises) readSteps(steps []Step) (hasOthers bool) {
 		}
 	}
 	p.Down = slices.Compact(slices.Sorted(slices.Values(p.Down)))
-	p.DownOnlyInLabel = sliceutil.Filter(labelled, func(id raft.ID) bool { return !slices.Contains(crashed, id) })
+	p.DownOnlyInLabel = slices.DeleteFunc(slices.Clone(labelled), func(id raft.ID) bool { return slices.Contains(crashed, id) })
 	return hasOthers
 }
 

@@ -59,8 +59,8 @@ func TestWhatOnlyTheWindowOpensIsCheckedAndRefusedElsewhere(t *testing.T) {
 		"web #at=1s":                    "contains no run",
 		"run #history=c1%200%204%20get": "contains a history",
 		"web #history=c1%200%204%20get": "contains a history",
-		"run h.txt":                     "h.txt:1",
-		"web h.txt":                     "h.txt:1",
+		"run h.txt":                     "h.txt is a history",
+		"web h.txt":                     "h.txt is a history",
 	} {
 		r := clitest.InvokeWith(t.Context(), t, p, "", strings.Fields(line)...)
 		r.WantStatus(cli.StatusMisuse)

@@ -40,10 +40,10 @@ var (
 	assignment       = regexp.MustCompile(`^[a-z] *(=|←|<-|:=) *[^ ,;]+$`)
 )
 
-// commands returns the command of each of the row's entries, or "" where it has none. An assignment such as "x=2" is
+// commandsOf returns the command of each of the row's entries, or "" where it has none. An assignment such as "x=2" is
 // always a command. Other text counts only if every entry has some, as in "1(add) 2(mov)", because "1 2(committed)" is
 // a remark.
-func (r *row) commands(entries int) []string {
+func commandsOf(r *row, entries int) []string {
 	commands := make([]string, entries)
 	for _, a := range r.annotations {
 		if i := entries - 1 - a.entriesAfter; i >= 0 && commands[i] == "" {

@@ -173,6 +173,8 @@ func (r *row) isOldLeader() bool {
 	return r.hasTerm && !r.leader && slices.Contains(tokens(r.trimmed), "leader")
 }
 
+func (r *row) isCandidate() bool { return slices.Contains(r.remarks, "(candidate)") }
+
 // suggestsServer reports whether the label seems to name one server, as "s1", "old leader" and "host b" do.
 // An arbitrary name such as "alice" could be anything.
 func (r *row) suggestsServer() bool {

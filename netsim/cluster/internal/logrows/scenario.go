@@ -54,6 +54,7 @@ type Row struct {
 	Term         raft.Term // the current term, if HasTerm is set
 	HasTerm      bool
 	Leader, Down bool   // according to the label
+	Candidate    bool   // according to a remark; it has no effect
 	OldLeader    bool   // see [LogSet]
 	WhyUnread    string // the advice if the row is [Unread], or ""
 	Remarks      []string
@@ -88,7 +89,7 @@ func Line(line string) (Row, error) {
 	}
 	return Row{
 		ID: raft.ID(r.number), Name: r.displayName(), Log: log, Term: r.term, HasTerm: r.hasTerm, Leader: r.leader, Down: r.down,
-		OldLeader: r.isOldLeader(), Commands: r.commands(len(log)), WhyUnread: r.whyUnread(len(log), nil),
-		Remarks: ignoredTextWarnings(r.unreadRemarks(len(log)), r.starred),
+		OldLeader: r.isOldLeader(), Commands: commandsOf(&r, len(log)), WhyUnread: r.whyUnread(len(log), nil),
+		Candidate: r.isCandidate(), Remarks: ignoredTextWarnings(r.unreadRemarks(len(log)), r.starred),
 	}, err
 }

@@ -24,6 +24,7 @@ func (r *row) unread(advice string) Unread { return Unread{Line: r.line, Advice:
 const (
 	headingOrLog   = "this could be a heading or a server's log: write a heading like `index: 1 2 3`, and label each server like `S1: 1 2 3`"
 	serverOrRemark = "this could be a server's log or a remark: label a server like `S4: 1 1`, or begin a remark with #"
+	onlyTerms      = "a log can hold only terms: move any remark behind a # at the end of the line"
 	markedEntries  = "its marks could mean committed entries: remove them, and state any commit in a line like `committed 2`"
 )
 
@@ -98,7 +99,7 @@ func isLetterOrNumber(word string) bool {
 
 // unreadRemarks returns the remarks that are neither keywords nor commands. The row has the given number of entries.
 func (r *row) unreadRemarks(entries int) []string {
-	commands := r.commands(entries)
+	commands := commandsOf(r, entries)
 	return slices.DeleteFunc(slices.Clone(r.remarks), func(remark string) bool {
 		text := strings.Trim(remark, "()")
 		age, isLeader := strings.CutSuffix(text, " leader")
@@ -177,6 +178,12 @@ func (r *row) isLoneCellAbove(heading *row) bool {
 	return strings.Contains(heading.raw, padding[:1])
 }
 
+// isLogWithRemark reports whether a line is like "C: 1 1 3 <- answer".
+func (r *row) isLogWithRemark() bool {
+	words := r.words()
+	return r.delimited && len(words) > 0 && !hasLetter(words[0]) && hasDigit(words[0]) && r.hasTextCells()
+}
+
 // unreadText returns the lines around the table, apart from a title in the first line and the names of the columns.
 func (l *layout) unreadText(around []row) (unread []Unread) {
 	columnNames := l.heading
@@ -190,6 +197,8 @@ func (l *layout) unreadText(around []row) (unread []Unread) {
 		case isTitle, columnNames != nil && r.raw == columnNames.raw:
 		case r.hasEntries():
 			unread = append(unread, r.unread(serverOrRemark))
+		case r.isLogWithRemark():
+			unread = append(unread, r.unread(onlyTerms))
 		default:
 			unread = append(unread, r.unread(""))
 		}
