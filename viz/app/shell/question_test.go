@@ -134,7 +134,7 @@ func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
 
 func TestSaveKeepsTheSelectedEntrysCard(t *testing.T) {
 	r := open(t, laptop)
-	r.openUserFile(File{Name: "a.txt", Text: crashedTable})
+	r.Apply(Open{"a.txt", crashedTable})
 	r.tick(1)
 	r.click("cell/3/2")
 	want := r.node("card/text").Label
