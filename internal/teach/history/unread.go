@@ -20,6 +20,7 @@ type UnreadLine struct {
 	hint string // how to write it, if its form shows what it was meant to be
 }
 
+// String quotes the text with its line number and any hint.
 func (u UnreadLine) String() string {
 	text := fmt.Sprintf("line %d: %s", u.Line, quoteLine(u.Text))
 	if u.hint != "" {

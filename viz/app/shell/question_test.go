@@ -132,19 +132,6 @@ func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
 	}
 }
 
-func TestSaveKeepsTheSelectedEntrysCard(t *testing.T) {
-	r := open(t, laptop)
-	r.Apply(Open{"a.txt", crashedTable})
-	r.tick(1)
-	r.click("cell/3/2")
-	want := r.node("card/text").Label
-	r.shortcut("S")
-
-	reopened := dropFile(t, r.host.saved)
-	reopened.settle()
-	expect.Equal(t, "the card", reopened.node("card/text").Label, want)
-}
-
 func TestAPremiseInTheEditorChangesNoSetting(t *testing.T) {
 	for _, table := range []string{"S1: 1 1\nS2: 1\nS3: 1", "S1: 1 2"} {
 		plain, marked := open(t, editorWindow), open(t, editorWindow)

@@ -14,7 +14,7 @@ import (
 
 // A saved file ends with a comment that says where the playhead was in the file's current future:
 //
-//	# position: at=1.5s event=420 select=server/2 about=electable:s3
+//	# position: at=1.5s event=420 about=electable:s3
 //
 // It can't stand at the top, where a comment is the scenario's title. It has no digest, because users edit these files.
 const positionPrefix = "# position: "
@@ -22,9 +22,6 @@ const positionPrefix = "# position: "
 // positionComment returns the comment for l's time, event and open card.
 func positionComment(l link.Start) string {
 	comment := fmt.Sprintf("%sat=%s event=%d", positionPrefix, strings.Replace(l.At.String(), "µ", "u", 1), l.Events)
-	if l.Select != "" {
-		comment += " select=" + l.Select
-	}
 	if l.About != "" {
 		comment += " about=" + l.About
 	}
@@ -64,7 +61,6 @@ func SavedPosition(scenario string) (position link.Start, err error) {
 func parsePosition(value string) (position link.Start, ok bool) {
 	value, _, _ = strings.Cut(value, "#")
 	value, position.About, _ = strings.Cut(strings.Join(strings.Fields(value), ""), "about=")
-	value, position.Select, _ = strings.Cut(value, "select=")
 	at, events, hasEvents := strings.Cut(value, "event=")
 	var err error
 	if position.At, err = time.ParseDuration(strings.TrimPrefix(at, "at=")); err != nil || position.At < 0 {
