@@ -176,3 +176,12 @@ func TestTheAnswerComesFirstAndPlainLogsGetNoStateTables(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTextAndTheJSONStateThePremises(t *testing.T) {
+	const table = "S1: 1\nS2: 1\nS3: 1\npartition S1 | S2 S3\n"
+	for _, about := range []string{"possible", "electable:s1", "electable", "safe:1", "committable"} {
+		args := []string{"run", "-", "--at", "0s", "--about", about}
+		clitest.Invoke(t, table, args...).WantInStdout("Premises: The cluster has 3 servers. A partition separates S1 from S2 and S3.")
+		clitest.Invoke(t, table, append(args, "--json")...).WantInStdout(`"premises": "The cluster has 3 servers. A partition`)
+	}
+}
