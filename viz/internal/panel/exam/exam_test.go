@@ -58,7 +58,7 @@ func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 	s := widgettest.New(t, v, func(s *widgettest.Screen) {
 		o.Draw(s.Surface, s.Area, exam.In{View: v, Window: draw.Point{X: s.Area.W, Y: s.Area.H}, Scale: 1})
 	})
-	if n := s.Tree.Find("outlook/premises"); n == nil || !strings.Contains(n.Label, "acts as the leader of term") {
+	if n := s.Surface.Tree.Find("outlook/premises"); n == nil || !strings.Contains(n.Label, "acts as the leader of term") {
 		t.Errorf("the answer's premises are %+v, want them to name the leader", n)
 	}
 	if got := s.Press("outlook/commit"); !reflect.DeepEqual(got, questions[1].Intent) {
