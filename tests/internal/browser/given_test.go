@@ -46,7 +46,7 @@ func TestAPastedQuestionSurvivesAReload(t *testing.T) {
 	r.until("the address names the question", func() bool {
 		address, err := Eval[string](r.Page, `location.hash`)
 		r.ok(err)
-		return strings.Contains(address, "about=")
+		return strings.Contains(address, "about=safe:2:1")
 	})
 
 	r.ok(r.Reload())
