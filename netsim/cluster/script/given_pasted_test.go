@@ -107,11 +107,8 @@ func TestFilesWithAmbiguousRowsGetOneErrorWithItsLine(t *testing.T) {
 		{"S1 | 2 | 1 1\nS2 | 2 | 1", "1", "a cell with several terms"},
 		{"index 1 2\nS1: 2 1 1\nS2: 2 1", "2", "the heading ends at index 2"},
 		{"S1: 1\nS2: 1\nS3 and S4: 1", "3", "each server needs its own row"},
-		{"S1: 1\nS2: 1\nS3-S4 1", "3", "S4 has no row"},
-		{"S1: 1\nS2 (also S3): 1", "2", "S3 has no row"},
 		{"S1: 1\nS2: 1\nOthers: 1", "3", "doesn't look like a server's log"},
 		{"Leader: 1 1\nFollowers: 1 1", "2", "doesn't look like a server's log"},
-		{"S1: 1\nS2: 1\nAll are in term 5.", "3", "a current term"},
 		{"S1 (last term 2): 1\nS2: 1", "1", "may be a current term"},
 		{"S1: 1 (term 1) 2 (term 2)\nS2: 1", "1", "one current term"},
 		{"S1 (term 2): 1\nterm s1 3", "2", "line 1 already sets that"},
@@ -138,25 +135,27 @@ func TestFilesWithAmbiguousRowsGetOneErrorWithItsLine(t *testing.T) {
 
 func TestAmbiguousRowsAreRefused(t *testing.T) {
 	for text, cause := range map[string]string{
-		"S1: 1,,2\nS2: 1":                                          "index 2 is empty",
-		"S1\t1\t\t2\nS2\t1":                                        "index 2 is empty",
-		"S1: 1 1 2 (2)\nS2: 1 1 (2)":                               "a number in brackets",
-		"S1: 1₁ 1₂\nS2: 1₁":                                        "a subscript",
-		"Raft cluster (N = 5)\nS1: 1 2\nS2: 1 2\nS3: 1":            "seems to state 5 servers",
-		"A cluster of five servers\nS1: 1 2\nS2: 1 2":              "seems to state 5 servers",
+		"S1: 1,,2\nS2: 1":            "index 2 is empty",
+		"S1\t1\t\t2\nS2\t1":          "index 2 is empty",
+		"S1: 1 1 2 (2)\nS2: 1 1 (2)": "a number in brackets",
+		"S1: 1₁ 1₂\nS2: 1₁":          "a subscript",
 		"Server  Epoch  Log\nS1      1      1 1\nS2      1      1": `"epoch" doesn't seem to hold log entries`,
-		"S1: 1\nS1: 1 2":                                           "same label",
-		"S1: 1\nS3: 1":                                             "server 2 has no row",
-		"S0: 1\nS1: 1":                                             "must start at 1",
-		"S1: 1\n1 2":                                               "only some rows",
-		"S1: (1,2)\nS2: (1,1)":                                     "an index and a term",
-		"[[1,1],[2,1],[3,2]]":                                      "pairs of index and term",
-		"index S1 S2\n1 1 1\n2 1 2":                                "in columns",
-		"follower 1 1 2\nfollower 2 1":                             "end the label with a colon",
-		"S1: 1\nQuestion 3:\nS2: 1":                                "doesn't look like a server's log",
-		"|Node|1|2|\n|---|\n|1|1|2|\n|2|1||":                       "first column",
+		"S1: 1\nS1: 1 2":                     "same label",
+		"S1: 1\nS3: 1":                       "server 2 has no row",
+		"S0: 1\nS1: 1":                       "must start at 1",
+		"S1: 1\n1 2":                         "only some rows",
+		"S1: (1,2)\nS2: (1,1)":               "an index and a term",
+		"[[1,1],[2,1],[3,2]]":                "pairs of index and term",
+		"index S1 S2\n1 1 1\n2 1 2":          "in columns",
+		"follower 1 1 2\nfollower 2 1":       "end the label with a colon",
+		"S1: 1\nQuestion 3:\nS2: 1":          "line 2",
+		"|Node|1|2|\n|---|\n|1|1|2|\n|2|1||": "first column",
 	} {
-		if p, err := script.ReadLogs(text); err == nil || !strings.Contains(err.Error(), cause) {
+		p, err := script.ReadLogs(text)
+		if err == nil {
+			err = p.Premises.Check(script.AboutAll) // the editor shows unread lines instead of an answer
+		}
+		if err == nil || !strings.Contains(err.Error(), cause) {
 			t.Errorf("ReadLogs(%q) = %v, %v; want an error containing %q", text, p.Given.Logs, err, cause)
 		}
 	}

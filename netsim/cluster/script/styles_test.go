@@ -1,6 +1,7 @@
 package script_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -36,7 +37,7 @@ func entryFormat(format string) func([]raft.Term, int) string {
 
 var logStyles = []logStyle{
 	{name: "rows", exact: true, row: "S%[1]d: %[3]s", border: " "},
-	{name: "title and question", exact: true, head: "Question 3 (5 points)\n\n", foot: "Are these logs possible?\n", row: "Server %[1]d: %[3]s", border: "  "},
+	{name: "title and question", exact: true, head: "Question 3 (5 points)\n\n", foot: "# Are these logs possible?\n", row: "Server %[1]d: %[3]s", border: "  "},
 	{name: "letters", exact: true, head: "index 1 2 3 4\n", row: "(%[2]c)   %[3]s", border: " "},
 	{name: "lists", exact: true, row: "S%[1]d = [%[3]s]\r", border: ", "},
 	{name: "no labels", exact: true, row: "%[3]s", border: " "},
@@ -173,13 +174,17 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 			expect.Equal(t, fmt.Sprintf("Origin().Possible for %q", c.text), o.Possible, c.possible)
 			expect.Equal(t, fmt.Sprintf("Origin().Impossible for %q", c.text), o.Impossible, !c.possible)
 			expect.Contains(t, fmt.Sprintf("Origin().Reason for %q", c.text), o.Reason, c.reason)
-			_, err = script.ReadLogs(c.text)
+			pasted, err := script.ReadLogs(c.text)
 			if err != nil && c.possible {
 				t.Fatalf("ReadLogs(%q) failed: %v", c.text, err)
 			}
 			if !c.possible {
 				expect.Contains(t, fmt.Sprintf("warnings of Parse(%q)", c.text), strings.Join(sc.Warnings(), " "), c.reason)
-				expect.Contains(t, fmt.Sprintf("error of ReadLogs(%q)", c.text), fmt.Sprint(err), c.reason)
+				if err == nil { // the editor keeps the labels, and asks about the table that it writes
+					again, _ := parse(t, pasted.Premises.Table(pasted.Given, len(pasted.Given.Logs))).Origin()
+					err = errors.New(again.Reason)
+				}
+				expect.Contains(t, fmt.Sprintf("the objection to ReadLogs(%q)", c.text), err.Error(), c.reason)
 			}
 		})
 	}

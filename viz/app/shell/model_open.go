@@ -10,6 +10,7 @@ import (
 	"raftarium/internal/format/link"
 	"raftarium/internal/format/opener"
 	"raftarium/internal/teach/scenarios"
+	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
@@ -66,6 +67,12 @@ func (m *model) open(o openRequest) error {
 	m.guide.Begin(m.code)
 	if o.base != nil { // only now, because the guide looks for stops in the futures that the run really has
 		m.played.Base = o.base
+	}
+	if o.recording == nil && address.IsQuestion(o.scenario) { // its faults are part of the initial state
+		for range o.scenario.Steps {
+			m.travel.Step()
+		}
+		m.player.Refresh()
 	}
 	if m.player.Recording != nil {
 		o.from = onscreen.FromRecording
@@ -314,7 +321,7 @@ func (m *model) openUserFile(f File) {
 		m.openUserAddress(url)
 		return
 	}
-	if opener.IsHistory(f.Text) {
+	if textkind.Of(f.Text) == textkind.History {
 		openWrittenHistory{text: f.Text}.apply(m)
 		return
 	}
@@ -343,13 +350,16 @@ func (m *model) startFile() {
 }
 
 // savedPosition returns the position at which the run's file was saved. ok is false if the file doesn't say, or if it
-// opens elsewhere: at its first stop, or at a test's failure.
+// opens elsewhere: at its first stop, or at a test's failure. It warns about a damaged position.
 func (m *model) savedPosition() (l link.Start, ok bool) {
 	if m.guide.Active() || m.guide.FindingStops() || m.failed != nil || m.player.Recording != nil {
 		return l, false
 	}
-	l.At, l.Events, ok = address.SavedPosition(m.player.Base.Source.Text)
-	return l, ok
+	l, err := address.SavedPosition(m.player.Base.Source.Text)
+	if err != nil {
+		m.screen.Warn("The saved position was ignored: " + err.Error() + ".")
+	}
+	return l, l != link.Start{}
 }
 
 // goToSavedPosition pauses at the saved position, and reports whether there is one.

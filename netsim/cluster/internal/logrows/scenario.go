@@ -2,6 +2,7 @@ package logrows
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -27,6 +28,17 @@ func Resembles(text string) bool {
 	return isBroken || (len(logs) > 1 && slices.ContainsFunc(logs, isCertainLog))
 }
 
+// IsRow reports whether a line has the form of a log. A history's initial value, as in "x = 1", doesn't.
+func IsRow(line string) bool {
+	r := newRow(line)
+	isAssignment := r.separator == "=" && r.kind != numbered && !r.isListOfNumbers()
+	hasEntries := r.isNumeric() || tuples.MatchString(r.cells)
+	return hasEntries && (isCertainLog(r) || r.delimited) && !isAssignment
+}
+
+// tuples matches entries that have an index, a term and a command, as in "(1,1,a) (2,2,b)".
+var tuples = regexp.MustCompile(`^( *\(\d+, *\d+,[^,()]*\),?)+ *$`)
+
 func isCertainLog(r row) bool {
 	hasServerLabel := r.kind != freeform && r.kind != unlabelled && r.delimited // "leader: x"
 	isShortLog := (r.kind == numbered || r.belowHashHeading) && r.isNumeric()   // "S1 1"
@@ -36,18 +48,16 @@ func isCertainLog(r row) bool {
 // Row is the result of [Line].
 type Row struct {
 	ID           raft.ID
-	Line         int    // left to the caller, like the lines of Doubts
 	Name         string // the label as typed, or ""
 	Log          []raft.Term
+	Commands     []string  // like Log; "" for an entry without a command
 	Term         raft.Term // the current term, if HasTerm is set
 	HasTerm      bool
 	Leader, Down bool   // according to the label
+	Candidate    bool   // according to a remark; it has no effect
 	OldLeader    bool   // see [LogSet]
-	Unread       string // the first remark that says more than these fields and the commands do, or ""
+	WhyUnread    string // the advice if the row is [Unread], or ""
 	Remarks      []string
-	Doubts       []Doubt
-
-	annotations []annotation
 }
 
 // ErrLabel is returned by [Line] for a table row that has no server number.
@@ -79,7 +89,7 @@ func Line(line string) (Row, error) {
 	}
 	return Row{
 		ID: raft.ID(r.number), Name: r.displayName(), Log: log, Term: r.term, HasTerm: r.hasTerm, Leader: r.leader, Down: r.down,
-		OldLeader: r.isOldLeader(), Remarks: ignoredTextWarnings(nil, []row{r}), Doubts: remarkDoubts(&r, len(log), nil),
-		Unread: r.unreadRemark(), annotations: r.annotations,
+		OldLeader: r.isOldLeader(), Commands: commandsOf(&r, len(log)), WhyUnread: r.whyUnread(len(log), nil),
+		Candidate: r.isCandidate(), Remarks: ignoredTextWarnings(r.unreadRemarks(len(log)), r.starred),
 	}, err
 }
