@@ -53,8 +53,7 @@ func parseTags(h http.Header, name string) (tags []string, err error) {
 // protect. "If" is from WebDAV.
 var foreignHeaders = []string{"If-Unmodified-Since", "If", "Content-Range"}
 
-// refuseUnsupported returns an error if the server would have to ignore a part of a write: a foreign header, or a query.
-// A query may be a part of the key, as in page?id=2, or another system's option, such as ?ttl=30 or ?cas=0.
+// refuseUnsupported returns an error if the server would have to ignore one of a write's headers.
 func refuseUnsupported(r *http.Request, c condition) error {
 	for _, name := range foreignHeaders {
 		overridden := name == "If-Unmodified-Since" && c.Match != nil // RFC 9110, 13.1.4
@@ -62,11 +61,17 @@ func refuseUnsupported(r *http.Request, c condition) error {
 			return refusal(wire.Invalid, "this server does not support the header %s in a write; it supports If-Match and If-None-Match", name)
 		}
 	}
-	if r.URL.RawQuery != "" || r.URL.ForceQuery {
-		return refusal(wire.Invalid, "a write takes no query, but this one has %.80q: if the ? is part of the key, write it as %%3F; "+
-			"for a condition, send the header If-None-Match: * to create a key, or If-Match with the ETag of a GET to change it", "?"+r.URL.RawQuery)
-	}
 	return nil
+}
+
+// refuseQuery returns an error if a request for a key has a query. That may be a part of the key, as in page?id=2, or
+// another system's option, such as ?ttl=30 or ?cas=0.
+func refuseQuery(r *http.Request) error {
+	if r.URL.RawQuery == "" && !r.URL.ForceQuery {
+		return nil
+	}
+	return refusal(wire.Invalid, "a request for a key takes no query, but this one has %.80q: if the ? is part of the key, write it as %%3F; "+
+		"for a condition, send the header If-None-Match: * to create a key, or If-Match with the ETag of a GET to change it", "?"+r.URL.RawQuery)
 }
 
 func (c condition) present() bool { return len(c.Match)+len(c.NoneMatch) > 0 }

@@ -152,7 +152,7 @@ func TestForeignConditionsAndEncodingsAreRefused(t *testing.T) {
 			t.Helper()
 			must(t, c.put("lock", "alice"))
 			status, text := c.request(1, method, "/kv/lock"+query, "bob", header...)
-			_, value := c.request(1, "GET", "/kv/lock"+query, "", header...)
+			_, value := c.request(1, "GET", "/kv/lock", "", header...)
 			where := fmt.Sprintf("%s /kv/lock%s with the headers %q: ", method, query, header)
 			expect.Equal(t, where+"status", status, want)
 			expect.Contains(t, where+"body", text, advice)

@@ -152,6 +152,11 @@ func (g *httpGateway) operationContext(parent context.Context) (ctx context.Cont
 // rejected immediately.
 func parseRequest(r *http.Request, op kv.Op, c condition) (request wire.Request, err error) {
 	request.Op = op
+	if namesKey := op.Kind == kv.Get || op.Kind.Writes(); namesKey {
+		if err := refuseQuery(r); err != nil {
+			return request, err
+		}
+	}
 	request.Session, request.Seq, err = parseSession(r.Header, op.Kind)
 	if err != nil {
 		return request, err
