@@ -19,7 +19,7 @@ type fingerprint [sha256.Size]byte
 func fingerprintOf(files [][]byte) fingerprint {
 	var declarations []string
 	for _, text := range files {
-		declarations = append(declarations, declarationsIn(text)...)
+		declarations = append(declarations, declarationsIn(text, keepNames)...)
 	}
 	declarations = slices.DeleteFunc(declarations, func(d string) bool { return d == givenRaft })
 	slices.Sort(declarations)
@@ -27,10 +27,18 @@ func fingerprintOf(files [][]byte) fingerprint {
 }
 
 // givenRaft is the tokenized declaration from raftChoiceFile.
-var givenRaft = tokens([]byte("func Node() raft.Implementation { return course.Raft() }"))
+var givenRaft = tokens([]byte("func Node() raft.Implementation { return course.Raft() }"), keepNames)
+
+// spelling says whether two identifiers with different names count as different tokens.
+type spelling bool
+
+const (
+	keepNames   spelling = true
+	ignoreNames spelling = false
+)
 
 // declarationsIn returns the tokens of each declaration in a Go file, except for its imports.
-func declarationsIn(text []byte) (declarations []string) {
+func declarationsIn(text []byte, names spelling) (declarations []string) {
 	set := token.NewFileSet()
 	file, err := parser.ParseFile(set, "", text, parser.SkipObjectResolution)
 	if err != nil { // a build tag must have hidden this file from the compiler
@@ -48,7 +56,7 @@ func declarationsIn(text []byte) (declarations []string) {
 		}
 		start := set.Position(d.Pos()).Offset
 		end := set.Position(d.End()).Offset
-		declarations = append(declarations, tokens(text[start:end]))
+		declarations = append(declarations, tokens(text[start:end], names))
 	}
 	return declarations
 }
@@ -78,7 +86,7 @@ func implementationNames(file *ast.File) (names []*ast.BasicLit) {
 
 // tokens strips comments and formatting from Go code. It separates the tokens with NUL bytes, which Go source can't
 // contain.
-func tokens(text []byte) string {
+func tokens(text []byte, names spelling) string {
 	var s scanner.Scanner
 	s.Init(token.NewFileSet().AddFile("", -1, len(text)), text, nil, 0)
 	var list []string
@@ -90,6 +98,9 @@ func tokens(text []byte) string {
 		}
 		if kind == token.SEMICOLON {
 			literal = "" // automatically inserted semicolons have the literal "\n"
+		}
+		if kind == token.IDENT && names == ignoreNames {
+			literal = ""
 		}
 
 		// A trailing comma or semicolon before a closing bracket is just formatting.

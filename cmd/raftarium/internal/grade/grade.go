@@ -25,7 +25,8 @@
 //   - With --seeds-from, the "hunt" test uses eight consecutive seeds, starting at the largest.
 //   - For a feedback page, the grader tries to reproduce each failure with the default seeds, and then with seeds up to
 //     20, skipping any that are secret.
-//   - The --gradebook output is comma-separated UTF-8, with grades rounded to two decimals.
+//   - The --gradebook output is comma-separated UTF-8, with grades rounded to two decimals. Canvas gets them as
+//     percentages.
 //   - In the --csv output, text that looks like a formula is prefixed with an apostrophe. --gradebook copies its cells
 //     unchanged, even if they look like formulas.
 package grade

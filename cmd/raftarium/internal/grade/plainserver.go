@@ -12,7 +12,7 @@ import (
 const plainFile = "tests/exercises/plain/plain.go"
 
 // containsPlainServer reports whether the Go sources have all of that server's declarations, whatever else they
-// declare. root is raftarium's source folder.
+// declare and however they spell the names. root is raftarium's source folder.
 func containsPlainServer(root string, files [][]byte) bool {
 	text, err := os.ReadFile(filepath.Join(root, plainFile))
 	if err != nil {
@@ -20,11 +20,11 @@ func containsPlainServer(root string, files [][]byte) bool {
 	}
 	// The client begins with its constructor, and follows the server.
 	server, _, _ := strings.Cut(string(text), "\nfunc Client()")
-	wanted := declarationsIn([]byte(server))
+	wanted := declarationsIn([]byte(server), ignoreNames)
 
 	var submitted []string
 	for _, file := range files {
-		submitted = append(submitted, declarationsIn(file)...)
+		submitted = append(submitted, declarationsIn(file, ignoreNames)...)
 	}
 	isMissing := func(declaration string) bool { return !slices.Contains(submitted, declaration) }
 	return len(wanted) > 0 && !slices.ContainsFunc(wanted, isMissing)

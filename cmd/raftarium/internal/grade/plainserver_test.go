@@ -1,6 +1,10 @@
 package grade
 
 import (
+	"go/ast"
+	"go/format"
+	"go/parser"
+	"go/token"
 	"maps"
 	"os"
 	"path/filepath"
@@ -29,6 +33,26 @@ func copyOfPlain(t *testing.T) (server, client string) {
 	return server, "package main\n//" + client
 }
 
+// withOtherNames appends a letter to every identifier in a Go file.
+func withOtherNames(t *testing.T, text string) string {
+	t.Helper()
+	set := token.NewFileSet()
+	file, err := parser.ParseFile(set, "", text, parser.SkipObjectResolution)
+	if err != nil {
+		t.Fatalf("parsing the code to rename: %v", err)
+	}
+	for node := range ast.Preorder(file) {
+		if name, ok := node.(*ast.Ident); ok {
+			name.Name += "X"
+		}
+	}
+	var renamed strings.Builder
+	if err := format.Node(&renamed, set, file); err != nil {
+		t.Fatalf("printing the renamed code: %v", err)
+	}
+	return renamed.String()
+}
+
 func TestACopyOfTheHandoutsServerIsRecognized(t *testing.T) {
 	server, client := copyOfPlain(t)
 	firstHalf, secondHalf, _ := strings.Cut(server, "// apply applies")
@@ -48,6 +72,8 @@ func TestACopyOfTheHandoutsServerIsRecognized(t *testing.T) {
 		{"the server in two files", []string{"package main\n//" + secondHalf, firstHalf}, true},
 		{"the server under another name", []string{strings.Replace(server, `"plain"`, `"Ann"`, 1)}, true},
 		{"the server with other comments and line ends", []string{strings.NewReplacer("// ", "// mine: ", "\n", "\r\n").Replace(server)}, true},
+		{"the server with two other names", []string{strings.NewReplacer("lastSeq", "newest", "maxCopies", "limit").Replace(server)}, true},
+		{"the server with every name changed", []string{withOtherNames(t, server)}, true},
 		{"the client alone", []string{client}, false},
 		{"half of the server", []string{firstHalf}, false},
 		{"no files", nil, false},

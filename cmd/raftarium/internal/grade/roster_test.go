@@ -155,7 +155,7 @@ func TestCanvasFeedbackIsZippedIfTheUploadWas(t *testing.T) {
 		scored("leeann_LATE_101_2002_work.zip", 30), loose, scored("rossbo_106_2008_work.zip", 30),
 		scored("oneilpat_104_2005_work.zip", 3), scored("oneilpat_104_2006_work-1.zip", 30))
 
-	expect.Equal(t, "the filled Canvas table", table, "Student,ID,Section,Election (2041)\n\"Lee, Ann\",101,Systems,20\n\"van_Dam, Kim\",105,Systems,10\n")
+	expect.Equal(t, "the filled Canvas table", table, "Student,ID,Section,Election (2041)\n\"Lee, Ann\",101,Systems,100%\n\"van_Dam, Kim\",105,Systems,50%\n")
 	expectParts(t, "the teacher's notes", said, []string{`"oneilpat" has 2 submissions`, `the cell says "EX"`}, nil)
 	expectPages(t, pages, map[string]string{
 		"for-leeann_101_2002_feedback.zip": "PK", "for-rossbo_106_2008_feedback.zip": "PK", "for-van damkim_105_2007_feedback.html": "Result: 15 of 30",

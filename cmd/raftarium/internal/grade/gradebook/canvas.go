@@ -3,8 +3,10 @@ package gradebook
 import (
 	"errors"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 )
@@ -91,6 +93,15 @@ func readCanvas(t *table, named Columns) (*Book, error) {
 	b.uploaded = append(b.uploaded, uploadColumn{canvasSection, t.column(canvasSection)})
 	b.keepColumn(b.gradeColumn)
 	return b, nil
+}
+
+// canvasGrade returns a grade as a percentage of the maximum. Canvas looks a plain number up among the names of the
+// assignment's grading scheme, so with a scheme from 1 to 5, it would take 5 of 30 points for the best grade. The export
+// doesn't show whether there's such a scheme, but a percentage means the same with and without one.
+func canvasGrade(grade, maximum float64) string {
+	const precision = 1e6 // Canvas's points then round to grade, for any realistic maximum
+	percent := math.Round(precision*100*grade/maximum) / precision
+	return strconv.FormatFloat(percent, 'f', -1, 64) + "%"
 }
 
 // checkCanvasColumn returns an error if Canvas wouldn't import the grade column as written.

@@ -31,7 +31,8 @@ type Student struct {
 	Status   Status // only in Moodle
 
 	row      *row
-	isGraded bool // see [Book.SetGrade]
+	isGraded bool    // see [Book.SetGrade]
+	newGrade float64 // on the platform's scale; valid if isGraded
 	// anonymousName, such as "Participant", replaces Name in Moodle's anonymous downloads.
 	anonymousName string
 	group         string

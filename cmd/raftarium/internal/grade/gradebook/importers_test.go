@@ -2,6 +2,7 @@ package gradebook
 
 import (
 	"encoding/csv"
+	"math"
 	"path"
 	"regexp"
 	"slices"
@@ -58,8 +59,9 @@ func importIntoMoodle(t rapid.TB, file string, language moodleLanguage, maximum 
 	return grades
 }
 
-// importIntoCanvas returns the grades that Canvas takes from one column, by the user's ID.
-func importIntoCanvas(t rapid.TB, file, heading string) map[string]float64 {
+// importIntoCanvas returns the grades that Canvas takes from one column, by the user's ID. The assignment has the
+// worst possible grading scheme, in which every plain number names the best grade.
+func importIntoCanvas(t rapid.TB, file, heading string, maximum float64) map[string]float64 {
 	t.Helper()
 	rows := uploadedRows(t, file)
 	id := 1
@@ -75,9 +77,14 @@ func importIntoCanvas(t rapid.TB, file, heading string) map[string]float64 {
 	column := slices.Index(rows[0], heading)
 	grades := map[string]float64{}
 	for _, row := range rows[1:] {
-		grade, err := strconv.ParseFloat(strings.Replace(row[column], ",", ".", 1), 64)
-		if err == nil && !strings.Contains(row[0], "Points Possible") {
-			grades[row[id]] = grade
+		text, isPercentage := strings.CutSuffix(row[column], "%")
+		number, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
+		switch {
+		case err != nil || strings.Contains(row[0], "Points Possible"):
+		case isPercentage:
+			grades[row[id]] = math.Round(number*maximum) / 100 // the gradebook shows two decimals
+		default:
+			grades[row[id]] = maximum
 		}
 	}
 	return grades

@@ -74,14 +74,46 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 		s.Status = readStatus(s.row.text(status), s.submittedAt)
 	}
 
-	// In another language, we can't tell which column holds the grade's date, so all of them stay.
-	needed := []int{identifier, b.gradeColumn, t.column(moodleModified)}
+	modified := b.findGradingTime()
+	if len(modified) == 0 {
+		return nil, fmt.Errorf("found no column with the time of each grade, which is %q in English, and without which Moodle "+
+			"refuses the upload: download the worksheet again. The headings are:%s", moodleModified, listHeadings(t.header))
+	}
+	needed := append(modified, identifier, b.gradeColumn)
 	for i := range t.header {
-		if !b.isInEnglish() || slices.Contains(needed, i) {
+		if slices.Contains(needed, i) {
 			b.keepColumn(i)
 		}
 	}
 	return b, nil
+}
+
+// moodleTime matches a cell of a time column: a dash for "never", or a text with a year or a time of day.
+var moodleTime = regexp.MustCompile(`^-$|\p{Nd}{4}|\p{Nd}:\p{Nd}{2}`)
+
+// findGradingTime returns the column that says when each grade was given.
+//
+// In every language, the maximum is followed by one or two status columns, the submission's time, any online text, the
+// grade's time and any comments. So it's the second column in which every cell is a time. If there's a third, each
+// student's online text or comment looks like a time too, and the result has both candidates. Neither has a blank cell,
+// which would erase a comment.
+func (b *Book) findGradingTime() []int {
+	t := b.table
+	if b.isInEnglish() {
+		return []int{t.column(moodleModified)}
+	}
+
+	var times []int
+	for i := b.gradeColumn + 2; i < len(t.header); i++ {
+		lacksTime := func(r *row) bool { return !moodleTime.MatchString(r.text(i)) }
+		if !slices.ContainsFunc(t.rows, lacksTime) {
+			times = append(times, i)
+		}
+	}
+	if hasSubmissionTime := len(times) > 1; hasSubmissionTime {
+		return times[1:]
+	}
+	return times
 }
 
 func (b *Book) isInEnglish() bool { return b.table.column(moodleIdentifier) >= 0 }
