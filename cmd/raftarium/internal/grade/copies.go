@@ -108,6 +108,6 @@ func sameTokens(a, b []string) bool {
 	return slices.EqualFunc(a, b, func(nameA, nameB string) bool {
 		textA, errA := os.ReadFile(nameA)
 		textB, errB := os.ReadFile(nameB)
-		return errA == nil && errB == nil && tokens(withOwnImports(textA)) == tokens(withOwnImports(textB))
+		return errA == nil && errB == nil && tokens(withOwnImports(textA), keepNames) == tokens(withOwnImports(textB), keepNames)
 	})
 }
