@@ -33,7 +33,8 @@ func copyOfPlain(t *testing.T) (server, client string) {
 	return server, "package main\n//" + client
 }
 
-// withOtherNames appends a letter to every identifier in a Go file.
+// withOtherNames appends a letter to every identifier in a Go file, except for the contract's types of an
+// implementation, which a student can't rename.
 func withOtherNames(t *testing.T, text string) string {
 	t.Helper()
 	set := token.NewFileSet()
@@ -42,7 +43,7 @@ func withOtherNames(t *testing.T, text string) string {
 		t.Fatalf("parsing the code to rename: %v", err)
 	}
 	for node := range ast.Preorder(file) {
-		if name, ok := node.(*ast.Ident); ok {
+		if name, ok := node.(*ast.Ident); ok && !strings.HasSuffix(name.Name, "Implementation") {
 			name.Name += "X"
 		}
 	}

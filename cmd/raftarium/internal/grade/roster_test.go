@@ -141,7 +141,7 @@ func TestEachMemberOfAGroupGetsItsGradeAndPage(t *testing.T) {
 	table, pages, _ := upload(t, "moodle-groups-german.csv", gradebook.Columns{Grade: "Bewertung", Group: "Gruppe"},
 		scored("Team Süd_102_assignsubmission_file", 15))
 	expect.Equal(t, "students with the group's grade 6.25 in\n"+table, strings.Count(table, ",6.25,"), 2)
-	expect.Equal(t, "members of Team_Süd with the grade 6.25", strings.Count(table, "Team_Süd,6.25,"), 2)
+	expect.Contains(t, "the rows of Team_Süd's members", table, "Teilnehmer/in101,6.25,", "Teilnehmer/in103,6.25,")
 	expectPages(t, pages, map[string]string{
 		"Ann Lee_101_assignsubmission_file/feedback.html":     "Feedback for Team Süd",
 		"José Müller_103_assignsubmission_file/feedback.html": "Feedback for Team Süd",
@@ -256,9 +256,9 @@ func TestTheTeacherHearsOfEachGradeThatMoodleWouldSkip(t *testing.T) {
 		{name: "a zero", table: english + ",30,2 March,-", want: zero},
 		{name: "an archive", table: english + ",30,2 March,-", points: 1, hasArchive: true, want: order},
 		{name: "an English regrade", table: english + "7,30,2 March,3 March", points: 1},
-		{name: "a first German grade", table: german + ",30,2. März,-", points: 1},
-		{name: "a German regrade", table: german + "7,30,-,3. März", points: 1, want: dates},
-		{name: "a German grade after feedback", table: german + ",30,2. März,3. März", points: 1, want: dates},
+		{name: "a first German grade", table: german + ",30,2. März 2026,-", points: 1},
+		{name: "a German regrade", table: german + "7,30,-,3. März 2026", points: 1, want: dates},
+		{name: "a German grade after feedback", table: german + ",30,2. März 2026,3. März 2026", points: 1, want: dates},
 	} {
 		all := []Submission{scored("Ann_1_assignsubmission_file", c.points)}
 		r := rosterOf(t, c.table, gradebook.Columns{Grade: "Note"}, all...)
