@@ -22,7 +22,10 @@ import (
 // Topic marks a scenario as a case, in the header line "# topic: Find the bug".
 const Topic = "Find the bug"
 
-//go:embed *.txt
+// files holds the cases. Each is named, so that a stray file in this folder isn't published with the
+// page or a handout.
+//
+//go:embed case-[1-9].txt case-1[0-2].txt
 var files embed.FS
 
 var builtIn = sync.OnceValue(func() (list []scenarios.Scenario) {

@@ -12,7 +12,13 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-//go:embed *.txt
+// files holds the bugs' scenarios. Each is named, so that a stray file in this folder isn't published with the
+// page or a handout.
+//
+//go:embed anchovy.txt barbel.txt bream.txt carp.txt char.txt chub.txt cod.txt dace.txt eel.txt flounder.txt goby.txt
+//go:embed grayling.txt gurnard.txt hake.txt halibut.txt herring.txt ide.txt ling.txt loach.txt mackerel.txt minnow.txt
+//go:embed mullet.txt perch.txt pike.txt plaice.txt roach.txt ruffe.txt salmon.txt sardine.txt smelt.txt sole.txt
+//go:embed sprat.txt tench.txt trout.txt tuna.txt turbot.txt vendace.txt wrasse.txt zander.txt zingel.txt
 var files embed.FS
 
 // Suffix is the extension of a bug's scenario file.

@@ -13,8 +13,9 @@ import (
 )
 
 // selection decides which of a source folder's files students get. Teachers also keep grades, secret seeds and
-// solutions there, so a file must have a reason to be shipped: it's a Go file, a README, a .raft scenario, an image in a
-// shipped README, or embedded by a shipped package. Paths are relative to the source folder, and use slashes.
+// solutions there, so a file must have a reason to be shipped: it's a Go file, an exercise's README or .raft
+// scenario, an image in a shipped README, or embedded by a shipped package. Paths are relative to the source
+// folder, and use slashes.
 type selection struct {
 	root string
 	// isShipped maps each file that was considered to the decision. A skipped folder's path ends in a slash.
@@ -86,7 +87,8 @@ func isCourseFile(name string) bool {
 	case isIgnoredByGo(base):
 		return false
 	case path.Ext(base) != ".go":
-		return base == "README.md" || path.Ext(base) == ".raft"
+		isInExercise := strings.HasPrefix(path.Dir(name), exercisesDir+"/")
+		return name == courseReadme || (isInExercise && (base == "README.md" || path.Ext(base) == ".raft"))
 	case path.Dir(name) == finaleDir:
 		return base == "main.go" // `start` writes the others, from the teacher's solution
 	}

@@ -50,9 +50,12 @@ func TestAPrivateFileInAnyFolderIsNamedAndNotShipped(t *testing.T) {
 	clean := mustPlan(t, source, options{last: wholeCourse})
 	expect.Len(t, "files left out of a clean source folder", clean.leftOut, 0)
 
-	names := []string{"grades.csv", ".env", "notes.md", "node.go.old", "_node.go", ".node.go", "key.pdf", "scan.png", "seeds", "#node.go#"}
+	names := []string{"grades.csv", ".env", "notes.md", "node.go.old", "_node.go", ".node.go", "key.pdf", "scan.png", "seeds", "#node.go#", "key.txt"}
 	random := rand.New(rand.NewPCG(1, 2))
 	private := []string{"tests/exercises/hidden.txt", "tests/exercises/solution.go", "tests/exercises/01-election/exam/hidden.txt"}
+	for _, folder := range []string{"docs/scenarios", "internal/teach/cases", "internal/teach/rulelesson", "viz"} {
+		private = append(private, folder+"/midterm.txt", folder+"/midterm.raft", folder+"/README.md")
+	}
 	planted := map[string]bool{}
 	for _, name := range clean.shipped {
 		if folder := path.Dir(name); !planted[folder] {
@@ -74,39 +77,40 @@ func TestAPrivateFileInAnyFolderIsNamedAndNotShipped(t *testing.T) {
 }
 
 func TestAFileIsShippedOnlyForAReason(t *testing.T) {
+	const e = exercisesDir + "/11-quorum"
 	for _, c := range []struct {
 		name, readme, embed, file string
 		want                      bool
 	}{
-		{"scenario", "", "", "e/a.raft", true},
-		{"image", "![a](a.png)", "", "e/a.png", true},
-		{"image with a title", `![a](./img/A.JPG "a")`, "", "e/img/A.JPG", true},
-		{"image with an escaped space", "![a](my%20a.png)", "", "e/my a.png", true},
-		{"image in angle brackets", "![a](<shot (1).png>)", "", "e/shot (1).png", true},
-		{"image after a link", "[b](b.md), then ![a](a.svg?raw=true)", "", "e/a.svg", true},
-		{"image in a definition", "[a]: a.gif", "", "e/a.gif", true},
-		{"image in HTML", `<img alt="a" src='a.webp'>`, "", "e/a.webp", true},
-		{"image in a srcset", `<source srcset="a.png 1x, b.png 2x">`, "", "e/b.png", true},
+		{"scenario", "", "", e + "/a.raft", true},
+		{"image", "![a](a.png)", "", e + "/a.png", true},
+		{"image with a title", `![a](./img/A.JPG "a")`, "", e + "/img/A.JPG", true},
+		{"image with an escaped space", "![a](my%20a.png)", "", e + "/my a.png", true},
+		{"image in angle brackets", "![a](<shot (1).png>)", "", e + "/shot (1).png", true},
+		{"image after a link", "[b](b.md), then ![a](a.svg?raw=true)", "", e + "/a.svg", true},
+		{"image in a definition", "[a]: a.gif", "", e + "/a.gif", true},
+		{"image in HTML", `<img alt="a" src='a.webp'>`, "", e + "/a.webp", true},
+		{"image in a srcset", `<source srcset="a.png 1x, b.png 2x">`, "", e + "/b.png", true},
 		{"image from the root", "![a](/docs/a.png)", "", "docs/a.png", true},
-		{"image in a comment", "<!--\n![a](key.png)\n-->", "", "e/key.png", false},
-		{"image with a similar name", "![a](monkey.png)", "", "e/key.png", false},
-		{"image that is only mentioned", "Draw it, as in key.png.", "", "e/key.png", false},
-		{"link to a table", "[grades](grades.csv)", "", "e/grades.csv", false},
-		{"embedded file", "", `"a b.txt"`, "e/a b.txt", true},
-		{"embedded by a pattern", "", "*.txt", "e/a.txt", true},
-		{"beside an embedded file", "", "*.txt", "e/a.csv", false},
-		{"in an embedded folder", "", "testdata", "e/testdata/x/a.txt", true},
-		{"hidden in an embedded folder", "", "data", "e/data/.env", false},
-		{"hidden, but embedded with all", "", "all:data", "e/data/.keep", true},
-		{"Go file in a folder that Go ignores", "", "", "e/_solution/node.go", false},
+		{"image in a comment", "<!--\n![a](key.png)\n-->", "", e + "/key.png", false},
+		{"image with a similar name", "![a](monkey.png)", "", e + "/key.png", false},
+		{"image that is only mentioned", "Draw it, as in key.png.", "", e + "/key.png", false},
+		{"link to a table", "[grades](grades.csv)", "", e + "/grades.csv", false},
+		{"embedded file", "", `"a b.txt"`, e + "/a b.txt", true},
+		{"embedded by a pattern", "", "*.txt", e + "/a.txt", true},
+		{"beside an embedded file", "", "*.txt", e + "/a.csv", false},
+		{"in an embedded folder", "", "testdata", e + "/testdata/x/a.txt", true},
+		{"hidden in an embedded folder", "", "data", e + "/data/.env", false},
+		{"hidden, but embedded with all", "", "all:data", e + "/data/.keep", true},
+		{"Go file in a folder that Go ignores", "", "", e + "/_solution/node.go", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			source := t.TempDir()
-			put(t, source, "e/README.md", c.readme)
-			put(t, source, "e/e.go", "package e\nimport \"embed\"\n//go:embed e.go "+c.embed+"\nvar files embed.FS\n")
+			put(t, source, e+"/README.md", c.readme)
+			put(t, source, e+"/e.go", "package e\nimport \"embed\"\n//go:embed e.go "+c.embed+"\nvar files embed.FS\n")
 			put(t, source, c.file, "")
 
-			shipped, _, err := selectFiles(source, []string{"e"})
+			shipped, _, err := selectFiles(source, []string{e})
 
 			expect.Equal(t, "the error", err, nil)
 			expect.Equal(t, c.file+" is shipped", slices.Contains(shipped, c.file), c.want)
