@@ -38,6 +38,8 @@ type Start struct {
 	History string
 	// At is the virtual time at which the scenario opens.
 	At time.Duration
+	// AtZero means that the link asks for the time 0. A link without a time leaves the position to its scenario.
+	AtZero bool
 	// Events, if not 0, is the number of events up to At. The run then opens paused at exactly this position, unless
 	// Play is set.
 	Events uint64
@@ -71,6 +73,9 @@ type Reload struct {
 	UndoGroups string // which actions Undo takes back together, in an encoding that only the visualizer reads
 }
 
+// HasPosition reports whether the link says where in the run to open.
+func (s Start) HasPosition() bool { return s.At != 0 || s.AtZero || s.Events != 0 }
+
 // Encode returns the URL fragment without its "#", or "" for the zero Start. For the values that raftarium generates,
 // it needs no escaping inside double quotes in sh, cmd or PowerShell.
 func (s Start) Encode() string {
@@ -96,7 +101,7 @@ func (s Start) Encode() string {
 	add("step", strconv.Itoa(s.Step), s.Step > 0)
 	add("present", "1", s.Present)
 	add("embed", "1", s.Embed)
-	add("at", formatTime(s.At), s.At > 0)
+	add("at", formatTime(s.At), s.At > 0 || s.AtZero)
 	add("event", strconv.FormatUint(s.Events, 10), s.Events > 0)
 	add("play", "1", s.Play)
 	add("play", "0", s.Paused && !s.Play)
@@ -159,6 +164,7 @@ func Parse(fragment string) (Start, error) {
 			}
 		case "at":
 			s.At, err = parseTime(value)
+			s.AtZero = err == nil && s.At == 0
 		case "until":
 			s.Until, err = parseTime(value)
 		case "event":

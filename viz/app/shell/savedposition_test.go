@@ -126,3 +126,18 @@ func TestUndoStopsAtARunInWhichTheUserActed(t *testing.T) {
 	r.click(undoID)
 	r.wantActions("crash s2")
 }
+
+func TestALinkToTimeZeroOverridesTheFilesPosition(t *testing.T) {
+	for name, start := range map[string]link.Start{
+		"a saved file": {Scenario: savedAtTwoSeconds},
+		"a lesson":     {Open: "figure-8"},
+	} {
+		start.AtZero = true
+		r := open(t, laptop)
+		r.OpenAddress(start.Encode(), true)
+		r.settle()
+		if r.view.Now > netsim.Time(10*time.Millisecond) { // a link with only a time plays on from there
+			t.Errorf("%s opens at %v, want its start", name, r.view.Now)
+		}
+	}
+}

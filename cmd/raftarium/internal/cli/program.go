@@ -80,6 +80,7 @@ type Opening struct {
 	Scenario *script.Scenario // may be nil
 	Name     string           // the scenario's file name
 	At       time.Duration    // the virtual time to open at
+	AtZero   bool             // At is 0 because the user asked for that time, which overrides a position in the file
 	Argument string           // the command-line argument that named the scenario, if any
 	// Address, if set, is a link fragment (the part after "#") that encodes the scenario and the exact position.
 	Address string
@@ -103,7 +104,7 @@ func (o *Opening) Arguments() string {
 	if o.Violation > 0 {
 		return o.Shown() + " --at " + failure.At(o.Violation)
 	}
-	if o.At == 0 || o.PositionInLink {
+	if hasTime := o.At > 0 || o.AtZero; !hasTime || o.PositionInLink {
 		return o.Shown()
 	}
 	return o.Shown() + " --at " + o.At.String()

@@ -107,6 +107,7 @@ func Resolve(ctx context.Context, p cli.Program, o Options, s cli.Streams) (cli.
 	violation, err := ParseViolation("--at", o.At)
 	if err == nil && violation == 0 {
 		out.At, err = ParseAt(o.At)
+		out.AtZero = o.At != "" && out.At == 0
 	}
 	if err != nil {
 		return cli.Opening{}, err
@@ -129,7 +130,7 @@ func Resolve(ctx context.Context, p cli.Program, o Options, s cli.Streams) (cli.
 	out.Violation = violation
 	out.PositionInLink = IsLink(o.Scenario) && o.At == "" // suggested commands won't need --at
 
-	start := link.Start{At: out.At}
+	start := link.Start{At: out.At, AtZero: out.AtZero}
 	switch {
 	case violation > 0:
 		start, err = cli.AwaitGuarded(ctx, func(ctx context.Context) (link.Start, error) { return beforeViolation(ctx, p, sc, violation) })
@@ -156,6 +157,7 @@ func Resolve(ctx context.Context, p cli.Program, o Options, s cli.Streams) (cli.
 // withTime overrides a link's time. It clears the event number, digest and stop, which only apply to the original time.
 func withTime(start link.Start, at time.Duration) link.Start {
 	start.At = at
+	start.AtZero = at == 0
 	start.Events = 0
 	start.Digest = ""
 	start.Step = 0

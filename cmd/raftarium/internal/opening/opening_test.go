@@ -3,9 +3,11 @@ package opening
 import (
 	"os"
 	"testing"
+	"time"
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/cli/clitest"
+	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 )
 
@@ -23,5 +25,19 @@ func TestTheWindowPrefersAFileToALessonOfTheSameName(t *testing.T) {
 	}
 	if expect.Equal(t, "the built-in address that opens despite the local file lesson-2", o.Address, "") {
 		expect.Equal(t, "the scenario of the file lesson-2", o.Scenario.Source.Text, "# Mine\nseed 2")
+	}
+}
+
+func TestAtZeroReachesTheVisualizerForEachKindOfArgument(t *testing.T) {
+	const saved = "servers 3\nfor 5s\n# position: at=2s event=50\n"
+	inFolderWith(t, map[string]string{"saved.txt": saved})
+	address := "#" + link.Start{Scenario: saved, At: time.Second}.Encode()
+	for _, argument := range []string{"", "saved.txt", "lesson-1", address, "#at=3s"} {
+		o, err := ForWindow(t.Context(), clitest.Program(), Options{Scenario: argument, At: "0s"}, cli.Streams{Err: t.Output()})
+		expect.Equal(t, argument+": the error", err, nil)
+		expect.Equal(t, argument+": AtZero", o.AtZero, true)
+		if o.Address != "" {
+			expect.Contains(t, argument+": the address", o.Address, "at=0s")
+		}
 	}
 }

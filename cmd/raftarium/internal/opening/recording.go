@@ -47,6 +47,6 @@ func recordedOpening(o cli.Opening, violation int) (cli.Opening, error) {
 	if violation == 1 || o.At > rec.End.At.Duration() {
 		o.At = rec.End.At.Duration()
 	}
-	o.Address = link.Start{Scenario: string(text), Name: filepath.Base(o.Argument), At: o.At}.Encode()
+	o.Address = link.Start{Scenario: string(text), Name: filepath.Base(o.Argument), At: o.At, AtZero: o.AtZero}.Encode()
 	return o, nil
 }

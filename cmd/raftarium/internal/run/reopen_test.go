@@ -149,7 +149,7 @@ func TestALinkOpensAndRunsLikeItsScenario(t *testing.T) {
 	for _, prefix := range []string{"", "#", link.DefaultPage + "#", " 127.0.0.1:8777/a/?b=c#"} {
 		arg := prefix + want.Encode()
 		expect.DeepEqual(t, "the window's start for "+arg, opened(t, "", arg), want)
-		expect.DeepEqual(t, "the window's start for "+arg+" --at 0s", opened(t, "", arg, "--at", "0s"), link.Start{Scenario: want.Scenario, View: "logs"})
+		expect.DeepEqual(t, "the window's start for "+arg+" --at 0s", opened(t, "", arg, "--at", "0s"), link.Start{Scenario: want.Scenario, AtZero: true, View: "logs"})
 		if got, _ := decoded[report](t, "", "run", arg); got.Digest != direct.Digest {
 			t.Errorf("%s has digest %s, want %s as for the same scenario on stdin", arg, got.Digest, direct.Digest)
 		}
