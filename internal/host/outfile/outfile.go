@@ -1,4 +1,5 @@
-// Package outfile writes a command's output files without destroying the user's work.
+// Package outfile writes a command's output files without destroying the user's work. Every output goes through a
+// [File], so a write that fails leaves the earlier file as it was.
 //
 // A flag may replace its own earlier output, an empty file, a pipe or a device. Any other file is copied first, because
 // the user may have named it by mistake. People edit pages, pictures and scenarios, so those carry a [Checksum].
@@ -28,14 +29,14 @@ func Header(prefix, mark string) Format {
 	}
 }
 
-// Write is like os.WriteFile, but calls [Protect] first. A file that already holds data needs no copy.
+// Write is like [Replace], but calls [Protect] first. A file that already holds data needs no copy.
 func Write(name string, data []byte, isOwn Format, notes io.Writer) error {
 	if !Holds(name, data) {
 		if err := Protect(name, isOwn, notes); err != nil {
 			return err
 		}
 	}
-	return os.WriteFile(name, data, 0o666)
+	return Replace(name, data, Public)
 }
 
 // Holds reports whether name is a regular file with exactly these contents.
@@ -65,15 +66,17 @@ func Protect(name string, isOwn Format, notes io.Writer) error {
 // /dev/stdout is a regular file when the shell redirects it to one.
 func HasContents(name string) bool {
 	info, err := os.Stat(name)
-	if err != nil {
-		return false
-	}
+	return err == nil && info.Mode().IsRegular() && info.Size() > 0 && !isOwnStream(info)
+}
+
+// isOwnStream reports whether a file is this process's standard output or standard error.
+func isOwnStream(info fs.FileInfo) bool {
 	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
 		if output, err := stream.Stat(); err == nil && os.SameFile(info, output) {
-			return false
+			return true
 		}
 	}
-	return info.Mode().IsRegular() && info.Size() > 0
+	return false
 }
 
 // peekSize is enough for the largest scenario. A trace can take gigabytes.

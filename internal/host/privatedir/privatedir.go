@@ -2,7 +2,7 @@
 // files there without touching anybody else's.
 //
 // Unlike those from os.MkdirTemp, these folders keep their paths, so a later run finds and reuses its files. Use them
-// only for defaults: a folder that the user names keeps its permissions.
+// only for folders whose names we choose: a folder that the user names keeps its permissions.
 package privatedir
 
 import (
@@ -36,8 +36,8 @@ func chooseFor(user int, path string) string {
 	}
 }
 
-// Create makes sure that dir, a result of [Choose], is a private folder. It fails if another user has taken the path in
-// the meantime.
+// Create makes sure that dir is a private folder. It fails if another user has taken the path, which can happen even
+// after [Choose].
 func Create(dir string) error {
 	if err := os.MkdirAll(filepath.Dir(dir), 0o777); err != nil { // TMPDIR may name a folder that doesn't exist yet
 		return err

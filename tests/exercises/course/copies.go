@@ -16,6 +16,7 @@ import (
 	"reflect"
 	"slices"
 
+	"raftarium/internal/host/outfile"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -65,7 +66,7 @@ func writeCopies(dir string, node, service map[string][]byte) error {
 	}
 	exercises := path.Dir(reflect.TypeFor[origin]().PkgPath())
 	text := fmt.Appendf(nil, machinesFormat, path.Join(exercises, finaleFolder))
-	return os.WriteFile(filepath.Join(dir, machinesFile), text, 0o666)
+	return outfile.Replace(filepath.Join(dir, machinesFile), text, outfile.Public)
 }
 
 // writePackage replaces the Go files in dir with the subset of files that the named functions need, rewriting only
@@ -96,7 +97,7 @@ func writePackage(dir string, files map[string][]byte, functions ...string) erro
 		before := files[name][:file.Name.Pos()-file.FileStart]
 		after := files[name][file.Name.End()-file.FileStart:]
 		text := slices.Concat(before, []byte(filepath.Base(dir)), after)
-		if err := os.WriteFile(filepath.Join(dir, name), text, 0o666); err != nil {
+		if err := outfile.Replace(filepath.Join(dir, name), text, outfile.Public); err != nil {
 			return err
 		}
 	}

@@ -10,12 +10,12 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/command/bare"
+	"raftarium/internal/host/studentcode"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -234,7 +234,7 @@ func gradeFolder(ctx context.Context, dir string) (points, of int, err error) {
 		return 0, 0, errors.New("it does not compile")
 	}
 
-	check := exec.CommandContext(ctx, program, "check", "--json")
+	check := studentcode.Command(ctx, nil, program, "check", "--json")
 	check.Dir = dir
 	output, checkErr := check.Output() // check also exits non-zero when points are lost
 	var results []lab.Result

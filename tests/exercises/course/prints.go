@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"unicode/utf8"
 
 	"raftarium/internal/host/cpu"
+	"raftarium/internal/host/studentcode"
 	"raftarium/tests/exercises/internal/prints"
 	"raftarium/tests/exercises/internal/worker"
 	"raftarium/tests/exercises/lab"
@@ -44,8 +44,7 @@ func collectPrints(ctx context.Context, program, dir string, e *lab.Exercise, o 
 	ctx, cancel := context.WithTimeout(ctx, cpu.ClockLimit(limits.Start))
 	defer cancel()
 	var output prints.Collector
-	cmd := exec.CommandContext(ctx, program, args...)
-	cmd.Env = append(os.Environ(), limits.Setting())
+	cmd := studentcode.Command(ctx, []string{limits.Setting()}, program, args...)
 	cmd.Stdin = strings.NewReader(res.Scenario)
 	cmd.Stdout = &output
 	cmd.Stderr = &output

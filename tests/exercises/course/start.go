@@ -21,6 +21,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/command/bare"
+	"raftarium/internal/host/outfile"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -165,7 +166,7 @@ func unusedCopyName(name string) string {
 func writeFiles(to string, files map[string][]byte, w io.Writer) error {
 	names := slices.Sorted(maps.Keys(files))
 	for _, name := range names {
-		if err := os.WriteFile(filepath.Join(to, name), files[name], 0o666); err != nil {
+		if err := outfile.Replace(filepath.Join(to, name), files[name], outfile.Public); err != nil {
 			return err
 		}
 	}

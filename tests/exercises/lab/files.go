@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"raftarium/internal/host/fileutil"
+	"raftarium/internal/host/outfile"
 )
 
 // Given reports whether a file in an exercise's folder belongs to the course rather than the student. That covers
@@ -186,7 +187,7 @@ func Keep(dir string, show func(file string) string, results []Result) error {
 			return fmt.Errorf("cannot create a folder for the failed tests' scenarios: %w", err)
 		}
 		file := filepath.Join(dir, fmt.Sprintf("%s-seed%d.raft", res.Name, res.Seed))
-		if err := os.WriteFile(file, []byte(res.Scenario), 0o666); err != nil {
+		if err := outfile.Replace(file, []byte(res.Scenario), outfile.Public); err != nil {
 			return fmt.Errorf("cannot save a failed test's scenario: %w", err)
 		}
 		res.Replay = fmt.Sprintf("%s --at %s", show(file), res.At)

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/host/studentcode"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/tests/builtin"
@@ -109,8 +110,8 @@ func TestAWorkerSeesNeitherTheSeedsNorAHiddenEnvironment(t *testing.T) {
 		t.Fatalf("finding the test binary: %v", err)
 	}
 
-	p := Process{Program: program, Args: []string{"show arguments"}, HidesEnvironment: true}
-	results, err := Supervise(t.Context(), showingArguments, p, Options{Seeds: []uint64{secret}})
+	p := Process{Program: program, Args: []string{"show arguments"}}
+	results, err := Supervise(studentcode.Graded(t.Context()), showingArguments, p, Options{Seeds: []uint64{secret}})
 	if err != nil {
 		t.Fatalf("supervising the worker: %v", err)
 	}
@@ -127,7 +128,16 @@ func TestAWorkerSeesNeitherTheSeedsNorAHiddenEnvironment(t *testing.T) {
 
 func TestAStudentsOwnWorkerSeesTheirDebugSwitch(t *testing.T) {
 	t.Setenv("DEBUG", "1")
-	expect.Equal(t, "DEBUG=1 is in the worker's environment", slices.Contains(new(supervisor).environment(), "DEBUG=1"), true)
+	program, err := os.Executable()
+	if err != nil {
+		t.Fatalf("finding the test binary: %v", err)
+	}
+
+	results, err := Supervise(t.Context(), showingArguments, Process{Program: program, Args: []string{"show arguments"}}, Options{})
+	if err != nil {
+		t.Fatalf("supervising the worker: %v", err)
+	}
+	expect.Contains(t, "the worker's report", results[0].Reason, "DEBUG=1")
 }
 
 func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {

@@ -10,6 +10,8 @@ import (
 	"os/signal"
 	"syscall"
 	"time"
+
+	"raftarium/internal/host/studentcode"
 )
 
 // shutdownTimeout is how long to wait before interrupting the child, and again before killing it. raftarium's own
@@ -27,7 +29,7 @@ const signalExitBase = 128
 // child if it's still running after 5 s, and kills it after another 5 s. On Windows, only the console can interrupt the
 // child.
 func Instead(ctx context.Context, in io.Reader, program string, args ...string) error {
-	cmd := exec.Command(program, args...)
+	cmd := studentcode.Command(context.WithoutCancel(ctx), nil, program, args...) // runChild stops it
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, os.Stdout, os.Stderr
 	sigterms := make(chan os.Signal, 1)
 	signal.Notify(sigterms, syscall.SIGTERM)

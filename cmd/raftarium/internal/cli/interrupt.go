@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"raftarium/netsim/cluster"
@@ -57,4 +58,29 @@ func AwaitInput(ctx context.Context, kind string, read func() error) error {
 	case <-ctx.Done():
 		return errors.New("interrupted while reading the " + kind)
 	}
+}
+
+// rewordInterrupt gives every command the same message after an interrupt. It replaces the parts of err that stem from
+// ctx's cancellation, such as "--picture: context canceled", by one ErrInterrupted. A command's own account, such as
+// "interrupted at 2s of 1m0s", wraps no error, and so it stays.
+func rewordInterrupt(ctx context.Context, err error) error {
+	isInterrupt := func(err error) bool {
+		return errors.Is(err, ErrInterrupted) || errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))
+	}
+	if ctx.Err() == nil || !isInterrupt(err) {
+		return err
+	}
+	return errors.Join(ErrInterrupted, errors.Join(slices.DeleteFunc(joinedErrors(err), isInterrupt)...))
+}
+
+// joinedErrors undoes errors.Join, at any depth.
+func joinedErrors(err error) (parts []error) {
+	joined, ok := err.(interface{ Unwrap() []error })
+	if !ok {
+		return []error{err}
+	}
+	for _, inner := range joined.Unwrap() {
+		parts = append(parts, joinedErrors(inner)...)
+	}
+	return parts
 }

@@ -6,6 +6,7 @@ package grade
 import (
 	"bytes"
 	"io"
+	"io/fs"
 	"os"
 
 	"raftarium/internal/host/outfile"
@@ -27,8 +28,9 @@ const (
 // lossFinder compares the contents of two results files. It returns unknownLoss if it can't understand one of them.
 type lossFinder func(earlier, current []byte) loss
 
-// replaceResults writes a results file. It first backs up the existing file if findLoss reports a loss.
-func replaceResults(name string, write func(io.Writer) error, findLoss lossFinder, diag io.Writer) error {
+// replaceResults writes a results file, which gets perm if it's new. It first backs up the existing file if findLoss
+// reports a loss.
+func replaceResults(name string, perm fs.FileMode, write func(io.Writer) error, findLoss lossFinder, diag io.Writer) error {
 	var results bytes.Buffer
 	if err := write(&results); err != nil {
 		return err
@@ -41,7 +43,7 @@ func replaceResults(name string, write func(io.Writer) error, findLoss lossFinde
 		}
 		say(diag, "copied the earlier %s to %s, because %s", name, kept, why)
 	}
-	return os.WriteFile(name, results.Bytes(), 0o666)
+	return outfile.Replace(name, results.Bytes(), perm)
 }
 
 // whyBackUp returns the loss from replacing the named file's contents with current.

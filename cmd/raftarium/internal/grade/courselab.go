@@ -89,8 +89,7 @@ func (b *builder) gradeLab(ctx context.Context, o Options, labTask *task) ([]lab
 		return labResults(labTask.name, "the submission has no key-value service, or its Clerk sends no RPC"), nil
 	}
 	b.cache.fill(ctx, labExercise, func(ctx context.Context) error { return tree.FillCache(ctx, b.temp) })
-	out := filepath.Join(o.Scenarios, filepath.FromSlash(labTask.submission.Name), labTask.name)
-	report, err := b.testLab(ctx, o, tree, mitlab.NamesOf(labTests(labTask.name)), o.Seeds, out)
+	report, err := b.testLab(ctx, o, tree, mitlab.NamesOf(labTests(labTask.name)), o.Seeds, o.runsFolder(labTask))
 	if failed, ok := errors.AsType[*build.CompileError](err); ok {
 		if failed.Ours { // the code compiles with go test, so a zero would be wrong
 			labTask.ungradedTests = mitlab.NamesOf(labTests(labTask.name))
@@ -154,7 +153,7 @@ func (b *builder) testLab(ctx context.Context, o Options, tree *build.Tree, test
 	return mitlab.Run(ctx, mitlab.Options{
 		Tree: tree, Tests: tests, Config: script.DefaultConfig(), Seeds: seeds, All: true,
 		Jobs: 1, Time: o.Limits.Patience, Total: o.Limits.Time + labExtraTime, Memory: o.Limits.Memory,
-		Out: out, Program: b.program,
+		Out: out, PrivateOut: o.hasSecretSeeds(), Program: b.program,
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -19,9 +20,9 @@ import (
 
 func TestTheServiceOfALabIsGraded(t *testing.T) {
 	slow.Test(t, "builds a lab")
-	t.Setenv("BUG", "unsaved-sessions")
+	dir := labWithBug(t, "unsaved-sessions")
 	all, err := Run(t.Context(), Options{
-		Dirs: []string{"../mitlab/testdata/small"}, Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
+		Dirs: []string{dir}, Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
 	})
 	if err != nil {
 		t.Fatalf("grading the small lab: %v", err)
@@ -49,15 +50,37 @@ func copyLab(t *testing.T, name string, service bool) string {
 	return dir
 }
 
+// labWithBug returns a copy of the small lab, with its service and one of its bugs.
+func labWithBug(t *testing.T, bug string) string {
+	t.Helper()
+	return plantBug(t, copyLab(t, "small", true), strconv.Quote(bug))
+}
+
+// plantBug replaces the environment variable that selects a bug in a copy of the small lab, because grading hides it.
+// name is a Go expression. plantBug returns dir.
+func plantBug(t *testing.T, dir, name string) string {
+	t.Helper()
+	for _, file := range []string{"raft/raft.go", "kvraft/client.go"} {
+		file = filepath.Join(dir, file)
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatalf("reading the copy of the lab: %v", err)
+		}
+		const variable = `os.Getenv("BUG")`
+		write(t, file, bytes.Replace(text, []byte(variable), []byte(variable+" + "+name), 1))
+	}
+	return dir
+}
+
 func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 	slow.Test(t, "builds a lab with its own runtime")
-	t.Setenv("BUG", "unsaved-vote")
+	dir := labWithBug(t, "unsaved-vote")
 	broken := t.TempDir()
 	if err := os.MkdirAll(filepath.Join(broken, "src", "labrpc"), 0o777); err != nil {
 		t.Fatalf("creating an empty lab: %v", err)
 	}
 	all, err := Run(t.Context(), Options{
-		Dirs: []string{"../mitlab/testdata/small", broken}, Exercises: []string{labExercise},
+		Dirs: []string{dir, broken}, Exercises: []string{labExercise},
 		Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
 	})
 	if err != nil {
@@ -210,9 +233,9 @@ func TestLooseFilesInsideTheTeachersLabEarnNoPointsFromTheTeachersRaft(t *testin
 
 func TestAnExtraRunCostsThePointsOfItsTest(t *testing.T) {
 	slow.Test(t, "builds a lab")
-	t.Setenv("BUG", "equal-only")
+	dir := labWithBug(t, "equal-only")
 	all, err := Run(t.Context(), Options{
-		Dirs: []string{"../mitlab/testdata/small"}, Exercises: []string{serviceExercise},
+		Dirs: []string{dir}, Exercises: []string{serviceExercise},
 		Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
 	})
 	if err != nil {

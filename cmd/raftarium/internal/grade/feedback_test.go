@@ -338,8 +338,7 @@ func TestTheFeedbackRepeatsAFailureWithAPublicSeed(t *testing.T) {
 
 func TestTheFeedbackForAnMITLabSuggestsTheLabCommand(t *testing.T) {
 	slow.Test(t, "builds a lab twice")
-	t.Setenv("BUG", "unsaved-vote")
-	dir := copyLab(t, "alice", false)
+	dir := plantBug(t, copyLab(t, "alice", false), `"unsaved-vote"`)
 	pages := feedbackOf(t, Options{Dirs: []string{dir}, Seeds: []uint64{secretSeed}, Limits: lab.DefaultLimits})
 	expectParts(t, "the page for the bug unsaved-vote", pages["alice.html"], []string{"with an empty votedFor", "<pre>raftarium lab --test persistence "}, []string{secretDigits, filepath.Dir(dir), ".rec.txt"})
 }

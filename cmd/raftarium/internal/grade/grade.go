@@ -50,6 +50,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/internal/host/gotool"
+	"raftarium/internal/host/studentcode"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
@@ -87,9 +88,18 @@ type Options struct {
 	findsSteps      bool            // finds the step at which `next` stops, even without Feedback; see firstfailure.go
 }
 
+// hasSecretSeeds reports whether the teacher's outputs must be private. The students' outputs are redacted instead.
+func (o *Options) hasSecretSeeds() bool { return o.Seeds != nil }
+
+// runsFolder returns the folder for a task's failing runs.
+func (o *Options) runsFolder(t *task) string {
+	return filepath.Join(o.Scenarios, filepath.FromSlash(t.submission.Name), t.name)
+}
+
 // Run grades the submissions. The results are in argument order, with each submission's tests in exercise order. An
 // error means that nothing could be graded.
 func Run(ctx context.Context, o Options) ([]Submission, error) {
+	ctx = studentcode.Graded(ctx)
 	source, err := checkout.Find()
 	if err != nil {
 		return nil, fmt.Errorf("grading needs raftarium's source code: %w", err)
@@ -359,13 +369,13 @@ func (b *builder) gradeExercise(ctx context.Context, o Options, t *task) ([]lab.
 			stepErr = fmt.Errorf("the report and the student's `next` command may name different steps: %w", err)
 		}
 	}
-	saveErr := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
+	saveErr := keepRuns(o, t, show, results)
 	return results, errors.Join(picturesErr, reprosErr, stepErr, saveErr)
 }
 
 // workerProcess describes the process that runs the tests of a built exercise in the folder dir.
 func workerProcess(program, dir string, limits lab.Limits) lab.Process {
-	return lab.Process{Program: program, Args: []string{"check"}, Dir: dir, Limits: limits, HidesEnvironment: true}
+	return lab.Process{Program: program, Args: []string{"check"}, Dir: dir, Limits: limits}
 }
 
 // award applies the exercise's scoring rule to its complete test results.

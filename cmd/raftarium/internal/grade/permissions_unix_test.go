@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
@@ -203,16 +202,6 @@ func TestAWritableFileInAReadOnlyFolderIsWritten(t *testing.T) {
 
 	_, notes, _ = gradeUpload(t, "--csv", "locked/grades.csv")
 	expect.Contains(t, "the notes once the file has grades", notes, warning)
-}
-
-func TestCheckingAPipeDoesNotWaitForItsReader(t *testing.T) {
-	pipe := filepath.Join(t.TempDir(), "grades.csv")
-	if err := syscall.Mkfifo(pipe, 0o600); err != nil {
-		t.Fatalf("creating a pipe: %v", err)
-	}
-	if err := tryWriting(pipe); err != nil {
-		t.Errorf("checking a pipe: %v, want no error", err)
-	}
 }
 
 func TestOnlyTheDefaultFolderForFailingRunsIsMadePrivate(t *testing.T) {

@@ -6,11 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
 	"path/filepath"
 
-	"raftarium/cmd/raftarium/internal/output"
 	"raftarium/internal/host/fileutil"
 	"raftarium/internal/host/outfile"
 )
@@ -24,8 +21,8 @@ func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
 		if f.name == "" || reported[f.flag] {
 			continue
 		}
-		if err := tryWriting(f.name); err != nil {
-			errs = append(errs, fmt.Errorf("%s: cannot write %s: %w", f.flag, f.name, withoutPath(err)))
+		if err := outfile.Check(f.name); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", f.flag, err))
 			reported[f.flag] = true
 			continue
 		}
@@ -42,28 +39,4 @@ func checkWritable(files []outputFile, scenarios string, diag io.Writer) error {
 		fmt.Fprintf(diag, "note: --scenarios: cannot write into %s, so the failing runs won't be saved: %v\n", scenarios, withoutPath(err))
 	}
 	return errors.Join(errs...)
-}
-
-// tryWriting returns the error that creating or replacing a file would give.
-func tryWriting(name string) error {
-	info, err := os.Stat(name)
-	if errors.Is(err, fs.ErrNotExist) {
-		return fileutil.TryCreatingIn(filepath.Dir(output.FollowLinks(name)))
-	}
-	if err != nil {
-		return err
-	}
-	if !info.Mode().IsRegular() && !info.IsDir() {
-		return nil // opening a pipe would wait for its reader, and closing it would end the reader's input
-	}
-
-	access := os.O_WRONLY
-	if outfile.HasContents(name) {
-		access = os.O_RDWR // the contents are compared or copied before they're replaced
-	}
-	f, err := os.OpenFile(name, access, 0)
-	if err != nil {
-		return err
-	}
-	return f.Close()
 }

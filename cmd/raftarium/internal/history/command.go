@@ -2,7 +2,6 @@
 package history
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -93,7 +92,7 @@ func (o *historyOptions) run(ctx context.Context, p cli.Program, s cli.Streams) 
 	}
 	a, err := cli.Await(ctx, func() (*history.Answer, error) { return h.Check(), nil })
 	if err != nil {
-		return fmt.Errorf("%w while checking the history", err)
+		return err
 	}
 	if o.json {
 		err = cli.PrintJSON(s.Out, describeHistory(a))
@@ -139,11 +138,10 @@ func (o *historyOptions) read(ctx context.Context, s cli.Streams) (*history.Hist
 }
 
 func (o *historyOptions) draw(ctx context.Context, p cli.Program, s cli.Streams, a *history.Answer) error {
-	var b bytes.Buffer
 	name := o.picture.File
-	warning, err := p.Pictures.Picture(ctx, &b, cli.Drawing{History: a, Dark: o.picture.Theme == output.DarkTheme, PNG: output.Extension(name) == ".png"})
+	image, warning, err := output.Render(ctx, p.Pictures.Picture, cli.Drawing{History: a, Dark: o.picture.Theme == output.DarkTheme, PNG: output.Extension(name) == ".png"})
 	if err == nil {
-		err = output.SaveImage(name, b.Bytes(), s.Err)
+		err = output.SaveImage(name, image, s.Err)
 	}
 	if err != nil {
 		return fmt.Errorf("--picture: %w", err)

@@ -168,7 +168,7 @@ func huntPlan(p cli.Program, o huntOptions, changed func(string) bool) (hunt.Opt
 	if o.seeds > 0 && o.from > ^uint64(0)-(o.seeds-1) {
 		errs = append(errs, fmt.Errorf("--from: the seeds would go past the largest one, %d", ^uint64(0)))
 	}
-	if err := output.CheckOut("--out", o.out, "the report"); err != nil {
+	if err := output.CheckName("--out", o.out, "the report"); err != nil {
 		errs = append(errs, err)
 	}
 	if o.jobs < 0 {
@@ -206,6 +206,9 @@ func huntCommand(name string, f *pflag.FlagSet) string {
 func runHunt(ctx context.Context, p cli.Program, o huntOptions, f *pflag.FlagSet, s cli.Streams) error {
 	h, part, err := huntPlan(p, o, f.Changed)
 	if err != nil {
+		return err
+	}
+	if err := output.CheckOut("--out", o.out, "the report"); err != nil {
 		return err
 	}
 	p.Code = findings.WithCommitWatch(p.Code)

@@ -33,7 +33,7 @@ func (out outputFolder) write(name string, data []byte, isOwn outfile.Format) er
 		return err
 	}
 	if out.notes == nil {
-		return os.WriteFile(name, data, 0o666)
+		return outfile.Replace(name, data, outfile.Public)
 	}
 	return outfile.Write(name, data, isOwn, out.notes)
 }

@@ -7,7 +7,6 @@ import (
 	"encoding/gob"
 	"errors"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/internal/host/cpu"
+	"raftarium/internal/host/studentcode"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -54,9 +54,9 @@ func runProcess(ctx context.Context, program string, j job.Job, dir string) (*pr
 	limited, cancel := context.WithTimeout(ctx, cpu.ClockLimit(j.Time))
 	defer cancel()
 	var output tailBuffer
-	cmd := exec.CommandContext(limited, program, "-test.run=^"+build.EntryPoint+"$", "-test.v")
+	settings := slices.Concat(processEnv, []string{"TMPDIR=" + dir, "TMP=" + dir})
+	cmd := studentcode.Command(limited, settings, program, "-test.run=^"+build.EntryPoint+"$", "-test.v")
 	cmd.Dir = dir
-	cmd.Env = slices.Concat(os.Environ(), processEnv, []string{"TMPDIR=" + dir, "TMP=" + dir})
 	cmd.Stdout, cmd.Stderr = &output, &output
 	cmd.WaitDelay = time.Second
 

@@ -29,7 +29,7 @@ func NoteUnwritten(w io.Writer, reason string, files ...File) {
 func Check(files []File, scenario string, out io.Writer) error {
 	for i, f := range files {
 		if err := CheckOut(f.Flag, f.Name, "the verdict"); err != nil {
-			return cli.Misuse(err)
+			return err
 		}
 		switch {
 		case isStdoutFile(f.Name, out):
@@ -46,9 +46,24 @@ func Check(files []File, scenario string, out io.Writer) error {
 	return nil
 }
 
-// CheckOut validates an output flag's path, so that a command can fail before a long computation. name must be empty or
-// name a file in an existing directory. stdout says what standard output is used for, to explain why "-" is rejected.
+// CheckOut validates an output flag's path, so that a command can fail before a long computation. name must pass
+// [CheckName], or the result is a usage error. An unwritable file is an external problem instead.
 func CheckOut(flag, name, stdout string) error {
+	if name == "" {
+		return nil
+	}
+	if err := CheckName(flag, name, stdout); err != nil {
+		return cli.Misuse(err)
+	}
+	if err := outfile.Check(name); err != nil {
+		return fmt.Errorf("%s: %w", flag, err)
+	}
+	return nil
+}
+
+// CheckName returns an error unless name is empty or names a file in an existing directory. stdout says what standard
+// output is used for, to explain why "-" is rejected.
+func CheckName(flag, name, stdout string) error {
 	if name == "" {
 		return nil
 	}
@@ -79,7 +94,7 @@ func SameFile(a, b string) bool {
 	if errA == nil && errB == nil {
 		return ia.Mode().IsRegular() && os.SameFile(ia, ib)
 	}
-	return errA != nil && errB != nil && sameLocation(FollowLinks(a), FollowLinks(b))
+	return errA != nil && errB != nil && sameLocation(outfile.FollowLinks(a), outfile.FollowLinks(b))
 }
 
 // sameLocation reports whether two files that don't exist yet would have the same name and directory. It compares
@@ -95,21 +110,6 @@ func sameLocation(a, b string) bool {
 	return os.SameFile(folderA, folderB) && filepath.Base(a) == filepath.Base(b)
 }
 
-// FollowLinks resolves a chain of symlinks. The final target need not exist.
-func FollowLinks(name string) string {
-	for range 40 { // bounded in case of a symlink loop
-		to, err := os.Readlink(name)
-		if err != nil {
-			break
-		}
-		if !filepath.IsAbs(to) {
-			to = filepath.Join(filepath.Dir(name), to)
-		}
-		name = to
-	}
-	return filepath.Clean(name)
-}
-
 // isStdoutFile reports whether name, which may be /dev/stdout, is the regular file that out is redirected to. The two
 // outputs would overwrite each other.
 func isStdoutFile(name string, out io.Writer) bool {
@@ -122,11 +122,10 @@ func isStdoutFile(name string, out io.Writer) bool {
 	return errA == nil && errB == nil && at.Mode().IsRegular() && os.SameFile(at, named)
 }
 
-// CreateTrace creates the --trace file, without read access. If name is a pipe, read access would make us a reader too,
-// so writes could block forever once the real reader is gone.
-func CreateTrace(name string, notes io.Writer) (*os.File, error) {
+// CreateTrace starts writing the --trace file.
+func CreateTrace(name string, notes io.Writer) (*outfile.File, error) {
 	if err := outfile.Protect(name, IsTrace, notes); err != nil {
 		return nil, err
 	}
-	return os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o666)
+	return outfile.Create(name, outfile.Public)
 }

@@ -2,6 +2,7 @@ package output
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -78,6 +79,19 @@ func CheckSheetName(name string) error {
 	return nil
 }
 
+// drawFunc is the type of the functions in [cli.Pictures] that draw a file.
+type drawFunc = func(context.Context, io.Writer, cli.Drawing) (warning string, err error)
+
+// Render draws d in memory. After an interrupt, it returns an error even if draw ignores ctx.
+func Render(ctx context.Context, draw drawFunc, d cli.Drawing) (data []byte, warning string, err error) {
+	var b bytes.Buffer
+	warning, err = cli.AwaitGuarded(ctx, func(ctx context.Context) (string, error) { return draw(ctx, &b, d) })
+	if err := cmp.Or(ctx.Err(), err); err != nil {
+		return nil, "", err
+	}
+	return b.Bytes(), warning, nil
+}
+
 // Write renders d to the --picture and --sheet files, and prints their names to s.Out. If rendering fails, the file is
 // left untouched.
 func (o *PictureFlags) Write(ctx context.Context, p cli.Pictures, d cli.Drawing, s cli.Streams) error {
@@ -85,17 +99,15 @@ func (o *PictureFlags) Write(ctx context.Context, p cli.Pictures, d cli.Drawing,
 	d.Dark = o.Theme == DarkTheme
 	d.PNG = Extension(o.File) == ".png"
 
-	type drawFunc = func(context.Context, io.Writer, cli.Drawing) (warning string, err error)
 	type saveFunc = func(name string, data []byte, notes io.Writer) error
 	write := func(flag, name string, draw drawFunc, save saveFunc) error {
 		if name == "" {
 			return nil
 		}
 		runtime.GC()
-		var b bytes.Buffer
-		warning, err := cli.AwaitGuarded(ctx, func(ctx context.Context) (string, error) { return draw(ctx, &b, d) })
+		data, warning, err := Render(ctx, draw, d)
 		if err == nil {
-			err = save(name, b.Bytes(), s.Err)
+			err = save(name, data, s.Err)
 		} else if ctx.Err() == nil && !cli.OutOfMemory(err) {
 			err = cli.Misuse(err)
 		}

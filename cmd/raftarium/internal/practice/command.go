@@ -104,6 +104,9 @@ func (o *practiceOptions) run(ctx context.Context, p cli.Program, s cli.Streams)
 	if err := output.CheckSheetName(o.sheet); err != nil {
 		return err
 	}
+	if err := output.CheckOut("--sheet", o.sheet, "the questions"); err != nil {
+		return err
+	}
 	own, err := readOwnQuestions(ctx, p, s, o.files)
 	if err != nil {
 		return err
@@ -125,7 +128,7 @@ func (o *practiceOptions) run(ctx context.Context, p cli.Program, s cli.Streams)
 		_, err := io.WriteString(s.Out, practiceText(sheets))
 		return err
 	}
-	document, err := practiceHTML(ctx, p, sheets)
+	document, err := cli.Await(ctx, func() (string, error) { return practiceHTML(ctx, p, sheets) })
 	if err != nil {
 		return fmt.Errorf("--sheet: %w", err)
 	}

@@ -2,11 +2,10 @@ package run
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"os"
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/output"
@@ -32,8 +31,8 @@ func writeHistory(ctx context.Context, name string, h *check.History, notes io.W
 	return nil
 }
 
-func closeTrace(t *output.Trace, file *os.File) error {
-	if err := errors.Join(t.Flush(), file.Close()); err != nil {
+func closeTrace(t *output.Trace, file *outfile.File) error {
+	if err := cmp.Or(t.Flush(), file.Close()); err != nil {
 		return fmt.Errorf("--trace: %w", err)
 	}
 	return nil

@@ -21,13 +21,17 @@ func TestReplayExitStatusPrefersTheVerdictToAWriteError(t *testing.T) {
 	if err := os.CopyFS(folder, os.DirFS("../../../../kv/live/internal/driver/testdata/format2")); err != nil {
 		t.Fatalf("copying the sample data folder: %v", err)
 	}
+	// Only --out is checked before the work, so it's the default file that must fail.
+	if err := os.Mkdir(filepath.Join(folder, "replay.rec.txt"), 0o777); err != nil {
+		t.Fatalf("blocking the recording's name: %v", err)
+	}
 	wantStatus := func(records string, want int) {
 		t.Helper()
 		var errs strings.Builder
-		args := []string{"replay", folder, "--out", filepath.Join(folder, "missing", "run.rec.txt")}
+		args := []string{"replay", folder}
 		got := root.Main(t.Context(), cli.Program{More: []*cobra.Command{ReplayCommand()}}, args, cli.Streams{Out: io.Discard, Err: &errs})
-		expect.Equal(t, records+" records: exit status with an unwritable --out (1 is failed, 6 is undecided)", got, want)
-		expect.Contains(t, records+" records: the write error on stderr", errs.String(), "run.rec.txt")
+		expect.Equal(t, records+" records: exit status with an unwritable recording (1 is failed, 6 is undecided)", got, want)
+		expect.Contains(t, records+" records: the write error on stderr", errs.String(), "replay.rec.txt")
 	}
 	wantStatus("intact", cli.StatusFailed)
 

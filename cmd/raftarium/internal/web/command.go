@@ -20,6 +20,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/opening"
 	"raftarium/internal/format/link"
+	"raftarium/internal/host/outfile"
 	"raftarium/internal/host/webstart"
 	"raftarium/internal/teach/lecture"
 	"raftarium/internal/teach/scenarios"
@@ -103,7 +104,9 @@ func runWeb(ctx context.Context, p cli.Program, o webOptions, s cli.Streams) err
 	}
 
 	if o.out != "" {
-		return writeSite(ctx, p, o, contents, manual, s)
+		// Compressing the page and drawing the manual ignore ctx. A site stays usable if its write is abandoned.
+		_, err := cli.Await(ctx, func() (struct{}, error) { return struct{}{}, writeSite(ctx, p, o, contents, manual, s) })
+		return err
 	}
 	return listenAndServe(ctx, p, o, contents, manual, s)
 }
@@ -122,7 +125,7 @@ func readSiteContents(ctx context.Context, p cli.Program, o webOptions, s cli.St
 	if err != nil {
 		return c, err
 	}
-	start := link.Start{At: run.At}
+	start := link.Start{At: run.At, AtZero: run.AtZero}
 	if sc := run.Scenario; sc != nil {
 		if len(sc.Source.Text) > link.MaxScenario {
 			return c, cli.Misusef("%s is too long for a page, where the limit is %d MB", sc.Source.Name, link.MaxScenario>>20)
@@ -146,6 +149,9 @@ func writeSite(ctx context.Context, p cli.Program, o webOptions, contents siteCo
 	}
 	if err := web.CheckOut(o.out); err != nil {
 		return err
+	}
+	if err := outfile.CheckFolder(o.out); err != nil {
+		return fmt.Errorf("--out: %w", err)
 	}
 
 	site, err := makeSite(ctx, p, contents, web.Thorough, s)

@@ -1,0 +1,128 @@
+//go:build unix
+
+package outfile_test
+
+import (
+	"fmt"
+	"io"
+	"io/fs"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"raftarium/internal/host/outfile"
+	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/nonroot"
+	"raftarium/internal/testutil/testdir"
+)
+
+func TestReplacingKeepsLinksAndPermissions(t *testing.T) {
+	links := map[string]func(target, name string) error{"symbolic link": os.Symlink, "hard link": os.Link}
+	for kind, link := range links {
+		for _, perm := range []fs.FileMode{0o600, 0o640, 0o666, 0o755} {
+			t.Chdir(t.TempDir())
+			write(t, "target", "the earlier, longer text")
+			expect.Equal(t, "the error from chmod", os.Chmod("target", perm), nil)
+			expect.Equal(t, "the error from linking", link("target", "link"), nil)
+			what := fmt.Sprintf("through a %s to a file with mode %o: ", kind, perm)
+
+			f, err := outfile.Create("link", outfile.Public)
+			if err != nil {
+				t.Fatalf("%screating the output: %v", what, err)
+			}
+			fmt.Fprint(f, "new")
+			expect.Equal(t, what+"the contents before Close", outfile.Peek("target"), "the earlier, longer text")
+			expect.Equal(t, what+"the error from Close", f.Close(), nil)
+
+			expect.Equal(t, what+"the target's contents", outfile.Peek("target"), "new")
+			expect.Equal(t, what+"the link's contents", outfile.Peek("link"), "new")
+			expect.Equal(t, what+"the permissions", testdir.Permissions(t, "target"), perm)
+			entries, _ := os.ReadDir(".") // the comparison notices an error
+			expect.Len(t, what+"the folder's files", entries, 2)
+		}
+	}
+}
+
+// draftFor starts replacing a file with two names. The hard link forces the copy that replaces the rename on Windows.
+func draftFor(t *testing.T, earlier, text string) *outfile.File {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	write(t, "a", earlier)
+	expect.Equal(t, "the error from linking", os.Link("a", "b"), nil)
+	f, err := outfile.Create("a", outfile.Public)
+	if err != nil {
+		t.Fatalf("creating the output: %v", err)
+	}
+	fmt.Fprint(f, text)
+	return f
+}
+
+func TestADraftOfAnyLengthIsCopiedWhole(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 30 {
+		earlier := strings.Repeat("old", random.IntN(3)*random.IntN(20_000))
+		text := strings.Repeat("newer", random.IntN(3)*random.IntN(20_000))
+
+		err := draftFor(t, earlier, text).Close()
+
+		what := fmt.Sprintf("replacing %d bytes by %d: ", len(earlier), len(text))
+		expect.Equal(t, what+"the error", err, nil)
+		expect.Equal(t, what+"the file has the new text", outfile.Peek("b") == text, true)
+	}
+}
+
+func TestADiskThatFillsDuringTheCopyKeepsTheEarlierFile(t *testing.T) {
+	earlier := strings.Repeat("old ", 1<<20) // the limit applies to the whole process, so leave room for the test's log
+	f := draftFor(t, earlier, "a longer text: "+earlier)
+	var normal syscall.Rlimit
+	expect.Equal(t, "the error from reading the limit", syscall.Getrlimit(syscall.RLIMIT_FSIZE, &normal), nil)
+	limited := normal
+	setTo(&limited.Cur, len(earlier)+1)
+	expect.Equal(t, "the error from setting the limit", syscall.Setrlimit(syscall.RLIMIT_FSIZE, &limited), nil)
+
+	err := f.Close()
+
+	expect.Equal(t, "the error from restoring the limit", syscall.Setrlimit(syscall.RLIMIT_FSIZE, &normal), nil)
+	expect.Contains(t, "the error", fmt.Sprint(err), "file too large", "the new contents are in")
+	expect.Equal(t, "the file is unchanged", outfile.Peek("b") == earlier, true)
+}
+
+// setTo assigns to a limit, whose type differs between systems.
+func setTo[T int64 | uint64](limit *T, value int) { *limit = T(value) }
+
+func TestAReadOnlyFileIsNotReplaced(t *testing.T) {
+	nonroot.Become(t)
+	name := filepath.Join(t.TempDir(), "a.txt")
+	write(t, name, "earlier")
+	testdir.Chmod(t, name, 0o444)
+
+	err := outfile.Replace(name, []byte("new"), outfile.Public)
+
+	expect.Contains(t, "the error", fmt.Sprint(err), "a.txt", "permission denied")
+	expect.Equal(t, "the contents", outfile.Peek(name), "earlier")
+}
+
+func TestADescriptorGetsTheOutput(t *testing.T) {
+	opened, err := os.Create(filepath.Join(t.TempDir(), "a.txt"))
+	if err != nil {
+		t.Fatalf("opening a file as a shell would: %v", err)
+	}
+	defer opened.Close()
+
+	err = outfile.Replace(fmt.Sprint("/dev/fd/", opened.Fd()), []byte("new"), outfile.Public)
+
+	expect.Equal(t, "the error", err, nil)
+	text, _ := io.ReadAll(io.NewSectionReader(opened, 0, 100)) // the comparison notices an error
+	expect.Equal(t, "the contents, read through the descriptor", string(text), "new")
+}
+
+func TestCheckingAPipeDoesNotWaitForItsReader(t *testing.T) {
+	pipe := filepath.Join(t.TempDir(), "grades.csv")
+	if err := syscall.Mkfifo(pipe, 0o600); err != nil {
+		t.Fatalf("creating a pipe: %v", err)
+	}
+	expect.Equal(t, "the error from checking a pipe", outfile.Check(pipe), nil)
+}
