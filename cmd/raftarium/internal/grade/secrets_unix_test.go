@@ -76,7 +76,7 @@ func TestNoOutputLeaksASecret(t *testing.T) {
 	lab := copyLab(t, "eve", false)
 	raft := filepath.Join(lab, "raft", "raft.go")
 	text, _ := os.ReadFile(raft) // an empty Raft would fail the test
-	write(t, raft, regexp.MustCompile(`(?m)^func \(r \*Raft\) RequestVote\(.*\{$`).ReplaceAll(text, []byte("$0\n"+reveal)))
+	write(t, raft, regexp.MustCompile(`(?m)^func \(r \*Raft\) Start\(.*\{$`).ReplaceAll(text, []byte("$0\n"+reveal)))
 
 	for name, submission := range map[string]string{election: exercise, labExercise: lab} {
 		dir := t.TempDir()
