@@ -3,6 +3,7 @@
 package grade
 
 import (
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -62,7 +63,7 @@ func TestNoOutputLeaksASecret(t *testing.T) {
 	slow.Test(t, "builds an exercise and a lab")
 	defer syscall.Umask(syscall.Umask(0o022))
 	t.Setenv("TEACHERS_TOKEN", "swordfish")
-	seeds := write(t, filepath.Join(t.TempDir(), "hidden.txt"), []byte(secretDigits))
+	seeds := write(t, filepath.Join(t.TempDir(), "hidden.txt"), fmt.Append(nil, uint64(secretSeed)))
 
 	// Both submissions panic during a run, so that there's a failing run to save.
 	const reveal = `panic("found [" + os.Getenv("TEACHERS_TOKEN") + "]")`
