@@ -40,7 +40,7 @@ type Job struct {
 // Op is the operation that a step performs.
 type Op int
 
-// The operations. Each is valid in any state, so any subset of a test's steps is still runnable.
+// The operations. Each is valid in any state, so correct code passes any subset of a test's steps.
 const (
 	Wait    Op = iota
 	Elect      // a connected majority must elect a leader

@@ -71,7 +71,7 @@ func (c *call) send(at site, duplicate bool) {
 	case c.drawLoss() || c.net.replyHold.dropsRequestsOf(c.sender):
 		c.failAfter(extraLatency)
 	case c.net.requestHold.wants(c):
-		c.request.Latency = int(longestReplyHold.Microseconds()) // matters only if the run ends first
+		c.request.Latency = int(longestHold.Microseconds()) // matters only if the run ends first
 		c.net.requestHold.add(c)
 	default:
 		latency := baseLatency + extraLatency

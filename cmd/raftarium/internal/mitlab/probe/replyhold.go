@@ -10,9 +10,9 @@ import (
 // delivers the stale replies. job.Mark chooses a server for job.Reelect without holding back any replies.
 
 const (
-	// longestReplyHold is the time after which a hold expires on its own. This frees a server that waits for a reply
-	// with its mutex locked.
-	longestReplyHold = 10 * time.Second
+	// longestHold is the time after which a hold on replies or requests expires on its own. This frees a server that
+	// waits for a reply with its mutex locked, even if a reduced test lacks the job.Release.
+	longestHold = 10 * time.Second
 	// reelectionTime is long enough for several elections.
 	reelectionTime = 5 * time.Second
 )

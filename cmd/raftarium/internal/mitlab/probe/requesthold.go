@@ -1,10 +1,14 @@
 package probe
 
+import "time"
+
 // requestHold keeps selected requests in the network until a later step delivers them. The zero value holds none. It is
 // guarded by mu.
 type requestHold struct {
 	selects func(*call) bool // nil if no more requests are to be held
 	held    []*call
+	// expiresAt is when a hold on the servers' requests ends on its own, or 0 if there is no such hold.
+	expiresAt time.Duration
 }
 
 // wants reports whether c should be held. The caller holds mu.
@@ -47,7 +51,17 @@ func (h *requestHold) holdClerkRequest(c *clerk, servers int) {
 	}
 }
 
-// holdRaftRequests holds all requests between servers. The caller holds mu.
+// holdRaftRequests holds all requests between servers, for at most longestHold. The caller holds mu.
 func (h *requestHold) holdRaftRequests() {
 	h.selects = func(c *call) bool { return c.sender != nil }
+	expiresAt := now() + longestHold
+	h.expiresAt = expiresAt
+	afterDelay(longestHold, func() {
+		if h.expiresAt == expiresAt {
+			h.release()
+		}
+	})
 }
+
+// separatesServers reports whether the servers' requests are being held. The caller holds mu.
+func (h *requestHold) separatesServers() bool { return h.expiresAt > 0 }

@@ -121,9 +121,15 @@ func (tc *testCluster) submit(among []*node) (accepted []job.AcceptedCommand) {
 
 // connectedMajority returns a majority of the servers that reach each other reliably, and that no other server can
 // disturb. It returns nil if there is none. Raft guarantees progress only to such a majority.
+//
+// It must know every fault that outlasts its step, because a reduced test may lack the step that ends the fault.
 func (tc *testCluster) connectedMajority() []*node {
+	mu.Lock()
+	holdsRequests := tc.net.requestHold.separatesServers()
+	mu.Unlock()
+
 	unreliable := tc.net.lossPerMillion > 0 || tc.net.latePercent > 0 || tc.net.maxDelay > 0
-	if unreliable || stalls.percent.Load() > 0 {
+	if unreliable || holdsRequests || stalls.percent.Load() > 0 {
 		return nil
 	}
 	active := selectNodes(tc.nodes, (*node).active)
@@ -342,7 +348,7 @@ func (tc *testCluster) holdReplies(window time.Duration) {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	tc.net.replyHold = replyHold{leader: leader.incarnation, sentBefore: now() + window, releaseAt: now() + longestReplyHold}
+	tc.net.replyHold = replyHold{leader: leader.incarnation, sentBefore: now() + window, releaseAt: now() + longestHold}
 }
 
 // holdAcknowledgements waits up to progressBound for a follower to acknowledge entries. It holds back that reply, and
@@ -355,7 +361,7 @@ func (tc *testCluster) holdAcknowledgements() {
 			return
 		}
 		tc.net.onAcceptedRequest = nil
-		end := now() + longestReplyHold
+		end := now() + longestHold
 		tc.net.replyHold = replyHold{leader: c.sender, sentBefore: end, releaseAt: end}
 		afterDelay(time.Microsecond, func() { close(acknowledged) })
 	}
