@@ -18,7 +18,7 @@ func TestALateRequestExposesADuplicateTableThatKnowsOnlyTheLastOperation(t *test
 	f := o.Failure.Finding.Format()
 	expect.Equal(t, "the failed run", o.test, "late-request")
 	expect.Contains(t, "the finding", f.Text, `returned "[1][2][3][2]", not "[1][2][3]"`)
-	expect.Contains(t, "the finding", f.Text, `". C1 had already moved on`, "Every earlier sequence number is a duplicate too")
+	expect.Contains(t, "the finding", f.Text, `". C1 had already moved on`, "with <= instead of ==", "If it uses random IDs")
 	expect.Contains(t, "the evidence", strings.Join(f.Lines, "\n"), `C1's Append("k", "[3]") returns`)
 	expectPlayback(t, r, o)
 }

@@ -215,6 +215,10 @@ func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 	text := fmt.Sprintf("%s sent index %d on applyCh, but its service was waiting for index %d. "+
 		"Raft must send entries in order, and may skip only those in a snapshot that the service has.",
 		nameOf(e), e.N, ch.appliedUpTo+1)
+	if skipped, inLog := a.cluster.servers[e.Server].log.At(ch.appliedUpTo + 1); inLog && skipped.Command == "" {
+		text += fmt.Sprintf(" Entry %d has no command, but the service needs its index too. "+
+			"If a new leader appends such an entry, remove that step, because the lab's own tests reject it.", ch.appliedUpTo+1)
+	}
 	return violation(ApplyOrder, "§5.3", text, evidence...)
 }
 

@@ -36,9 +36,8 @@ type node struct {
 	rpcObjects []any // the objects whose methods handle its RPCs
 
 	// The minimal service's state, guarded by mu.
-	applied       int // every entry up to this index is applied
-	newestCommand int // the highest driver command among those entries
-	highestSeen   int // the highest index of a command that has arrived, even out of order
+	applied       int // the highest index applied since the last snapshot was restored, or else that snapshot's
+	newestCommand int // the highest driver command up to that index
 	// unreadableSnapshot means that the persisted snapshot uses the student's own encoding, so the service doesn't know
 	// which index it restarts from.
 	unreadableSnapshot bool
@@ -158,10 +157,7 @@ func (n *node) apply(m applyMsg) {
 
 // noteArrival records a remark if m is a snapshot that another goroutine's command has overtaken. The caller holds mu.
 func (n *node) noteArrival(m applyMsg) {
-	if m.isCommand {
-		n.highestSeen = max(n.highestSeen, m.index)
-	}
-	isLateSnapshot := m.isSnapshot && n.applied < m.index && m.index < n.highestSeen
+	isLateSnapshot := m.isSnapshot && m.index < n.applied
 	if sender, ok := n.snapshotSenders.siteOf(m.index); ok && isLateSnapshot {
 		n.recordOnApplyCh(tape.Event{Kind: tape.Remark, N: m.index, Text: job.OvertakenRemark + sender}, site{})
 	}
@@ -216,7 +212,8 @@ func (n *node) install(m applyMsg) {
 }
 
 // execute handles a command from applyCh. It fails the run if Start promised a different index for that command. Other
-// mistakes, such as gaps, are left to package judge.
+// mistakes, such as gaps, are left to package judge. The service carries on after a gap, so that a run with --warn
+// doesn't also fail for a lack of progress or a large log.
 func (n *node) execute(m applyMsg) {
 	var command int
 	_, err := fmt.Sscan(m.command, &command)
@@ -224,12 +221,11 @@ func (n *node) execute(m applyMsg) {
 	mu.Lock()
 	n.skipUnreadableSnapshot(m.index)
 	n.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command}, m.sentAt)
-	inOrder := m.index == n.applied+1
+	isNew := m.index > n.applied
+	snapshotIsDue := thisJob.Snapshots && m.index/snapshotEvery > n.applied/snapshotEvery
 	fromDriver := err == nil && command <= commands.last // anything else is the Raft's own no-op
-	if inOrder {
-		n.applied++
-	}
-	if inOrder && fromDriver {
+	n.applied = max(n.applied, m.index)
+	if isNew && fromDriver {
 		n.newestCommand = max(n.newestCommand, command)
 	}
 	newestCommand := n.newestCommand
@@ -248,7 +244,6 @@ func (n *node) execute(m applyMsg) {
 		})
 	}
 
-	snapshotIsDue := thisJob.Snapshots && inOrder && m.index%snapshotEvery == 0
 	if r, ok := n.raft.(snapshotter); ok && snapshotIsDue {
 		mu.Lock()
 		forgetSave(n.id)
