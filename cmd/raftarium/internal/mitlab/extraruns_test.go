@@ -23,6 +23,17 @@ func TestALateRequestExposesADuplicateTableThatKnowsOnlyTheLastOperation(t *test
 	expectPlayback(t, r, o)
 }
 
+func TestAnOldTryExposesAnApplierThatKnowsOnlyTheLastOperation(t *testing.T) {
+	r := smallService(t, "kvraft", "equal-at-apply", 1)
+	r.Tests = []string{"lost-reply"}
+
+	o := requireFailure(t, r, judge.ExactlyOnce)
+
+	expect.Equal(t, "the failed run", o.test, "old-try")
+	expect.Contains(t, "the finding", o.Failure.Finding.Text, `returned "[1][2][3][2]", not "[1][2][3]"`, "When a server applies an entry")
+	expectPlayback(t, r, o)
+}
+
 func TestARetryOfTheLatestOperationGetsNoAdviceAboutEarlierNumbers(t *testing.T) {
 	r := smallService(t, "kvraft", "handler-only", replaySeeds)
 	r.Tests = []string{"retry"}
@@ -40,7 +51,7 @@ func TestCorrectServicesIgnoreALateRequest(t *testing.T) {
 	} {
 		t.Run(c.pkg+" "+c.variant, func(t *testing.T) {
 			r := smallService(t, c.pkg, c.variant, DefaultSeeds)
-			r.Tests = []string{"late-request"}
+			r.Tests = []string{"late-request", "old-try"}
 
 			expect.Len(t, "warnings", requirePass(t, r).Warnings, 0)
 		})
@@ -68,6 +79,6 @@ func TestEachExtraRunFollowsOneGradedTest(t *testing.T) {
 func TestExtraRunsFollowTheirTestWithoutCountingAsRuns(t *testing.T) {
 	report := requirePass(t, small(t, "", 2, "agreement", snapshotTest))
 
-	expect.DeepEqual(t, "the extra runs", report.ExtraRuns, []string{emptyLogRun, snapshotTermRun})
+	expect.DeepEqual(t, "the extra runs", report.ExtraRuns, []string{"empty-log", "snapshot-term", "early-snapshot"})
 	expect.Equal(t, "the runs of snapshots with two seeds", report.Tests[1].Runs, 2)
 }

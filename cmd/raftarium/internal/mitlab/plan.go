@@ -90,6 +90,9 @@ func (p *plan) expectCommit() *plan { return p.do(job.Agree) }
 func (p *plan) awaitLeader() *plan { return p.add(job.Step{Op: job.Elect, Optional: true}) }
 func (p *plan) awaitCommit() *plan { return p.add(job.Step{Op: job.Agree, Optional: true}) }
 
+// awaitApply waits, at most a second, for the instant at which a command is first applied on any server.
+func (p *plan) awaitApply() *plan { return p.do(job.AtApply) }
+
 // These steps take no time. cutOff partitions the given servers from the rest until heal.
 
 func (p *plan) submit(commands int) *plan { return p.set(job.Submit, commands) }
@@ -114,6 +117,9 @@ func (p *plan) holdReplies(d time.Duration) *plan { return p.set(job.Hold, int(d
 func (p *plan) markLeader() *plan                 { return p.holdReplies(0) }
 func (p *plan) reelect() *plan                    { return p.do(job.Reelect) }
 func (p *plan) release() *plan                    { return p.do(job.Release) }
+
+// favor waits for d, and meanwhile drops all requests except the marked server's.
+func (p *plan) favor(d time.Duration) *plan { return p.set(job.Favor, int(d/ms)) }
 
 func (p *plan) unreliableNetwork() *plan {
 	return p.lossPercent(10).delayUpTo(30 * ms).lateReplyPercent(30)

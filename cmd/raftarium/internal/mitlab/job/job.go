@@ -68,7 +68,10 @@ const (
 
 	// The following operations are only for extra runs.
 
-	Mark      // chooses one of Servers for Reelect
+	Mark      // chooses one of Servers for Reelect or Favor
+	Favor     // for N ms, drops all requests except those of the server of the last Mark
+	KeepLog   // the services of Servers take no more snapshots until they restart
+	AtApply   // waits until a command is applied for the first time, on any server
 	HoldAcks  // waits until a follower acknowledges entries, and holds back that leader's replies from then until Release
 	SplitVote // holds back the servers' requests until each running server has sent one
 	HoldVotes // likewise, but until Release
@@ -185,8 +188,7 @@ const (
 	PanicRemark = "panic"
 	// LeaderRemark says that GetState reported both this server and another as leader of term N.
 	LeaderRemark = "leader"
-	// HandlerRemark precedes the Deliver of a request whose term is newer than the server's. The payload is the
-	// handler's site.
+	// HandlerRemark says which handler gets the server's following requests whose tape.RPC is N. The payload is its site.
 	HandlerRemark = "handler "
 	// ExtraRemark precedes a RequestVote with an extra field, which may mark a pre-vote.
 	ExtraRemark = "extra"

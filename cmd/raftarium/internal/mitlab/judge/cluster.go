@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -14,7 +15,8 @@ type cluster struct {
 	size    int
 	servers [tape.MaxServers]server
 	sent    []*tape.Event // Send events, indexed by message number
-	// highestReceived holds the highest index in any request that a server received for a term.
+	// highestReceived holds the highest index in any request that a server has answered for a term, except for requests
+	// that visibly left its log unchanged.
 	highestReceived map[serverTerm]int
 
 	single             bool // the server has no Raft
@@ -63,6 +65,8 @@ func (c *cluster) onRemark(e *tape.Event) {
 		c.servers[e.Server].outdated = nil
 	case strings.HasPrefix(e.Text, job.TermRemark):
 		c.servers[e.Server].nextTermSite = strings.TrimPrefix(e.Text, job.TermRemark)
+	case strings.HasPrefix(e.Text, job.HandlerRemark):
+		c.servers[e.Server].handlerSites[e.N] = strings.TrimPrefix(e.Text, job.HandlerRemark)
 	case isLockedRemark(e):
 		c.servers[e.Server].locked = e
 		c.servers[e.Server].outdated = nil
@@ -77,6 +81,26 @@ func (c *cluster) onSend(e *tape.Event) {
 	if e.Message.RPC == tape.Other && c.requestOf(e).RPC != tape.Other {
 		c.sawUnreadableReply = true
 	}
+	if !isRequest(e.Message) {
+		c.onReply(e)
+	}
+}
+
+// onReply moves a leader's request from its receiver's unanswered ones to highestReceived.
+func (c *cluster) onReply(e *tape.Event) {
+	s := &c.servers[e.Server]
+	request := c.requestOf(e)
+	i := slices.IndexFunc(s.unanswered, func(r receipt) bool { return r.request == request })
+	if i < 0 {
+		return
+	}
+
+	logUnchanged := hasLog(c.stateAtSend(e)) && s.unanswered[i].logChanges == s.logChanges
+	if request.RPC != tape.AppendEntries || !logUnchanged {
+		key := serverTerm{e.Server, request.Term}
+		c.highestReceived[key] = max(c.highestReceived[key], lastIndex(request))
+	}
+	s.unanswered = slices.Delete(s.unanswered, i, i+1)
 }
 
 func (c *cluster) onDeliver(e *tape.Event) {
@@ -87,9 +111,8 @@ func (c *cluster) onDeliver(e *tape.Event) {
 	}
 
 	// Treat an unknown RPC as a leader's request, since it might be one.
-	key := serverTerm{m.To, m.Term}
-	c.highestReceived[key] = max(c.highestReceived[key], lastIndex(m))
 	receiver := &c.servers[m.To]
+	receiver.unanswered = append(receiver.unanswered, receipt{request: m, logChanges: receiver.logChanges})
 	receiver.highestLeaderTerm = max(receiver.highestLeaderTerm, m.Term)
 	receiver.unobservedRequest = true
 }
@@ -105,6 +128,9 @@ func (c *cluster) onChange(e *tape.Event) (before *tape.State, logBefore tape.Lo
 	}
 	s.state = after
 	s.log.Follow(after)
+	if len(after.Entries) > 0 || s.log.Base != logBefore.Base || s.log.Last() != logBefore.Last() {
+		s.logChanges++
+	}
 	s.termSite = s.nextTermSite
 	s.nextTermSite = ""
 	if before == nil || before.Role != after.Role {
@@ -132,10 +158,12 @@ func (c *cluster) stateAtSend(send *tape.Event) *tape.State {
 
 func (c *cluster) isMajority(set serverSet) bool { return 2*set.count() > c.size }
 
-// receiversOf returns the servers that have received a request from term that extends at least to index.
+// receiversOf returns the servers that may have stored a request from term that extends at least to index. A server
+// that has answered the request without changing its log hasn't, although it may have had the entries before.
 func (c *cluster) receiversOf(index, term int) (receivers serverSet) {
+	reachesIndex := func(r receipt) bool { return r.request.Term == term && lastIndex(r.request) >= index }
 	for server := range min(c.size, tape.MaxServers) {
-		if c.highestReceived[serverTerm{server, term}] >= index {
+		if c.highestReceived[serverTerm{server, term}] >= index || slices.ContainsFunc(c.servers[server].unanswered, reachesIndex) {
 			receivers = receivers.with(server)
 		}
 	}
@@ -169,10 +197,12 @@ func (c *cluster) voteFact(vote *tape.Event) job.Line {
 type server struct {
 	state      *tape.State // nil until the first state after a start
 	log        tape.Log
+	logChanges int         // the number of Changes that have affected log
 	roleChange *tape.Event // the Change that gave it its current role
 	down       bool
 	// The lines that set the term in its latest Change and in its next one, or "".
 	termSite, nextTermSite string
+	handlerSites           [tape.InstallSnapshot + 1]string // by tape.RPC, or ""
 
 	outdated *tape.Event // the remark that flagged state as stale, or nil
 	// locked is the remark saying that state was read under a held lock, or nil. The probe does that only when it's
@@ -186,8 +216,15 @@ type server struct {
 
 	// Messages that it has received.
 	lastDelivery      *tape.Event
-	highestLeaderTerm int  // the highest term in any leader's request
-	unobservedRequest bool // a leader's request arrived, and its effect may not be on the tape yet
+	unanswered        []receipt // leaders' requests without a reply, even from before a crash
+	highestLeaderTerm int       // the highest term in any leader's request
+	unobservedRequest bool      // a leader's request arrived, and its effect may not be on the tape yet
+}
+
+// receipt is a leader's request that has arrived at a server.
+type receipt struct {
+	request    *tape.Message
+	logChanges int // the server's count at the arrival
 }
 
 // upToDateState returns the server's state, or nil if it's unknown or stale.

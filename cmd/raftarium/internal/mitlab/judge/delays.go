@@ -58,6 +58,14 @@ func (d *delays) isStalled(server int) bool {
 	return slices.ContainsFunc(d.openStalls, func(open stall) bool { return open.start.Server == server })
 }
 
+// hinders reports whether, at the current event e, a crash, a stall, a pause or a held lock may keep e's server from
+// acting on a message. e must have a server.
+func (d *delays) hinders(e *tape.Event) bool {
+	s := &d.cluster.servers[e.Server]
+	isInterruption := e.Kind == tape.Crash || e.Kind == tape.Stall || e.Kind == tape.Pause
+	return isInterruption || d.isStalled(e.Server) || s.outdated != nil || s.locked != nil
+}
+
 func (d *delays) onReply(e *tape.Event) {
 	d.answered[e.Server] = append(d.answered[e.Server], e.Message.Request)
 }

@@ -127,7 +127,7 @@ func TestAHandlerIsBlamedOnlyIfItAcceptsWithoutAdoptingTheTerm(t *testing.T) {
 			t.Run(fmt.Sprintf("%s/adopts term=%v,accepts=%v", name, c.adopts, c.accepts), func(t *testing.T) {
 				r := newTimedRun()
 				request := r.post(2, tape.Message{RPC: rpc, To: 1, Request: tape.None, Term: 2})
-				r.add(tape.Event{Kind: tape.Remark, Server: 1, Text: job.HandlerRemark + "a.go:7 (Handle)"})
+				r.add(tape.Event{Kind: tape.Remark, Server: 1, N: int(rpc), Text: job.HandlerRemark + "a.go:7 (Handle)"})
 				r.arrive(request)
 				if c.adopts {
 					r.change(1, tape.State{Term: 2})

@@ -38,11 +38,14 @@
 //	progress         the first stage at which a cluster is stuck, and its last states
 //	reportedFailure  the evidence and position of a failure that the probe found
 //
-// Three more checks only warn. Each finds a misstep, a step that Raft forbids but that can be harmless (missteps.go):
+// Six more checks warn about a misstep, a step that Raft forbids but that can be harmless (missteps.go):
 //
-//	snapshotTerms  a request has the right term for the snapshot's last entry
-//	matchIndexes   matchIndex covers only entries that the follower has received
-//	leaderCommits  a follower obeys leaderCommit
+//	snapshotTerms   a request has the right term for the snapshot's last entry
+//	matchIndexes    matchIndex covers only entries that the follower has; a false success reply fails the run
+//	leaderCommits   a follower obeys leaderCommit
+//	replyTerms      a leader or candidate learns a higher term from replies
+//	oldRequests     a request from an older term has no effect
+//	refusedLeaders  a server follows the leader of its own or a later term
 //
 // majorities warns too, about a candidate that doesn't use its votes. That is no misstep, because it only costs time.
 //

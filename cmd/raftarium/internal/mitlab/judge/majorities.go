@@ -14,9 +14,9 @@ const UnusedMajority = "unused majority"
 const (
 	// minUnusedTime is how long a candidate must have had its majority. It excuses one that counts from a fast timer.
 	minUnusedTime = 100 * time.Millisecond
-	// maxVoteLatency is the longest round trip of a vote that we count. A correct candidate may give up on a slow Call,
-	// and then never sees the vote. But it must expect the 27 ms that the course's unreliable network can take.
-	maxVoteLatency = 30 * time.Millisecond
+	// maxRoundTrip is the longest round trip whose reply a server must read. A correct server may give up on a slow Call,
+	// and then never sees the reply. But it must expect the 27 ms that the course's unreliable network can take.
+	maxRoundTrip = 30 * time.Millisecond
 )
 
 // majorities warns if a candidate has the votes of a majority, but times out instead of becoming leader (§5.2).
@@ -77,7 +77,7 @@ func (ms *majorities) timesOut(e *tape.Event, before *tape.State) bool {
 	return before.Role == tape.Candidate && (campaignsAgain || givesUp) && ms.delays.deliveryHandledAt(e) == nil
 }
 
-// countPromptVotes examines the replies to c's first round. It returns their senders, the voters within maxVoteLatency
+// countPromptVotes examines the replies to c's first round. It returns their senders, the voters within maxRoundTrip
 // up to a majority, and the Deliver of the vote that completed that majority, or nil.
 func (ms *majorities) countPromptVotes(c *campaign) (replied, voters serverSet, decisive *tape.Event) {
 	voters = voters.with(c.candidate())
@@ -88,7 +88,7 @@ func (ms *majorities) countPromptVotes(c *campaign) (replied, voters serverSet, 
 			continue
 		}
 		replied = replied.with(reply.Server)
-		if isVote(reply.Message) && arrival.At-request.At <= maxVoteLatency && decisive == nil {
+		if isVote(reply.Message) && arrival.At-request.At <= maxRoundTrip && decisive == nil {
 			voters = voters.with(reply.Server)
 			if ms.cluster.isMajority(voters) {
 				decisive = arrival

@@ -1,8 +1,6 @@
 package judge
 
 import (
-	"strings"
-
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -17,20 +15,13 @@ type staleTerms struct {
 	cluster *cluster
 	delays  *delays
 
-	// The last request that brought each server a newer term.
-	newerRequest [tape.MaxServers]*tape.Event // its Deliver, or nil
-	handlerSite  [tape.MaxServers]string      // its handler's site, or ""
+	// newerRequest holds the Deliver of the last request that brought each server a newer term, or nil.
+	newerRequest [tape.MaxServers]*tape.Event
 
 	last *job.Line // describes the last handler that kept a stale term, or nil
 }
 
 func (st *staleTerms) onBoot(e *tape.Event) { st.newerRequest[e.Server] = nil }
-
-func (st *staleTerms) onRemark(e *tape.Event) {
-	if site, ok := strings.CutPrefix(e.Text, job.HandlerRemark); ok {
-		st.handlerSite[e.Server] = site
-	}
-}
 
 // onRequestArrives remembers a request whose term is newer than its receiver's.
 func (st *staleTerms) onRequestArrives(delivery *tape.Event) {
@@ -73,7 +64,7 @@ func (st *staleTerms) onChange(change *tape.Event, logBefore *tape.Log) {
 func (st *staleTerms) onAcceptance(e *tape.Event, state *tape.State) {
 	send := st.cluster.sent[st.newerRequest[e.Server].N]
 	if hasTerm(state) && state.Term < send.Message.Term {
-		st.last = new(serverFact(e, st.handlerSite[e.Server], "accepts %s from %s, but the handler leaves currentTerm at %d",
+		st.last = new(serverFact(e, st.cluster.servers[e.Server].handlerSites[send.Message.RPC], "accepts %s from %s, but the handler leaves currentTerm at %d",
 			describeRequest(send.Message), nameOf(send), state.Term))
 	}
 }

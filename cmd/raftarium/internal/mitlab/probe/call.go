@@ -185,15 +185,16 @@ func (c *call) deliver() {
 	scheduler.due = append(scheduler.due, func() { c.watchServer(server) })
 }
 
-// recordHandler remembers the handler's site for a report on a lack of progress. It also records the site if the request
-// carries a newer term, in case the handler fails to adopt it. receiver may be nil. The caller holds mu.
+// recordHandler remembers the handler's site for a report on a lack of progress. It also records the site for the
+// checkers, unless they know it already. receiver may be nil. The caller holds mu.
 func (c *call) recordHandler(receiver *incarnation) {
 	if !receiver.isRecorded() || c.messageNumber == tape.None {
 		return
 	}
 	servers.raftHandlers[c.request.RPC] = servers.handlerSites[c.method].studentCalls()
-	if state := receiver.reader.last; state != nil && state.Term >= 0 && c.request.Term > state.Term {
-		emit(tape.Event{Kind: tape.Remark, Server: receiver.globalID, Text: job.HandlerRemark + servers.handlerSites[c.method].String()})
+	if rpc := c.request.RPC; rpc != tape.Other && receiver.lastMethods[rpc] != c.method {
+		receiver.lastMethods[rpc] = c.method
+		emit(tape.Event{Kind: tape.Remark, Server: receiver.globalID, N: int(rpc), Text: job.HandlerRemark + servers.handlerSites[c.method].String()})
 	}
 }
 

@@ -1,6 +1,7 @@
 package probe
 
 import (
+	"cmp"
 	"reflect"
 	"strconv"
 	"time"
@@ -33,6 +34,8 @@ type commandTable struct {
 	highestSent int
 	sawEntries  bool                // some AppendEntries had a readable field for its entries
 	unapplied   map[int]startResult // commands accepted by a leader but not yet applied anywhere
+	// firstApply, unless it's nil, is closed when the next of those commands is applied.
+	firstApply chan struct{}
 }
 
 // startResult records which leader accepted a command, and at what index.
@@ -56,6 +59,17 @@ func (c *commandTable) noteRequest(m *tape.Message, args reflect.Value) {
 		command = c.last
 	}
 	c.highestSent = max(c.highestSent, command)
+}
+
+// noteApply removes command from unapplied, and returns its entry there, if any. The caller holds mu.
+func (c *commandTable) noteApply(command int) (start startResult, isFirst bool) {
+	start, isFirst = c.unapplied[command]
+	delete(c.unapplied, command)
+	if isFirst && c.firstApply != nil {
+		close(c.firstApply)
+		c.firstApply = nil
+	}
+	return start, isFirst
 }
 
 // driver holds the state of one of our tests. Only the test's goroutine uses it and its parts, except where workload's
@@ -140,6 +154,12 @@ func (d *driver) perform(step job.Step) {
 		d.cluster.releaseMessages()
 	case job.Mark:
 		d.cluster.mark(chosen)
+	case job.Favor:
+		d.cluster.favor(millis)
+	case job.KeepLog:
+		d.cluster.stopSnapshots(chosen)
+	case job.AtApply:
+		d.awaitFirstApply()
 	case job.HoldAcks:
 		d.cluster.holdAcknowledgements()
 	case job.SplitVote:
@@ -158,6 +178,28 @@ func (d *driver) perform(step job.Step) {
 			d.cluster.performOnServer(step, id, chosen)
 		}
 		d.cluster.updateLinks()
+	}
+}
+
+// awaitFirstApply waits up to a second for any server to apply a command that none has applied before, and keeps
+// submitting the background load. It returns at that exact time, so that the next job.Step can act before the servers
+// repair or save anything.
+func (d *driver) awaitFirstApply() {
+	const limit = time.Second
+	applied := make(chan struct{})
+	mu.Lock()
+	commands.firstApply = applied
+	mu.Unlock()
+
+	for deadline := now() + limit; now() < deadline; {
+		if d.loadInterval > 0 {
+			d.cluster.submit(d.cluster.nodes)
+		}
+		select {
+		case <-applied:
+			return
+		case <-time.After(cmp.Or(d.loadInterval, limit)):
+		}
 	}
 }
 

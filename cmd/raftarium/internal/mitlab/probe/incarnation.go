@@ -55,6 +55,8 @@ type incarnation struct {
 	lastInstall      *snapshotTransfer // the last InstallSnapshot it received, or nil
 	delayedUntil     time.Duration     // the end of its last stall or pause
 
+	lastMethods [tape.InstallSnapshot + 1]string // the method of the last request of each tape.RPC
+
 	lastReply    time.Duration // when one of its RPC handlers last returned
 	serviceCalls int           // GetState, Start, Snapshot and CondInstallSnapshot calls in progress
 	lastProgress time.Duration // when such a call last returned, or began while no other was running

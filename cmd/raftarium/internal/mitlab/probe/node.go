@@ -36,8 +36,9 @@ type node struct {
 	rpcObjects []any // the objects whose methods handle its RPCs
 
 	// The minimal service's state, guarded by mu.
-	applied       int // the highest index applied since the last snapshot was restored, or else that snapshot's
-	newestCommand int // the highest driver command up to that index
+	applied       int  // the highest index applied since the last snapshot was restored, or else that snapshot's
+	newestCommand int  // the highest driver command up to that index
+	keepsLog      bool // it takes no snapshots
 	// unreadableSnapshot means that the persisted snapshot uses the student's own encoding, so the service doesn't know
 	// which index it restarts from.
 	unreadableSnapshot bool
@@ -222,7 +223,7 @@ func (n *node) execute(m applyMsg) {
 	n.skipUnreadableSnapshot(m.index)
 	n.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command}, m.sentAt)
 	isNew := m.index > n.applied
-	snapshotIsDue := thisJob.Snapshots && m.index/snapshotEvery > n.applied/snapshotEvery
+	snapshotIsDue := thisJob.Snapshots && !n.keepsLog && m.index/snapshotEvery > n.applied/snapshotEvery
 	fromDriver := err == nil && command <= commands.last // anything else is the Raft's own no-op
 	n.applied = max(n.applied, m.index)
 	if isNew && fromDriver {
@@ -230,8 +231,7 @@ func (n *node) execute(m applyMsg) {
 	}
 	newestCommand := n.newestCommand
 	// Only the first server to apply a command needs this check. Package judge compares the others against it.
-	start, firstApply := commands.unapplied[command]
-	delete(commands.unapplied, command)
+	start, firstApply := commands.noteApply(command)
 	mu.Unlock()
 
 	if firstApply && start.index != m.index {

@@ -401,7 +401,7 @@ func (tc *testCluster) releaseMessages() {
 	tc.net.requestHold.release()
 }
 
-// mark chooses a running server from the bitmask for reelect. It holds back no replies.
+// mark chooses a running server from the bitmask for reelect or favor. It holds back no replies.
 func (tc *testCluster) mark(servers int) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -412,19 +412,39 @@ func (tc *testCluster) mark(servers int) {
 	}
 }
 
+// stopSnapshots stops the snapshots of the running servers in the bitmask.
+func (tc *testCluster) stopSnapshots(servers int) {
+	mu.Lock()
+	defer mu.Unlock()
+	for _, n := range tc.nodes {
+		if n != nil && inSet(servers, n.id) {
+			n.keepsLog = true
+		}
+	}
+}
+
+// setFavor starts or stops dropping all requests except those of the hold's server.
+func (tc *testCluster) setFavor(on bool) {
+	mu.Lock()
+	defer mu.Unlock()
+	tc.net.replyHold.favorLeader = on
+}
+
+// favor drops everyone else's requests for the given time, so that the hold's server hears only replies.
+func (tc *testCluster) favor(length time.Duration) {
+	tc.setFavor(true)
+	time.Sleep(length)
+	tc.setFavor(false)
+}
+
 // reelect drops everyone else's requests until the hold's server leads again, or reelectionTime passes.
 func (tc *testCluster) reelect() {
 	hold := &tc.net.replyHold
 	if !hold.leader.isRecorded() { // there is no hold, or its server has crashed
 		return
 	}
-	setFavor := func(on bool) {
-		mu.Lock()
-		defer mu.Unlock()
-		hold.favorLeader = on
-	}
-	setFavor(true)
-	defer setFavor(false)
+	tc.setFavor(true)
+	defer tc.setFavor(false)
 
 	favored := tc.nodes[hold.leader.id]
 	deadline := now() + reelectionTime
