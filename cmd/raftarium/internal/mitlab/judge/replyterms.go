@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"slices"
 	"time"
 
 	"raftarium/netsim/cluster/recording/tape"
@@ -22,9 +23,16 @@ type replyTerms struct {
 	rounds  [tape.MaxServers]replyRound
 	// termAtReply holds the replier's term for each reply in flight that comes from a higher term than its request.
 	termAtReply map[*tape.Event]int
-	// sawReplyTerm means that some reply has carried a term. A Raft that sends its answers as separate RPCs has only
-	// empty replies, and learns nothing from them.
-	sawReplyTerm bool
+	// usesReplies means that some reply on the tape carries a term. A Raft that sends its answers as separate RPCs has
+	// only empty replies, and learns nothing from them.
+	usesReplies bool
+}
+
+func newReplyTerms(c *cluster, d *delays, events []tape.Event) *replyTerms {
+	isReplyWithTerm := func(e tape.Event) bool {
+		return e.Kind == tape.Send && !isRequest(e.Message) && e.Message.RPC != tape.Other && e.Message.Term > 0
+	}
+	return &replyTerms{cluster: c, delays: d, termAtReply: map[*tape.Event]int{}, usesReplies: slices.ContainsFunc(events, isReplyWithTerm)}
 }
 
 // replyRound holds the prompt replies that a server has received in its current term and role, from the first one with
@@ -65,12 +73,11 @@ func (rt *replyTerms) onEvent(e *tape.Event) *tape.Finding {
 func (rt *replyTerms) onReply(e *tape.Event) {
 	request := rt.cluster.requestOf(e)
 	term := e.Message.Term
-	rt.sawReplyTerm = rt.sawReplyTerm || (term > 0 && request.RPC != tape.Other)
 
 	// A server that has a leader may ignore a vote request (dissertation 4.2.3), which leaves its reply empty.
 	state := rt.cluster.stateAtSend(e)
 	mayIgnore := request.RPC == tape.RequestVote && (!hasRole(state) || state.Role != tape.Candidate)
-	omitsTerm := rt.sawReplyTerm && term != tape.Unknown && term <= request.Term
+	omitsTerm := rt.usesReplies && term != tape.Unknown && term <= request.Term
 	if omitsTerm && hasTerm(state) && !mayIgnore {
 		term = state.Term
 	}
