@@ -150,6 +150,12 @@ func TestFigure2(t *testing.T) {
 		})
 	}
 
+	t.Run("a false success reply gets no warning about the leader", func(t *testing.T) {
+		o := requireFailure(t, runnerFor(t, "blind-ack", 1, "early-snapshot"), judge.Acknowledged)
+
+		expect.Len(t, "warnings", o.Warnings, 0)
+	})
+
 	t.Run("going past a skipped empty entry passes", func(t *testing.T) {
 		r := runnerFor(t, "no-op", 1, "agreement", snapshotTest)
 		expect.Contains(t, "the finding", requireFailure(t, r, judge.ApplyOrder).Failure.Finding.Text, "Entry 1 has no command")
