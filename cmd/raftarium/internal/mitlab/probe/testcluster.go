@@ -121,9 +121,15 @@ func (tc *testCluster) submit(among []*node) (accepted []job.AcceptedCommand) {
 
 // connectedMajority returns a majority of the servers that reach each other reliably, and that no other server can
 // disturb. It returns nil if there is none. Raft guarantees progress only to such a majority.
+//
+// It must know every fault that outlasts its step, because a reduced test may lack the step that ends the fault.
 func (tc *testCluster) connectedMajority() []*node {
+	mu.Lock()
+	holdsRequests := tc.net.requestHold.separatesServers()
+	mu.Unlock()
+
 	unreliable := tc.net.lossPerMillion > 0 || tc.net.latePercent > 0 || tc.net.maxDelay > 0
-	if unreliable || stalls.percent.Load() > 0 {
+	if unreliable || holdsRequests || stalls.percent.Load() > 0 {
 		return nil
 	}
 	active := selectNodes(tc.nodes, (*node).active)
@@ -342,7 +348,7 @@ func (tc *testCluster) holdReplies(window time.Duration) {
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	tc.net.replyHold = replyHold{leader: leader.incarnation, sentBefore: now() + window, releaseAt: now() + longestReplyHold}
+	tc.net.replyHold = replyHold{leader: leader.incarnation, sentBefore: now() + window, releaseAt: now() + longestHold}
 }
 
 // holdAcknowledgements waits up to progressBound for a follower to acknowledge entries. It holds back that reply, and
@@ -355,7 +361,7 @@ func (tc *testCluster) holdAcknowledgements() {
 			return
 		}
 		tc.net.onAcceptedRequest = nil
-		end := now() + longestReplyHold
+		end := now() + longestHold
 		tc.net.replyHold = replyHold{leader: c.sender, sentBefore: end, releaseAt: end}
 		afterDelay(time.Microsecond, func() { close(acknowledged) })
 	}
@@ -395,7 +401,7 @@ func (tc *testCluster) releaseMessages() {
 	tc.net.requestHold.release()
 }
 
-// mark chooses a running server from the bitmask for reelect. It holds back no replies.
+// mark chooses a running server from the bitmask for reelect or favor. It holds back no replies.
 func (tc *testCluster) mark(servers int) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -406,19 +412,39 @@ func (tc *testCluster) mark(servers int) {
 	}
 }
 
+// stopSnapshots stops the snapshots of the running servers in the bitmask.
+func (tc *testCluster) stopSnapshots(servers int) {
+	mu.Lock()
+	defer mu.Unlock()
+	for _, n := range tc.nodes {
+		if n != nil && inSet(servers, n.id) {
+			n.keepsLog = true
+		}
+	}
+}
+
+// setFavor starts or stops dropping all requests except those of the hold's server.
+func (tc *testCluster) setFavor(on bool) {
+	mu.Lock()
+	defer mu.Unlock()
+	tc.net.replyHold.favorLeader = on
+}
+
+// favor drops everyone else's requests for the given time, so that the hold's server hears only replies.
+func (tc *testCluster) favor(length time.Duration) {
+	tc.setFavor(true)
+	time.Sleep(length)
+	tc.setFavor(false)
+}
+
 // reelect drops everyone else's requests until the hold's server leads again, or reelectionTime passes.
 func (tc *testCluster) reelect() {
 	hold := &tc.net.replyHold
 	if !hold.leader.isRecorded() { // there is no hold, or its server has crashed
 		return
 	}
-	setFavor := func(on bool) {
-		mu.Lock()
-		defer mu.Unlock()
-		hold.favorLeader = on
-	}
-	setFavor(true)
-	defer setFavor(false)
+	tc.setFavor(true)
+	defer tc.setFavor(false)
 
 	favored := tc.nodes[hold.leader.id]
 	deadline := now() + reelectionTime
