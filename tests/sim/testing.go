@@ -2,6 +2,7 @@ package sim
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -45,7 +46,8 @@ type TestCluster struct {
 //
 // All checkers run when the test ends. If it failed or panicked, Test saves the run and logs the command that opens it
 // in the visualizer. The file goes into the temporary folder, or with `go test -artifacts` into the test's ArtifactDir.
-// A test that sets "faults" fails if none of them happened. If the test passed, Test logs what it left untested.
+// A test that sets "faults" fails if none of them happened, and one that asks for a workload fails if it never had a
+// client. If the test passed, Test logs what it left untested.
 //
 // If calls from two goroutines overlap, they run one after the other, and the test fails when it ends.
 func Test(t TB, options ...Option) *TestCluster {
@@ -118,7 +120,7 @@ func (c *TestCluster) finish() {
 		c.t.Logf("%s", c.report(&verdict))
 		return
 	}
-	if err := missingFaults(c.run.Session); err != nil && !isSkipped(c.t) {
+	if err := errors.Join(missingFaults(c.run.Session), missingClients(c.run.Session)); err != nil && !isSkipped(c.t) {
 		c.t.Errorf("%v", err)
 	}
 	for _, line := range untested(c.run.Session, &verdict) {

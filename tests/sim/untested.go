@@ -95,11 +95,37 @@ func injectsFault(action script.Action) bool {
 	return true
 }
 
+// missingClients returns an error if the test asked for a workload, but never had a client.
+func missingClients(s *cluster.Session) error {
+	var v cluster.View
+	s.View(&v)
+	config := s.Config()
+	askedForWorkload := config.Workload != script.NoWorkload || v.Load.Workload != script.NoWorkload
+	hadClient := config.Clients > 0 || len(v.Clients) > 0 || completedOperations(&v.Stats) > 0
+	for _, step := range s.Scenario().Steps {
+		switch a := step.Action.(type) {
+		case script.Load:
+			askedForWorkload = askedForWorkload || a.Workload != script.NoWorkload
+		case script.Clients:
+			hadClient = hadClient || a.N > 0
+		}
+	}
+
+	if askedForWorkload && !hadClient {
+		return errors.New(`the workload made no operation, because the test never had a client: add an option like sim.Set("clients", "3")`)
+	}
+	return nil
+}
+
+func completedOperations(s *cluster.Stats) uint64 {
+	return s.Puts + s.Appends + s.Gets + s.CompareAndSwaps
+}
+
 // onlyUnfinishedOperations reports whether clients started operations, but none of them got a result.
 func onlyUnfinishedOperations(s *cluster.Session) bool {
 	var v cluster.View
 	s.View(&v)
-	if v.Stats.Puts+v.Stats.Appends+v.Stats.Gets+v.Stats.CompareAndSwaps > 0 {
+	if completedOperations(&v.Stats) > 0 {
 		return false
 	}
 	return v.Stats.Expired > 0 || slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool {

@@ -129,6 +129,39 @@ func TestATestWithoutRoomForItsFaultsFails(t *testing.T) {
 	}
 }
 
+func TestAWorkloadFailsExactlyIfItNeverHadAClient(t *testing.T) {
+	workload := Set("workload", "append")
+	for _, c := range []struct {
+		name    string
+		options []Option
+		actions []string
+		fails   bool
+	}{
+		{"the setting", []Option{workload}, nil, true},
+		{"the action", nil, []string{"load append"}, true},
+		{"a workload that has ended", nil, []string{"load append", "load none"}, true},
+		{"a triggered workload", nil, []string{"when leaders 1 load append"}, true},
+		{"zero clients", []Option{workload}, []string{"clients 0"}, true},
+		{"no workload", nil, []string{"load none"}, false},
+		{"clients from the start", []Option{workload, Set("clients", "2")}, nil, false},
+		{"later clients", nil, []string{"load append", "clients 2"}, false},
+		{"clients that have left", []Option{workload}, []string{"clients 2", "clients 0"}, false},
+		{"triggered clients", []Option{workload}, []string{"when leaders 1 clients 2"}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			log := finish(func(tc *TestCluster) {
+				for _, action := range c.actions {
+					tc.Do("%s", action)
+				}
+				tc.Wait(time.Second)
+			}, c.options...)
+
+			expect.Equal(t, fmt.Sprintf("the test with the log %q failed", log), log.failed, c.fails)
+			expect.Equal(t, fmt.Sprintf("the log %q has the missing line", log), strings.Contains(log.String(), `sim.Set("clients", "3")`), c.fails)
+		})
+	}
+}
+
 func TestASkippedTestNeedsNoFaults(t *testing.T) {
 	log := skippedRecorder{new(recorder)}
 	Test(log, Set("faults", "crash"), Set("for", "10s"))
