@@ -3,6 +3,7 @@ package sim
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -62,6 +63,58 @@ func TestAViewNeverChanges(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// busyCluster returns a cluster in which most of a view's lists keep changing.
+func busyCluster(t *testing.T) *TestCluster {
+	c := Test(t, Servers(4), Set("clients", "3"), Set("workload", "mixed"), Set("window", "3"), Set("sessions", "2"),
+		Set("reads", "index"), Set("snapshot", "500"), Set("latency", "10ms..30ms"))
+	for _, action := range []string{"latency s1 s2 5ms", "cut s3 -> s4", "without pre-vote", "when leaders 1 add s5"} {
+		c.Do("%s", action)
+	}
+	return c
+}
+
+// Successive views share memory, so this test takes one after every event.
+func TestEveryViewOfAWaitEqualsAFreshOneForever(t *testing.T) {
+	encode := func(v *cluster.View) string {
+		fields := *v
+		fields.Ledger = nil // it looks entries up in the running cluster
+		text, err := json.Marshal(fields)
+		if err != nil {
+			t.Fatalf("encoding a view: %v", err)
+		}
+		return strings.ReplaceAll(string(text), "[]", "null")
+	}
+	c := busyCluster(t)
+	var views []*cluster.View
+	var want []string
+	for _, action := range []string{"note start", "crash leader", "heal", "restart all", "with pre-vote", "cut s2 -> s1"} {
+		c.Do("%s", action)
+		end := c.Now() + 400*time.Millisecond
+		c.Until(func() bool {
+			var fresh cluster.View
+			c.run.View(&fresh)
+			views = append(views, c.View())
+			want = append(want, encode(&fresh))
+			return c.Now() >= end
+		})
+	}
+
+	for i, v := range views {
+		if got := encode(v); got != want[i] {
+			t.Fatalf("the view after event %d is now\n%s\nwant\n%s", v.Events, got, want[i])
+		}
+	}
+}
+
+func TestAViewsAllocationsDoNotGrowWithTheCluster(t *testing.T) {
+	const most = 10
+	c := Test(t, Servers(25), Set("clients", "25"), Set("workload", "mixed"))
+	c.Wait(time.Second)
+	if got := testing.AllocsPerRun(10, func() { c.View() }); got > most {
+		t.Errorf("a view of 25 unchanged servers takes %v allocations, want at most %d", got, most)
 	}
 }
 
