@@ -28,6 +28,31 @@ func testLevels(table func(promise.Level) promise.Table) func(*subject) Result {
 	}
 }
 
+// withWarnings extends test by tables whose failures are only warnings, because they endanger no guarantee. A panic
+// still fails the test.
+func withWarnings(test func(*subject) Result, tables ...func(promise.Level) promise.Table) func(*subject) Result {
+	return func(s *subject) Result {
+		result := test(s)
+		if result.Outcome == Failed {
+			return result
+		}
+
+		level := levelOf(s.code.Judged)
+		if level == promise.Disks && s.has(raft.NeedsSnapshots) {
+			level = promise.Snapshots
+		}
+		for _, table := range tables {
+			switch r := playTables(s, table(level)); {
+			case r.interruption != "":
+				return r
+			case r.Outcome == Failed:
+				result.Warnings = append(result.Warnings, r.String())
+			}
+		}
+		return result
+	}
+}
+
 func testTable(table promise.Table) func(*subject) Result {
 	return func(s *subject) Result {
 		if levelOf(s.code.Judged) < promise.Disks {

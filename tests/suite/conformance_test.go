@@ -56,6 +56,28 @@ func TestAConformanceTestForAMissingFeaturePassesWithACaveat(t *testing.T) {
 	expect.Contains(t, "the caveats", result.Caveats, "not checked: ", `"snapshots"`)
 }
 
+// deaf drops each RequestVoteReply that refuses the vote, without reading its term.
+type deaf struct{ raft.Machine }
+
+func (d deaf) Step(ev raft.Event, out *raft.Effects) {
+	if delivery, ok := ev.(*raft.Deliver); ok {
+		if reply, ok := delivery.Msg.(*raft.RequestVoteReply); ok && !reply.Granted {
+			return
+		}
+	}
+	d.Machine.Step(ev, out)
+}
+
+func TestAWarningIsACaveat(t *testing.T) {
+	code := builtin.Code()
+	code.Raft = raft.Implementation{Name: "deaf", New: func() raft.Machine { return deaf{secondnode.Implementation().New()} }}
+	test := conformanceTest(t, "TestLateReplies")
+
+	result, err := test.Run(code, 1)
+	expect.Equal(t, "the error", err, nil)
+	expect.Contains(t, "the caveats", result.Caveats, "warning: a server ignored the newer term in a reply")
+}
+
 func TestOurCodePassesTheConformanceTests(t *testing.T) {
 	slow.Test(t, "plays all tables, and hunts with ten seeds")
 	for _, test := range ConformanceTests() {

@@ -160,7 +160,8 @@ type Result struct {
 	Elections  uint64
 	Events     uint64
 	Digest     uint64 // digest of all events
-	// Caveats has a line for each thing that the test couldn't check, or that the code ignored. It's usually "".
+	// Caveats has a line for each thing that the test couldn't check, or that the code ignored, and any warnings.
+	// It's usually "".
 	Caveats string
 }
 

@@ -29,6 +29,9 @@
 //   - reads.go sends a deposed leader reads and every kind of late reply.
 //   - changes.go does the same at each stage of a membership change.
 //   - transfers.go drops, duplicates and mixes up the chunks of large snapshots.
+//
+// terms.go uses such a cluster for three rules of Figure 2 that deserve only a warning, and format.go uses one to learn
+// the bytes of a design's snapshots.
 package promise
 
 import "raftarium/raft"

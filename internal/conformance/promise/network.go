@@ -167,12 +167,23 @@ func (n *network) exchange(arrives filter) {
 // elect runs an election within group, which must include candidate, and reports whether candidate wins. The new
 // leader's first messages are held back.
 func (n *network) elect(candidate raft.ID, group ...raft.ID) bool {
+	return n.electUntil(candidate, group, func() bool { return n.leads(candidate) })
+}
+
+// campaign is like elect, but stops after any pre-vote, and reports whether candidate is a candidate in a new term.
+func (n *network) campaign(candidate raft.ID, group ...raft.ID) bool {
+	st := &n.server(candidate).status
+	before := st.Term
+	return n.electUntil(candidate, group, func() bool { return st.Role == raft.Candidate && st.Term > before })
+}
+
+func (n *network) electUntil(candidate raft.ID, group []raft.ID, done func() bool) bool {
 	const attempts = 3
 	inGroup := among(group...)
 	for range attempts {
 		n.fire(candidate, raft.TimerElection)
-		n.drain(func(e envelope) bool { return inGroup(e) && !n.leads(candidate) })
-		if n.leads(candidate) {
+		n.drain(func(e envelope) bool { return inGroup(e) && !done() })
+		if done() {
 			return true
 		}
 
@@ -218,6 +229,13 @@ func (n *network) describe(phrase string) {
 	if phrase != "" {
 		n.setup = append(n.setup, phrase)
 	}
+}
+
+// blame ends the combination with a breach by e's receiver. e needn't be the latest event.
+func (n *network) blame(e envelope, b *breach) {
+	n.active = n.server(e.to)
+	n.latest = &raft.Deliver{From: e.from, Msg: e.msg}
+	n.fail(b.failure())
 }
 
 // fail adds the situation to f, and ends the combination.

@@ -2,6 +2,7 @@ package promise
 
 import (
 	"encoding/binary"
+	"fmt"
 	"hash/crc32"
 	"slices"
 	"strings"
@@ -9,8 +10,8 @@ import (
 	"raftarium/raft"
 )
 
-// node is a small Raft with switches. Those of harm_test.go each break a promise, and those of designs_test.go
-// select a safe design.
+// node is a small Raft with switches. Those of harm_test.go each break a promise, those of designs_test.go select a
+// safe design, and terms_test.go has both kinds.
 type node struct {
 	switches []string
 	id       raft.ID
@@ -34,10 +35,14 @@ type node struct {
 	logSave        raft.SaveSeq // the last Save that changed the log
 	logChanged     bool
 	held           []raft.Send // replies that wait for replyTimer
+	heardReply     bool        // since quorumTimer last fired
 	out            *raft.Effects
 }
 
-const replyTimer = raft.TimerLeaseA
+const (
+	replyTimer  = raft.TimerLeaseA
+	quorumTimer = raft.TimerLeaseB // a design needn't use raft.TimerQuorum
+)
 
 func nodeWith(switches string) raft.Implementation {
 	list := strings.Split(switches, ", ")
@@ -164,6 +169,8 @@ func (n *node) timerFired(key raft.TimerKey) {
 	case key == replyTimer:
 		n.out.Sends = append(n.out.Sends, n.held...)
 		n.held = nil
+	case key == quorumTimer && n.role == raft.Leader:
+		n.checkQuorum()
 	case key == raft.TimerHeartbeat && n.role == raft.Leader:
 		n.sendToAll()
 		n.sendBareHeartbeats()
@@ -178,6 +185,35 @@ func (n *node) timerFired(key raft.TimerKey) {
 	if key == raft.TimerElection {
 		n.out.SetTimer(raft.TimerElection, 1, 2)
 	}
+}
+
+// checkQuorum is meant for three servers, where one reply makes a majority.
+func (n *node) checkQuorum() {
+	if !n.heardReply {
+		n.role = raft.Follower
+		n.leader = raft.None
+	}
+	n.heardReply = false
+	n.out.SetTimer(quorumTimer, 1, 1)
+}
+
+// drops reports whether the node ignores m altogether.
+func (n *node) drops(from raft.ID, m raft.Message) bool {
+	kind := m.Kind()
+	isLateVote := kind == raft.KindRequestVoteReply && n.role != raft.Candidate
+	isLateAcknowledgement := kind == raft.KindAppendEntriesReply && n.role != raft.Leader
+	switch {
+	case isLateVote || isLateAcknowledgement:
+		return n.on("drops late replies")
+	case m.MessageTerm() > n.state.Term:
+		return n.on("ignores the term of a " + kind.String())
+	case m.MessageTerm() < n.state.Term:
+		return n.on("drops old messages")
+	}
+	if kind != raft.KindAppendEntries || n.state.Vote == raft.None || n.state.Vote == from {
+		return false
+	}
+	return n.on("follows only its vote as a " + n.role.String())
 }
 
 func (n *node) campaign() {
@@ -206,6 +242,13 @@ func (n *node) deliver(from raft.ID, m raft.Message) {
 		}
 	}
 
+	if n.drops(from, m) {
+		return
+	}
+	if m.MessageTerm() < n.state.Term && n.on(fmt.Sprintf("steps down as a %v for an old %v", n.role, m.Kind())) {
+		n.role = raft.Follower
+	}
+
 	goesBack := m.MessageTerm() < n.state.Term && m.Kind() == raft.KindAppendEntries && n.on("adopts an earlier term")
 	if m.MessageTerm() > n.state.Term || goesBack {
 		n.state = raft.HardState{Term: m.MessageTerm()}
@@ -230,6 +273,7 @@ func (n *node) deliver(from raft.ID, m raft.Message) {
 	case *raft.InstallSnapshot:
 		n.reply(from, n.installSnapshot(from, m))
 	case *raft.AppendEntriesReply:
+		n.heardReply = true
 		n.appendEntriesReply(from, m)
 	}
 }
@@ -279,6 +323,9 @@ func (n *node) leadIfElected() {
 		n.sendToAll()
 	} else {
 		n.appendOwn(nil)
+	}
+	if n.on("checks its quorum") {
+		n.out.SetTimer(quorumTimer, 1, 1)
 	}
 }
 

@@ -141,6 +141,25 @@ var (
 	}
 )
 
+// Rules of Figure 2 that a safe design may break; see terms.go.
+var (
+	adoptsTermsOfReplies = &promise{
+		mistake:  "a server ignored the newer term in a reply",
+		rule:     `The server keeps a role that it can't use, until a request tells it the term. Figure 2 says for all servers: "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower".`,
+		exercise: 1, step: 4,
+	}
+	ignoresOldRequests = &promise{
+		mistake:  "a server became a follower because of a request from an earlier term",
+		rule:     `Any late message can then cost an election. Figure 2 only refuses such a request: "Reply false if term < currentTerm".`,
+		exercise: 1, step: 9,
+	}
+	followsAnyWinner = &promise{
+		mistake:  "a server did not follow its term's leader after voting for another candidate",
+		rule:     "The leader can't use this server for the rest of the term. In Figure 2, the receiver of AppendEntries checks only the term and the log, and a candidate that hears from the new leader becomes a follower.",
+		exercise: 1, step: 7,
+	}
+)
+
 // breach describes a broken promise.
 type breach struct {
 	promise         *promise

@@ -1,7 +1,6 @@
 package promise
 
 import (
-	"bytes"
 	"slices"
 
 	"raftarium/raft"
@@ -35,48 +34,13 @@ func (sp *spare) grants(disk storage, r request) bool {
 	return granted
 }
 
-// snapshotData returns the Data of an InstallSnapshot that covers l. That is usually the service's state, but a design
-// may add a checksum, for example. If the code can't transfer a snapshot intact, the result is the plain state.
+// snapshotData returns the Data of an InstallSnapshot that covers l.
 func (sp *spare) snapshotData(l log) []byte {
 	data, ok := sp.snapshots[l]
 	if !ok {
-		data = l.state()
-		sp.runner.execute(func() bool {
-			if own := sp.transfer(l); own != nil {
-				data = own
-			}
-			return true
-		}, attempt{})
+		s := raft.Snapshot{Index: l.last(), Term: l.lastTerm(), Config: raft.Config{Voters: allServers()}, Data: l.state()}
+		data = NewFormat(sp.runner.code, sp.runner.hooks).Sent(s)
 		sp.snapshots[l] = data
 	}
 	return slices.Clone(data)
-}
-
-// transfer makes S1 compact l and send the snapshot to S2. It returns the message's Data, or nil unless a single chunk
-// gave S2 the right state.
-func (sp *spare) transfer(l log) (data []byte) {
-	n := newNetwork(&sp.runner, clusterSize, allServers())
-	entries := request{kind: raft.KindAppendEntries, from: rival, term: l.lastTerm(), log: l, commit: l.last()}
-	n.step(self, entries.event(nil))
-	n.tick(self)
-	if n.applied(self) != l.last() {
-		return nil
-	}
-	n.step(self, &raft.Compact{Index: l.last(), State: l.state()})
-	n.restart(self) // some designs keep compacted entries in memory, and would send those instead
-	n.elect(self, n.ids()...)
-
-	for i := 0; i < maxRounds && data == nil; i++ {
-		n.exchange(func(e envelope) bool {
-			if m, ok := e.msg.(*raft.InstallSnapshot); ok && e.to == partner && m.Offset == 0 && m.Size <= uint64(len(m.Data)) {
-				data = m.Data
-			}
-			return true
-		})
-	}
-	hasState := func(a raft.Apply) bool { return a.Snapshot != nil && bytes.Equal(a.Snapshot.Data, l.state()) }
-	if !slices.ContainsFunc(n.server(partner).applies, hasState) {
-		return nil
-	}
-	return data
 }

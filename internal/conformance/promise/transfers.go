@@ -214,10 +214,16 @@ type transfer struct {
 func newTransfer(r *runner) *transfer {
 	t := &transfer{network: newNetwork(r, 3, firstIDs(3)), leader: self, taken: map[raft.Index][][]byte{}}
 	t.check = t.checkApplies
-	if r.attempt.isReplay {
+	if r.attempt.isReplay && sendsPlainState(r) {
 		t.check = func(s *server) *breach { return cmp.Or(t.checkChunks(s), t.checkApplies(s)) }
 	}
 	return t
+}
+
+// sendsPlainState reports whether the code's chunks should hold nothing but the service's state.
+func sendsPlainState(r *runner) bool {
+	s := raft.Snapshot{Index: base.last(), Term: base.lastTerm(), Data: base.state()}
+	return bytes.Equal(NewFormat(r.code, r.hooks).Sent(s), s.Data)
 }
 
 // begin makes S1 send the receiver a snapshot, but stops after cut chunks, in whatever order S1 sends them.

@@ -44,6 +44,14 @@ func threeSteps() *Exercise {
 	}
 }
 
+func TestAnAdvisoryCheckCostsNoCredit(t *testing.T) {
+	e := threeSteps()
+	e.Checks = append(e.Checks, Test{Name: "advice", Advisory: true})
+	e.Steps[0].Tests = append(e.Steps[0].Tests, "advice")
+	_, credit := outcomes{"a": true, "c": true, "advice": true}.award(t, e)
+	expect.Equal(t, "the steps that count as passed", credit.PassedSteps, 3)
+}
+
 func TestAwardCreditsTheStepsWhoseChecksPass(t *testing.T) {
 	for names, want := range map[string]string{
 		"":                "[4 3 1 2] ",

@@ -26,6 +26,8 @@ type Test struct {
 	// simple stand-in or the student's own code as the other half. "raft" tests only the underlying Raft, with
 	// stand-ins for both halves.
 	Machine string
+	// Advisory marks a check that `next` runs, but that doesn't affect the credit for its step.
+	Advisory bool
 	// Play runs the test and returns an error if it fails. Use [Steps] to write it without error handling.
 	Play func(*Run) error
 

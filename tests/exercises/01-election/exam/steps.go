@@ -16,7 +16,7 @@ func steps() []lab.Step {
 		}},
 		{Title: "Wait after you vote", Tests: []string{"timer-at-votes", "timer", "keeps-timer"}},
 		{Title: "Announce the victory", Tests: []string{
-			"announces", "follows", "yields", "votes-once", "state-leader", "one-leader", "split-votes",
+			"announces", "follows", "yields", "follows-winner", "votes-once", "state-leader", "one-leader", "split-votes",
 		}},
 		{Title: "Keep sending heartbeats", Tests: []string{"repeats-heartbeats", "only-leaders-beat", "stays", "quiet"}},
 		{Title: "Refuse older terms", Tests: []string{"keeps-role", "old-terms", "next-leader", "compares-terms"}},
@@ -39,6 +39,7 @@ func checks() []lab.Test {
 		ladder.Check("wins-alone", "a single server elects itself", winsAlone),
 		ladder.Check("announces", "a new leader sends heartbeats at once, and records itself as the leader", announcesVictory),
 		ladder.Check("follows", "a heartbeat restarts a follower's timer, and tells it who the leader is", followsHeartbeat),
+		ladder.Advice("follows-winner", "a server follows its term's leader, even if it voted for another candidate", followsWinner),
 		ladder.Check("repeated-vote", "a candidate counts a repeated reply once", repeatedVote),
 		ladder.Check("clones-votes", "a candidate and its clone do not share their list of votes", clonesVotes),
 		ladder.Check("timer-limits", "the election timer runs for a random time within its limits", timerLimits),

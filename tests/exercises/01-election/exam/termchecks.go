@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftarium/internal/conformance/promise"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
@@ -118,3 +119,5 @@ func onlyCandidatesCount(r *lab.T) {
 	}
 	m.Require(p.Status().Role == raft.Follower, "a follower in term 2", roleAndTerm(p))
 }
+
+func followsWinner(r *lab.T) { spy.ExpectPromises(r.Code.Raft, promise.LostVotes(promise.Elections)) }

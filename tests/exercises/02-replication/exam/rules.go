@@ -159,7 +159,7 @@ func lastNewEntry(r *lab.T) {
 	consistencyCheck(r)
 	removesTail(r)
 	refusalRestartsTimer(r)
-	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Confirmed)
+	spy.ExpectHonestFollower(r.Code.Raft, spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Confirmed)
 	survivesAllRequests(r)
 }
 

@@ -83,7 +83,7 @@ func expectDurableCommits(p *spy.Probe, had string) {
 
 // honestFollower runs [spy.ExpectHonestFollower] with the persistence rules.
 func honestFollower(r *lab.T) {
-	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Saving)
+	spy.ExpectHonestFollower(r.Code.Raft, spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Saving)
 }
 
 // keepsVoteOnDisk checks that a vote survives later saves and a restart.

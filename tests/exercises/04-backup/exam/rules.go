@@ -74,7 +74,7 @@ func reportsConflict(r *lab.T) {
 		m.Rule = "In a refusal, Index must repeat PrevIndex, so that the leader knows which AppendEntries was refused."
 		m.Compare("", spy.Is("Index", got.Index, want.Index))
 	}
-	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Backup)
+	spy.ExpectHonestFollower(r.Code.Raft, spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Backup)
 }
 
 // leaderLog is the leader's log before its election.

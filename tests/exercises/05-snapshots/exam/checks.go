@@ -9,8 +9,6 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-const serviceState = "state"
-
 // compactedFollower returns a follower whose log, with terms 1 1 2 2 3, was compacted at index 3, and the effects of
 // that Compact.
 func compactedFollower(r *lab.T) (*spy.Probe, *spy.Effects) {
@@ -65,7 +63,7 @@ func compacts(r *lab.T) {
 
 	m.Mistake = "a server did not report the right snapshot after a Compact"
 	m.Rule = "The snapshot must have the Compact's index and state, and the term of the entry at that index. Inspect must report it in st.Snapshot, and the next index in st.First."
-	expectCompacted(p, m)
+	expectCompacted(r, p, m)
 
 	p.Situation = "after compacting entries 1 to 3 of its 5 entries"
 	out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 3, PrevIndex: 3, PrevTerm: 2, Entries: spy.Log(1, 1, 2, 2, 3, 3)[3:], Commit: 6})
@@ -82,13 +80,13 @@ func compacts(r *lab.T) {
 }
 
 // expectCompacted checks that the server reports compactedFollower's snapshot.
-func expectCompacted(p *spy.Probe, m spy.Mismatch) {
+func expectCompacted(r *lab.T, p *spy.Probe, m spy.Mismatch) {
 	st := p.Status()
 	m.Compare("",
 		spy.Is("st.First", st.First, 4),
 		spy.Is("st.Snapshot.Index", st.Snapshot.Index, 3),
 		spy.Is("st.Snapshot.Term", st.Snapshot.Term, 2),
-		spy.Is("st.Snapshot.Size", st.Snapshot.Size, len(serviceState)))
+		reportedSize(r, st, raft.Entry{Index: 3, Term: 2}))
 }
 
 // compactsOnce checks that a server ignores a Compact that its snapshot already covers.
@@ -99,7 +97,7 @@ func compactsOnce(r *lab.T) {
 	p.PanicRule = rule
 	for _, index := range []raft.Index{2, 3} {
 		p.Step(&raft.Compact{Index: index, State: []byte("another state")})
-		expectCompacted(p, spy.Mismatch{
+		expectCompacted(r, p, spy.Mismatch{
 			Mistake: "a server replaced its snapshot after a late Compact",
 			Had:     "a snapshot up to index 3",
 			Got:     fmt.Sprintf("a Compact for index %d", index),
@@ -145,12 +143,13 @@ func savesSnapshot(r *lab.T) {
 	m := atCompact
 	m.Mistake = "a server did not save the right snapshot"
 	m.Rule = "After a Compact, a server must issue a Save with the Snapshot, or the disk keeps the old entries. The snapshot must have the term of its last entry, and the service's state."
-	m.Require(sameSnapshot(got, want), "a Save of "+describeSnapshot(want), describeSnapshot(got))
+	m.Require(isSavedForm(r, got, want), "a Save of "+describeSnapshot(want), describeSnapshot(got))
 }
 
 // restoresSnapshot checks that a restarted server applies its snapshot first and treats it as committed.
 func restoresSnapshot(r *lab.T) {
-	stored := &raft.Snapshot{Index: 3, Term: 2, Config: raft.Config{Voters: []raft.ID{1, 2, 3}}, Data: []byte(serviceState)}
+	stored := onDisk(r, raft.Entry{Index: 3, Term: 2})
+	want := &raft.Snapshot{Index: 3, Term: 2, Data: []byte(serviceState)}
 	p := spy.Fresh(r.Code.Raft)
 	p.Situation = "with a snapshot up to index 3 and entry 4 on its disk"
 	out := p.Step(&raft.Start{
@@ -160,9 +159,9 @@ func restoresSnapshot(r *lab.T) {
 
 	m := spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 3, and entry 4"}
 	switch st := p.Status(); {
-	case !sameSnapshot(appliedSnapshot(out), stored):
+	case !sameSnapshot(appliedSnapshot(out), want):
 		m.Mistake = "a restarted server did not give its snapshot to the service"
-		m.Expected = "an Apply of " + describeSnapshot(stored)
+		m.Expected = "an Apply of " + describeSnapshot(want)
 		m.Found = describeSnapshot(appliedSnapshot(out))
 		m.Rule = "The service lost its state in the crash, and the entries that built that state are gone. So the first Apply after Start must carry the snapshot."
 	case st.Last() != 4 || st.Commit < 3:
@@ -221,21 +220,22 @@ func sendsSnapshot(r *lab.T) {
 		m.Found = fmt.Sprintf("Term %d, LastIndex %d and LastTerm %d", sent[0].Term, sent[0].LastIndex, sent[0].LastTerm)
 		m.Rule = "Term must be the leader's current term. LastIndex and LastTerm must describe the last entry that the snapshot covers."
 	default:
-		expectSnapshotData(sent[0], m)
+		expectSnapshotData(r, sent[0], m)
 		return
 	}
 	spy.Fail(m)
 }
 
 // expectSnapshotData accepts any chunk that has data, and a whole snapshot without a Size.
-func expectSnapshotData(sent *raft.InstallSnapshot, m spy.Mismatch) {
+func expectSnapshotData(r *lab.T, sent *raft.InstallSnapshot, m spy.Mismatch) {
 	m.Mistake = "a leader sent an InstallSnapshot with a wrong field"
-	m.Rule = "An InstallSnapshot must carry the snapshot's state in Data, and the state's length in Size."
-	want := serviceState
+	m.Rule = "An InstallSnapshot must carry the snapshot's state in Data, and its length in Size. Data may hold more, such as a checksum, once your follower can read it (step 6)."
+	whole := wholeData(r, sent)
+	want := whole
 	if len(sent.Data) > 0 {
-		want = expectedData(sent)
+		want = expectedData(sent, whole)
 	}
-	m.Compare("an InstallSnapshot", spy.Is("Data", string(sent.Data), want), spy.IsOrUnset("Size", sent.Size, uint64(len(serviceState))))
+	m.Compare("an InstallSnapshot", spy.Is("Data", string(sent.Data), want), spy.IsOrUnset("Size", sent.Size, uint64(len(whole))))
 }
 
 // sendsEntriesAfterSnapshot checks that a leader still sends entries to a follower that is past the snapshot.
@@ -257,9 +257,8 @@ func sendsEntriesAfterSnapshot(r *lab.T) {
 func installsSnapshot(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1)})
-	request := snapshotRequest(1, 5)
-	want := &raft.Snapshot{Index: 5, Term: 1, Data: request.Data}
-	out := p.DeliverAndWait(2, request)
+	want := &raft.Snapshot{Index: 5, Term: 1, Data: []byte(serviceState)}
+	out := p.DeliverAndWait(2, snapshotRequest(r, 1, 5))
 
 	m := spy.Mismatch{Had: "entries 1 and 2", Got: "InstallSnapshot with LastIndex 5 and LastTerm 1"}
 	switch st := p.Status(); {
@@ -268,7 +267,7 @@ func installsSnapshot(r *lab.T) {
 		m.Expected = "an empty log that begins at index 6"
 		m.Found = fmt.Sprintf("%s that begins at index %d", p.LogInWords(), st.FirstIndex())
 		m.Rule = "A follower must replace all entries up to LastIndex with the snapshot."
-	case !sameSnapshot(savedSnapshot(out), want):
+	case !isSavedForm(r, savedSnapshot(out), want):
 		m.Mistake = "a follower did not save the leader's snapshot"
 		m.Expected = "a Save of " + describeSnapshot(want)
 		m.Found = describeSnapshot(savedSnapshot(out))
@@ -298,9 +297,7 @@ func installsSnapshot(r *lab.T) {
 func discardsLog(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1, 1)})
-	request := snapshotRequest(2, 3)
-	request.LastTerm = 2
-	out := p.Deliver(3, request)
+	out := p.Deliver(3, spy.Snapshot(r.Code.Raft, 2, raft.Entry{Index: 3, Term: 2}, threeVoters()))
 
 	removesTail := func(s raft.Save) bool { return s.From != 0 && int(s.From)+len(s.Entries) <= 4 }
 	m := spy.Mismatch{Had: "a log with the terms 1 1 1 1 1", Got: "InstallSnapshot with LastIndex 3 and LastTerm 2"}

@@ -4,8 +4,8 @@
 // checks, which have no points of their own and mostly feed events to a probe (one isolated machine).
 //
 // The tests are in exam.go, rules.go (narrower cases) and safety.go, and the checks in *checks.go. transfer.go forces
-// snapshots. An origin ([spy.Origin]) is a recipe for a follower with the sample log; here origins differ in how it got
-// its snapshot.
+// snapshots, and data.go supplies their bytes. An origin ([spy.Origin]) is a recipe for a follower with the sample log;
+// here origins differ in how it got its snapshot.
 package exam
 
 import (

@@ -3,19 +3,17 @@ package exam
 // These checks retest the earlier follower and leader rules for each way of getting a snapshot.
 
 import (
+	"raftarium/internal/conformance/promise"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
 
-// sampleSnapshot covers the first two entries of [spy.SampleLog].
-func sampleSnapshot() *raft.Snapshot {
-	return &raft.Snapshot{Index: 2, Term: 2, Config: raft.Config{Voters: []raft.ID{1, 2, 3}}, Data: []byte(serviceState)}
-}
+// sampleSnapshotEnd returns the last entry in the sample snapshot, which covers the first two of [spy.SampleLog].
+func sampleSnapshotEnd() raft.Entry { return spy.SampleLog()[1] }
 
-func sendSampleSnapshot(p *spy.Probe) {
-	s := sampleSnapshot()
-	p.DeliverAndWait(2, spy.Snapshot(spy.SampleTerm, raft.Entry{Index: s.Index, Term: s.Term}, s.Config))
+func sendSampleSnapshot(r *lab.T, p *spy.Probe) {
+	p.DeliverAndWait(2, spy.Snapshot(r.Code.Raft, spy.SampleTerm, sampleSnapshotEnd(), threeVoters()))
 }
 
 func compactedOrigin(r *lab.T) spy.Origin { return afterCompaction(spy.WithoutSnapshot(r.Code.Raft)) }
@@ -41,11 +39,11 @@ func rulesAfterCompact(r *lab.T) { expectEarlierRules(compactedOrigin(r)) }
 // rulesAfterRestart retests a server that restarted from a snapshot.
 func rulesAfterRestart(r *lab.T) {
 	expectEarlierRules(spy.Origin{Had: "with the first two entries restored from a snapshot after a restart", Begin: func() *spy.Probe {
-		s := sampleSnapshot()
+		s := onDisk(r, sampleSnapshotEnd())
 		p := spy.Started(r.Code.Raft, raft.Start{
 			ID: 1, Servers: s.Config.Voters, State: raft.HardState{Term: spy.SampleTerm}, Snapshot: s, Log: spy.SampleLog()[2:],
 		})
-		expectSampleSnapshot(p, spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 2 (term 2)"})
+		expectSampleSnapshot(r, p, spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 2 (term 2)"})
 		return p
 	}})
 }
@@ -57,8 +55,8 @@ func rulesAfterSkipping(r *lab.T) { spy.ExpectFollower(compactedOrigin(r), spy.B
 func rulesAfterInstall(r *lab.T) {
 	expectEarlierRules(spy.Origin{Had: "with the first two entries received as a snapshot", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
-		sendSampleSnapshot(p)
-		expectSampleSnapshot(p, spy.Mismatch{Had: "an empty log", Got: "InstallSnapshot with LastIndex 2 and LastTerm 2"})
+		sendSampleSnapshot(r, p)
+		expectSampleSnapshot(r, p, spy.Mismatch{Had: "an empty log", Got: "InstallSnapshot with LastIndex 2 and LastTerm 2"})
 		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, PrevIndex: 2, PrevTerm: 2, Entries: spy.SampleLog()[2:], Commit: 2})
 		return p
 	}})
@@ -68,7 +66,7 @@ func matchedOrigin(r *lab.T) spy.Origin {
 	return spy.Origin{Had: "and then a snapshot of the first two entries", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
 		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, Entries: spy.SampleLog()})
-		sendSampleSnapshot(p)
+		sendSampleSnapshot(r, p)
 		m := spy.Mismatch{
 			Mistake: "a follower discarded acknowledged entries",
 			Had:     "six entries with the terms 1 2 3 3 4 4",
@@ -83,7 +81,7 @@ func matchedOrigin(r *lab.T) spy.Origin {
 // rulesAfterMatch retests a server that received a snapshot matching its log.
 func rulesAfterMatch(r *lab.T) { expectEarlierRules(matchedOrigin(r)) }
 
-func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
+func expectSampleSnapshot(r *lab.T, p *spy.Probe, m spy.Mismatch) {
 	m.Mistake = "a server did not move both its commit index and its applied index to its new snapshot"
 	m.Rule = "Everything in a snapshot is committed. So a server must set both its commit index and its applied index to the snapshot's index."
 	st := p.Status()
@@ -94,7 +92,7 @@ func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
 	m.Compare("",
 		spy.Is("st.Snapshot.Index", st.Snapshot.Index, 2),
 		spy.Is("st.Snapshot.Term", st.Snapshot.Term, 2),
-		spy.Is("st.Snapshot.Size", st.Snapshot.Size, len(serviceState)))
+		reportedSize(r, st, sampleSnapshotEnd()))
 }
 
 // jumpsAfterCompact checks that fast backup works on a compacted log. The follower has terms 1 2 3 3 3 3 3.
@@ -166,7 +164,7 @@ func savesAroundSnapshot(r *lab.T) {
 func refusesOldSnapshot(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Follow(2, &raft.AppendEntries{Term: 3})
-	out := p.Deliver(3, snapshotRequest(2, 5))
+	out := p.Deliver(3, snapshotRequest(r, 2, 5))
 	m := spy.Mismatch{
 		Mistake: "a follower acted on a snapshot from an older term",
 		Had:     "been following S2 in term 3",
@@ -183,7 +181,7 @@ func refusesOldSnapshot(r *lab.T) {
 func yieldsToSnapshot(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
-	p.Deliver(2, snapshotRequest(1, 3))
+	p.Deliver(2, snapshotRequest(r, 1, 3))
 	m := spy.Mismatch{
 		Mistake: "a candidate did not follow the sender of a snapshot",
 		Had:     "become a candidate in term 1",
@@ -191,4 +189,10 @@ func yieldsToSnapshot(r *lab.T) {
 		Rule:    "Like AppendEntries, InstallSnapshot comes from the leader. So unless the message is from an older term, the receiver must become a follower, and record the sender as its leader.",
 	}
 	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Follower), spy.Is("st.Leader", p.Status().Leader, 2))
+}
+
+// termsAroundSnapshots retests exercise 1's rules about terms with InstallSnapshot and its reply.
+func termsAroundSnapshots(r *lab.T) {
+	spy.ExpectPromises(r.Code.Raft, promise.OldRequests(promise.Snapshots))
+	spy.ExpectPromises(r.Code.Raft, promise.TermsInReplies(promise.Snapshots))
 }

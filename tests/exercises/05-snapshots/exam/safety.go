@@ -18,7 +18,7 @@ func snapshotOrigins(r *lab.T) []spy.Origin {
 	}}
 	installed := spy.Origin{Had: "with the first two entries received as a snapshot", Begin: func() *spy.Probe {
 		p := spy.Fresh(r.Code.Raft)
-		sendSampleSnapshot(p)
+		sendSampleSnapshot(r, p)
 		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, PrevIndex: 2, PrevTerm: 2, Entries: spy.SampleLog()[2:], Commit: 2})
 		return p
 	}}
@@ -28,8 +28,8 @@ func snapshotOrigins(r *lab.T) []spy.Origin {
 // honestFollower runs [spy.ExpectHonestFollower] with and without compaction.
 func honestFollower(r *lab.T) {
 	matchedOrigin(r).Begin() // gives a simpler report for the commonest mistake
-	spy.ExpectHonestFollower(spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Snapshots)
-	spy.ExpectHonestFollower(afterCompaction(spy.WithoutSnapshotOf(r.Code.Raft, 5)), spy.Snapshots)
+	spy.ExpectHonestFollower(r.Code.Raft, spy.WithoutSnapshotOf(r.Code.Raft, 5), spy.Snapshots)
+	spy.ExpectHonestFollower(r.Code.Raft, afterCompaction(spy.WithoutSnapshotOf(r.Code.Raft, 5)), spy.Snapshots)
 }
 
 // passesSnapshotOn elects each kind of follower and checks the snapshot it sends to an empty server.
@@ -49,28 +49,18 @@ func passesSnapshotOn(r *lab.T) {
 			}
 			for _, chunk := range sent {
 				m.Compare("an InstallSnapshot", spy.Is("LastIndex", chunk.LastIndex, 2), spy.Is("LastTerm", chunk.LastTerm, 2))
-				m.Compare("an InstallSnapshot", spy.Is("Data", string(chunk.Data), expectedData(chunk)))
+				m.Compare("an InstallSnapshot", spy.Is("Data", string(chunk.Data), expectedData(chunk, wholeData(r, chunk))))
 			}
 			return true
 		})
 	}
 }
 
-// expectedData returns the part of serviceState that belongs at m's offset. Without the right Size, m can't be a chunk,
-// so it must carry the whole state.
-func expectedData(m *raft.InstallSnapshot) string {
-	if m.Size != uint64(len(serviceState)) {
-		return serviceState
-	}
-	rest := serviceState[min(m.Offset, m.Size):]
-	return rest[:min(len(m.Data), len(rest))]
-}
-
 // keepsVote checks that a vote survives installing a snapshot and compacting.
 func keepsVote(r *lab.T) {
 	log := spy.Log(1, 1, 1)
 	spy.ExpectOneVote(r.Code.Raft, spy.Snapshots,
-		spy.From(2, spy.Snapshot(2, log[1], raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}})),
+		spy.From(2, spy.Snapshot(r.Code.Raft, 2, log[1], raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}})),
 		spy.From(2, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 1, Entries: log[2:], Commit: 3}),
 		&raft.Compact{Index: 3, State: []byte(serviceState)})
 }

@@ -22,7 +22,8 @@ func steps() []lab.Step {
 			"older-state", "ignores-older", "install", "short-logs", "restart", "conflicting-log",
 		}},
 		{Title: "Keep the entries after a matching snapshot", Tests: []string{
-			"matching-log", "keeps-later-entries", "after-match", "install-and-crash", "old-snapshots", "churn", "deterministic", "hunt",
+			"matching-log", "keeps-later-entries", "after-match", "terms-as-before",
+			"install-and-crash", "old-snapshots", "churn", "deterministic", "hunt",
 		}},
 	}
 }
@@ -49,6 +50,7 @@ func checks() []lab.Test {
 		ladder.Check("refuses-snapshot", "a snapshot from an older term changes nothing", refusesOldSnapshot),
 		ladder.Check("yields-to-snapshot", "a candidate becomes a follower when it gets a snapshot from its own term", yieldsToSnapshot),
 		ladder.Check("after-match", "followers and leaders still work after keeping the entries that follow a matching snapshot", rulesAfterMatch),
+		ladder.Advice("terms-as-before", "an old snapshot doesn't make a server a follower, but a newer term in the reply to a snapshot does", termsAroundSnapshots),
 		ladder.Check("state-snapshot", "Clone and AppendState include the snapshot", snapshotInState),
 
 		// These graded tests double as checks, so that later exercises rerun them.

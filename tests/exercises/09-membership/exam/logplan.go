@@ -122,9 +122,10 @@ func (p *logPlan) sendEntriesAfter(prev raft.Index) {
 	p.addStep(spy.From(p.leader, m))
 }
 
-// sendSnapshot sends a snapshot of the committed entries.
+// sendSnapshot sends a snapshot of the committed entries. Its Data depends on the code, so play adds that.
 func (p *logPlan) sendSnapshot() {
-	p.addStep(spy.From(p.leader, spy.Snapshot(p.term, p.log[p.commit-1], p.config(p.votersAt[p.commit-1]))))
+	m := &raft.InstallSnapshot{Term: p.term, LastIndex: p.commit, LastTerm: p.log[p.commit-1].Term, Config: p.config(p.votersAt[p.commit-1])}
+	p.addStep(spy.From(p.leader, m))
 }
 
 // sendChange commits the log, and sends a command and a change that adds delta voters. The command leaves room for a new
@@ -270,12 +271,16 @@ func (p *logPlan) play(code raft.Implementation) *spy.Probe {
 			server = spy.Started(code, server.Disk())
 		case *raft.Compact:
 			if server.Applied() > 0 {
-				server.Step(&raft.Compact{Index: server.Applied(), State: []byte("state")})
+				server.Step(&raft.Compact{Index: server.Applied(), State: []byte(spy.ServiceState)})
 			}
 		case *raft.ChangeMembership:
 			leadAndChange(server, ev)
 		case *raft.Deliver:
-			server.DeliverAndWait(ev.From, ev.Msg)
+			m := ev.Msg
+			if snapshot, ok := m.(*raft.InstallSnapshot); ok {
+				m = spy.WithData(code, *snapshot)
+			}
+			server.DeliverAndWait(ev.From, m)
 		}
 		if !endsWith(server, step.last) || server.Status().Commit > step.commit {
 			return nil

@@ -291,7 +291,7 @@ func inSnapshots(r *lab.T) {
 	leader = r.Elected(waitLimit)
 	p := r.Tap.Copy(leader)
 	appendPromotion(p)
-	compact := &raft.Compact{Index: r.Server(leader).KV.Applied, State: []byte("state")}
+	compact := &raft.Compact{Index: r.Server(leader).KV.Applied, State: []byte(spy.ServiceState)}
 	for _, s := range p.Step(compact).Saves {
 		if s.Snapshot != nil && !slices.Equal(s.Snapshot.Config.Voters, ids(1, 2, 3)) {
 			spy.Fail(spy.Mismatch{
@@ -312,8 +312,8 @@ func inSnapshots(r *lab.T) {
 	appendPromotion(p)
 	r.Seedless(func() {
 		sendsSnapshotConfig(r)
-		countsFourVoters(r, snapshotSources())
-		restartsWithFourVoters(r, snapshotSources())
+		countsFourVoters(r, snapshotSources(r))
+		restartsWithFourVoters(r, snapshotSources(r))
 		countsByItsSnapshot(r)
 		spy.ExpectPromises(r.Code.Raft, promise.Transfers())
 	})
@@ -324,7 +324,7 @@ func inSnapshots(r *lab.T) {
 func sendsSnapshotConfig(r *lab.T) {
 	const last = 5
 	stored := raft.Config{Voters: ids(1, 2, 3)}
-	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{Index: last, Term: 1, Config: stored, Data: []byte("state")})
+	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, spy.SavedSnapshot(r.Code.Raft, raft.Entry{Index: last, Term: 1}, stored))
 	p.Replicate(3, last, p.Elect(), spy.UpTo(last+1))
 	p.Replicate(2, 0, p.Step(changeRequest(ids(1, 2, 3), ids(4))), func(out *spy.Effects, _ raft.Index) bool {
 		snapshots := spy.Sent[*raft.InstallSnapshot](out, 2)

@@ -49,10 +49,10 @@ func logSources() []configSource {
 	}
 }
 
-func snapshotSources() []configSource {
-	compact := func(index raft.Index) raft.Event { return &raft.Compact{Index: index, State: []byte("state")} }
-	snapshot := spy.From(4, spy.Snapshot(2, raft.Entry{Index: fourVoters + 1, Term: 2}, growth[1]))
-	first := spy.From(2, spy.Snapshot(1, raft.Entry{Index: 2, Term: 1}, growth[0]))
+func snapshotSources(r *lab.T) []configSource {
+	compact := func(index raft.Index) raft.Event { return &raft.Compact{Index: index, State: []byte(spy.ServiceState)} }
+	snapshot := spy.From(4, spy.Snapshot(r.Code.Raft, 2, raft.Entry{Index: fourVoters + 1, Term: 2}, growth[1]))
+	first := spy.From(2, spy.Snapshot(r.Code.Raft, 1, raft.Entry{Index: 2, Term: 1}, growth[0]))
 	uncommitted := spy.From(2, &raft.AppendEntries{Term: 1, Entries: slices.Clip(configLog(growth[:2]...)), Commit: 1})
 	return []configSource{
 		{"(from an installed snapshot)", []raft.Event{snapshot}},

@@ -154,7 +154,7 @@ func campaignsUntilRemoved(r *lab.T) {
 // snapshot's index as ConfigIndex, because both mark the configuration as committed.
 func startsFromSnapshot(r *lab.T) {
 	const last = 5
-	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{Index: last, Term: 1, Config: withS4, Data: []byte("state")})
+	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, spy.SavedSnapshot(r.Code.Raft, raft.Entry{Index: last, Term: 1}, withS4))
 	var index raft.Index
 	if p.Status().ConfigIndex == last {
 		index = last

@@ -168,3 +168,10 @@ func (l *Ladder) Exercise() *lab.Exercise {
 func Check(name, what string, play func(*lab.T), settings ...string) lab.Test {
 	return lab.Test{Name: name, What: what, Seeds: 1, Config: lab.Settings(settings...), Play: lab.Steps(play)}
 }
+
+// Advice is like [Check], for a mistake that breaks neither safety nor progress, and so must cost no points.
+func Advice(name, what string, play func(*lab.T)) lab.Test {
+	check := Check(name, what, play)
+	check.Advisory = true
+	return check
+}

@@ -22,7 +22,7 @@ var newLeaderLogs = [][]raft.Term{{1, 2, 3, 3, 4, 4, 6, 6}, {1, 2, 3, 3, 5, 6}, 
 //
 // The origin must use five servers. With three, the follower and its old leader would form a majority, so no later
 // leader could lack their entries.
-func ExpectHonestFollower(origin Origin, taught Lesson) {
+func ExpectHonestFollower(code raft.Implementation, origin Origin, taught Lesson) {
 	for _, terms := range newLeaderLogs {
 		c := repairCase{origin: origin, taught: taught, terms: terms, log: Log(terms...)}
 		for previous, e := range c.log {
@@ -30,16 +30,10 @@ func ExpectHonestFollower(origin Origin, taught Lesson) {
 				c.play(c.entries(previous, end), end)
 			}
 			if taught >= Snapshots {
-				c.play(Snapshot(newLeaderTerm, e, raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}}), previous+1)
+				c.play(Snapshot(code, newLeaderTerm, e, raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}}), previous+1)
 			}
 		}
 	}
-}
-
-// Snapshot returns a single-chunk InstallSnapshot from term's leader, covering the entries up to last.
-func Snapshot(term raft.Term, last raft.Entry, config raft.Config) *raft.InstallSnapshot {
-	state := []byte("state")
-	return &raft.InstallSnapshot{Term: term, LastIndex: last.Index, LastTerm: last.Term, Config: config, Size: uint64(len(state)), Data: state}
 }
 
 // repairCase tests a follower's first contact with a new leader.

@@ -9,14 +9,7 @@ import (
 
 // ExpectPromises plays one of package promise's tables, and aborts the test at the first broken promise.
 func ExpectPromises(code raft.Implementation, table promise.Table) {
-	// Recording every combination would take seconds, so only the replay of a failure writes to the test's [Journal].
-	hooks := promise.Hooks{
-		NewForReplay: code.New,
-		OnStep:       func(id raft.ID) func() { return labelStep(id, true) },
-	}
-	code.New = func() raft.Machine { return unrecorded(hooks.NewForReplay()) }
-
-	f := table.First(code, hooks).Failure
+	f := table.First(withoutJournal(code)).Failure
 	if f == nil {
 		return
 	}
@@ -31,4 +24,15 @@ func ExpectPromises(code raft.Implementation, table promise.Table) {
 		m.Rule += " " + f.Note
 	}
 	Fail(m)
+}
+
+// withoutJournal prepares code for package promise. Recording every combination would take seconds, so only the replay
+// of a failure writes to the test's [Journal].
+func withoutJournal(code raft.Implementation) (raft.Implementation, promise.Hooks) {
+	hooks := promise.Hooks{
+		NewForReplay: code.New,
+		OnStep:       func(id raft.ID) func() { return labelStep(id, true) },
+	}
+	code.New = func() raft.Machine { return unrecorded(hooks.NewForReplay()) }
+	return code, hooks
 }
