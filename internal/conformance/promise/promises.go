@@ -155,7 +155,7 @@ var (
 	}
 	followsAnyWinner = &promise{
 		mistake:  "a server did not follow its term's leader after voting for another candidate",
-		rule:     "The leader can't use this server for the rest of the term. In Figure 2, the receiver of AppendEntries checks only the term and the log, and a candidate that hears from the new leader becomes a follower.",
+		rule:     "A vote only decides who becomes leader. In Figure 2, the receiver of AppendEntries checks only the term and the log, and a candidate that hears from the new leader becomes a follower.",
 		exercise: 1, step: 7,
 	}
 )

@@ -166,9 +166,14 @@ func expectLosersToFollow(n *network) bool {
 	}
 	for _, id := range []raft.ID{3, 2} {
 		request, acknowledged := contactInTerm(n, id, term)
-		if request != nil && !acknowledged && n.server(id).status.Term == term {
+		st := &n.server(id).status
+		switch {
+		case request == nil || st.Term != term:
+		case !acknowledged:
 			n.blame(*request, followsAnyWinner.broken(
 				fmt.Sprintf("an AppendEntriesReply with Success from S%d, as from S4", id), fmt.Sprintf("none in %d heartbeats", termRounds)))
+		case st.Leader != self && n.server(4).status.Leader == self:
+			n.blame(*request, followsAnyWinner.broken(fmt.Sprintf("Leader 1 in S%d's status, as in S4's", id), fmt.Sprintf("Leader %d", st.Leader)))
 		}
 	}
 	return true
