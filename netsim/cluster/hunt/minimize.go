@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -55,15 +56,24 @@ type failureTest struct {
 	// stalls compares each stall with the original. It is nil until minimize has run the original scenario, which it
 	// does first, and stays nil unless the property concerns progress.
 	stalls *stallFilter
+	// maxEvents ends a reduced run early. It is 0, for no limit, until the original scenario has run.
+	maxEvents uint64
 }
+
+// spareEvents is the number of events by which a reduced run may exceed twice the original run. A reduction can make
+// a run so busy that it would use up the whole effort, for example by dropping the step that stops a workload.
+const spareEvents = 1_000_000
 
 func (t *failureTest) run(sc *script.Scenario) (first check.Violation, events uint64, fails bool) {
 	s, err := cluster.Open(t.code, sc, cluster.Options{Trace: -1})
 	if err != nil {
 		return check.Violation{}, 0, false // a simplification went too far
 	}
-	first, violated := firstViolation(s)
+	first, violated := firstViolation(s, t.maxEvents)
 	events = uint64(s.Events())
+	if t.maxEvents == 0 {
+		t.maxEvents = 2*events + spareEvents
+	}
 
 	switch {
 	case !violated || first.Property != t.property:
@@ -169,9 +179,15 @@ func (m *minimizer) try(sc *script.Scenario) bool {
 	return ok
 }
 
-// firstViolation runs a session up to its first violation, or to its end.
-func firstViolation(s *cluster.Session) (v check.Violation, ok bool) {
-	list := s.RunToViolation(netsim.Time(s.Config().For))
+// firstViolation runs a session up to its first violation, or to its end. It gives up after maxEvents events, unless
+// that is 0.
+func firstViolation(s *cluster.Session, maxEvents uint64) (v check.Violation, ok bool) {
+	var list []check.Violation
+	if s.AdvanceWithin(netsim.Time(s.Config().For), netsim.EventID(cmp.Or(maxEvents, unlimited))) {
+		list = check.ByPriority(s.Final().Violations)
+	} else {
+		list = s.Judge().Violations()
+	}
 	if len(list) > 0 {
 		v = list[0]
 	}

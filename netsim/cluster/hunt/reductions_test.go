@@ -52,7 +52,7 @@ func reduceAtRandom(t *testing.T, code cluster.Code, original *script.Scenario, 
 		if err != nil {
 			return check.Violation{}, 0, false
 		}
-		if v, violated := firstViolation(s); violated {
+		if v, violated := firstViolation(s, 10*effort); violated {
 			// Assume the worst: the bug violated the same property, and with the same obstacle.
 			test := failureTest{
 				code: code, property: v.Property, originalBreaksLeases: originalBreaksLeases,
@@ -70,4 +70,18 @@ func reduceAtRandom(t *testing.T, code cluster.Code, original *script.Scenario, 
 		isFirst = false
 		return check.Violation{At: s.Now()}, uint64(s.Events()), showsBug
 	}, effort, nil)
+}
+
+func TestAReducedRunEndsIfItFarOutgrowsTheOriginal(t *testing.T) {
+	slow.Test(t, "runs a million events")
+	test := failureTest{code: builtin.Code(), property: check.ElectionSafety}
+	sc := &script.Scenario{Config: script.DefaultConfig()}
+	sc.Config.For = time.Second
+	_, original, _ := test.run(sc)
+
+	sc.Config.For = 3 * time.Hour
+	_, got, _ := test.run(sc)
+	if want := 2*original + spareEvents; got < want || got > want+100 {
+		t.Errorf("after an original run of %d events, a very long run had %d, want about %d", original, got, want)
+	}
 }
