@@ -44,7 +44,7 @@ func (d *devices) read(g *game) shell.Tick {
 }
 
 // strokes returns nil, because keys are handled as they arrive.
-func (*devices) strokes() []stroke { return nil }
+func (*devices) strokes() []ui.Stroke { return nil }
 
 // state returns the current device state, with no press or release events.
 func (d *devices) state(g *game) shell.Tick {
@@ -148,7 +148,8 @@ func (d *devices) wheel(g *game, event js.Value) {
 		g.sendPointer(t)
 		g.needsPaint = g.shell.Layout() || g.needsPaint
 	}
-	t.Wheel = draw.Point{X: float32(x) * wheelStep, Y: float32(y) * wheelStep}
+	// web/page/input.js has converted the deltas to notches.
+	t.Wheel = draw.Point{X: float32(x) * ui.WheelNotch, Y: float32(y) * ui.WheelNotch}
 	g.sendPointer(t)
 	if framed && g.shell.Layout() {
 		g.needsPaint = true

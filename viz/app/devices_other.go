@@ -3,6 +3,8 @@
 package app
 
 import (
+	"runtime"
+
 	"github.com/hajimehoshi/ebiten/v2"
 	"github.com/hajimehoshi/ebiten/v2/inpututil"
 
@@ -10,6 +12,8 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
+
+const system = ui.System(runtime.GOOS)
 
 // devices polls the window's mouse, touch, keyboard and file-drop input. No other type reads them.
 type devices struct {
@@ -32,23 +36,19 @@ func (d *devices) read(g *game) shell.Tick {
 	t.RightPressed = inpututil.IsMouseButtonJustPressed(ebiten.MouseButtonRight)
 	t.Interrupted = g.platform.interrupted()
 	t.Shift = ebiten.IsKeyPressed(ebiten.KeyShift)
+	system.ApplyControlClick(&t.Devices, ebiten.IsKeyPressed(ebiten.KeyControl))
 
 	x, y := ebiten.Wheel()
-	if t.Shift && x == 0 { // Shift scrolls sideways
-		x, y = y, 0
-	}
-	// Ebitengine reports notches, positive up and left. The shell wants points, positive down and right.
-	t.Wheel = draw.Point{X: float32(-x) * wheelStep, Y: float32(-y) * wheelStep}
+	t.Wheel = system.Wheel(x, y, t.Shift)
 
 	d.readTouches(g)
 	t.Fingers = d.fingers
-	d.keys.read()
 	t.Files = droppedFiles()
 	return t
 }
 
-// strokes removes and returns this tick's keystrokes.
-func (d *devices) strokes() []stroke { return d.keys.take() }
+// strokes returns this tick's keystrokes. Call it once per tick.
+func (d *devices) strokes() []ui.Stroke { return d.keys.read() }
 
 // point converts a position from Ebitengine to points.
 func (g *game) point(x, y int) draw.Point {

@@ -16,14 +16,14 @@ import (
 // fields use the characters.
 
 // strokeOf converts a keydown event. ok is false for modifiers and dead keys.
-func strokeOf(event js.Value) (s stroke, ok bool) {
+func strokeOf(event js.Value) (s ui.Stroke, ok bool) {
 	key := event.Get("key").String()
-	s.typed = charactersOf(key)
+	s.Runes = charactersOf(key)
 	name := nameOf(event.Get("code").String(), key)
 	if name != "" {
 		// Some systems report AltGr as Ctrl and Alt. It types characters, so it must not count as Ctrl.
 		altGraph := event.Call("getModifierState", "AltGraph").Truthy()
-		s.keys = []ui.Key{{
+		s.Keys = []ui.Key{{
 			Name:   name,
 			Shift:  event.Get("shiftKey").Truthy(),
 			Ctrl:   !altGraph && (event.Get("ctrlKey").Truthy() || event.Get("metaKey").Truthy()),
@@ -31,7 +31,7 @@ func strokeOf(event js.Value) (s stroke, ok bool) {
 			Repeat: event.Get("repeat").Truthy(),
 		}}
 	}
-	return s, len(s.keys)+len(s.typed) > 0
+	return s, len(s.Keys)+len(s.Runes) > 0
 }
 
 // charactersOf returns what key types: a character plus any combining marks. It returns nil for names such as "Enter".

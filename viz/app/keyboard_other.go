@@ -3,9 +3,7 @@
 package app
 
 import (
-	"runtime"
 	"slices"
-	"strings"
 
 	"github.com/hajimehoshi/ebiten/v2"
 	"github.com/hajimehoshi/ebiten/v2/inpututil"
@@ -15,9 +13,8 @@ import (
 
 // keyboard polls the window's keys. Within a tick, Ebitengine preserves the order of characters but not of keys.
 type keyboard struct {
-	strokes []stroke // not yet handled
-	held    heldKeys
-	repeats characterRepeats
+	joined ui.Keyboard
+	held   heldKeys
 
 	// Scratch buffers for read.
 	keys  []ebiten.Key
@@ -25,46 +22,61 @@ type keyboard struct {
 	runes []rune
 }
 
-// read collects this tick's keys and characters.
-func (b *keyboard) read() {
-	shift := ebiten.IsKeyPressed(ebiten.KeyShift)
-	ctrl := ebiten.IsKeyPressed(ebiten.KeyControl) || ebiten.IsKeyPressed(ebiten.KeyMeta)
-	alt := ebiten.IsKeyPressed(ebiten.KeyAlt)
-
+// read polls the keys and characters, and returns the strokes that are complete. Call it once per tick.
+func (b *keyboard) read() []ui.Stroke {
+	modifiers := heldModifiers()
 	b.named = b.named[:0]
+	add := func(k ebiten.Key, repeat bool) {
+		named := modifiers
+		named.Name = keyName(k, modifiers.Ctrl)
+		named.Repeat = repeat
+		if named.Name != "" {
+			b.named = append(b.named, named)
+		}
+	}
+
 	b.keys = inpututil.AppendPressedKeys(b.keys[:0])
 	for _, k := range b.keys {
 		heldTicks := inpututil.KeyPressDuration(k)
-		repeat := b.held.repeats(k, heldTicks)
-		justPressed := heldTicks == 1
-		if !justPressed && !repeat {
-			continue
-		}
-		if name := keyName(k, ctrl); name != "" {
-			b.named = append(b.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt, Repeat: !justPressed})
+		repeats := b.held.repeats(k, heldTicks)
+		if justPressed := heldTicks == 1; justPressed || repeats {
+			add(k, !justPressed)
 		}
 	}
 
 	// Also catch keys that were pressed and released within this tick.
-	for _, k := range inpututil.AppendJustReleasedKeys(b.keys[:0]) {
-		tapped := inpututil.KeyPressDuration(k) == 0 && inpututil.IsKeyJustPressed(k)
-		if name := keyName(k, ctrl); name != "" && tapped {
-			b.named = append(b.named, ui.Key{Name: name, Shift: shift, Ctrl: ctrl, Alt: alt})
+	held := len(b.keys)
+	b.keys = inpututil.AppendJustReleasedKeys(b.keys)
+	for _, k := range b.keys[held:] {
+		if inpututil.KeyPressDuration(k) == 0 && inpututil.IsKeyJustPressed(k) {
+			const repeat = false
+			add(k, repeat)
 		}
 	}
 
 	// macOS reports Caps Lock as held for as long as it is on.
 	capsLockHeld := ebiten.IsKeyPressed(ebiten.KeyCapsLock) || inpututil.IsKeyJustReleased(ebiten.KeyCapsLock)
-	if capsLockHeld && runtime.GOOS == "linux" {
+	if capsLockHeld && system == "linux" {
 		suppressLetterCommands(b.named)
 	}
 
 	b.runes = ebiten.AppendInputChars(b.runes[:0])
-	b.strokes = splitStrokes(b.named, b.runes)
-	b.repeats.mark(b.strokes, func(name string) bool {
-		b.keys = inpututil.AppendJustReleasedKeys(inpututil.AppendPressedKeys(b.keys[:0]))
-		return slices.ContainsFunc(b.keys, func(k ebiten.Key) bool { return keyName(k, ctrl) == name })
+	return b.joined.Step(b.named, b.runes, func(name string) bool {
+		return slices.ContainsFunc(b.keys, func(k ebiten.Key) bool { return keyName(k, modifiers.Ctrl) == name })
 	})
+}
+
+// heldModifiers returns a key without a name, which has the modifiers that are down.
+func heldModifiers() ui.Key {
+	k := ui.Key{
+		Shift: ebiten.IsKeyPressed(ebiten.KeyShift),
+		Ctrl:  ebiten.IsKeyPressed(ebiten.KeyControl),
+		Alt:   ebiten.IsKeyPressed(ebiten.KeyAlt),
+	}
+	if ebiten.IsKeyPressed(ebiten.KeyMeta) {
+		return system.WithMeta(k)
+	}
+	return k
 }
 
 // suppressLetterCommands stops keys with one-character names from acting as commands while Caps Lock is held. X11
@@ -76,40 +88,4 @@ func suppressLetterCommands(keys []ui.Key) {
 			keys[i].Alt = true
 		}
 	}
-}
-
-// take removes and returns all strokes.
-func (b *keyboard) take() []stroke {
-	all := b.strokes
-	b.strokes = nil
-	return all
-}
-
-// splitStrokes returns one stroke per typed character, in order, paired with the matching key ("a" with "A"). Leftover
-// keys are added to the last stroke.
-func splitStrokes(keys []ui.Key, typed []rune) (strokes []stroke) {
-	keys = slices.Clone(keys)
-	for i, r := range typed {
-		name := strings.ToUpper(string(r))
-		if r == ' ' {
-			name = "Space"
-		}
-		s := stroke{typed: typed[i : i+1]}
-		at := slices.IndexFunc(keys, func(k ui.Key) bool { return k.Name == name })
-		if at >= 0 {
-			s.keys = []ui.Key{keys[at]}
-			keys = slices.Delete(keys, at, at+1)
-		}
-		strokes = append(strokes, s)
-	}
-
-	if len(keys) == 0 {
-		return strokes
-	}
-	if len(strokes) == 0 {
-		return []stroke{{keys: keys}}
-	}
-	last := &strokes[len(strokes)-1]
-	last.keys = append(last.keys, keys...)
-	return strokes
 }

@@ -43,3 +43,37 @@ func TestKeysPressedInOneFrameActAsInSeparateFrames(t *testing.T) {
 		})
 	}
 }
+
+// pressOnDesktop presses each key for one tick. Its character follows the given number of ticks later.
+func (r *rig) pressOnDesktop(delay int, keys []string, typed []rune) {
+	var keyboard ui.Keyboard
+	for tick := range len(keys) + delay {
+		var pressed []ui.Key
+		var runes []rune
+		if tick < len(keys) {
+			pressed = []ui.Key{{Name: keys[tick]}}
+		}
+		if tick >= delay && typed[tick-delay] != 0 {
+			runes = []rune{typed[tick-delay]}
+		}
+		for _, s := range keyboard.Step(pressed, runes, func(string) bool { return false }) {
+			r.Stroke(s.Keys, s.Runes)
+		}
+	}
+}
+
+func TestLateCharactersRunEachCommandOnce(t *testing.T) {
+	const enter = "\x00" // it types nothing
+	for _, c := range []struct{ what, keys, typed, want string }{
+		{"a letter", "2 C", "2c", "crash s2"},
+		{"a Russian layout", "2 C", "2с", "crash s2"},
+		{"a French layout", "Q", "a", "fire 5 x from A"},
+		{"a typed action", "Slash C R A S H Space S 3 Enter H", "/crash s3" + enter + "h", "crash s3; heal"},
+	} {
+		for _, delay := range []int{0, 1, 4} {
+			r := open(t, laptop).lead()
+			r.pressOnDesktop(delay, strings.Fields(c.keys), []rune(c.typed))
+			expect.Equal(t, fmt.Sprintf("%s, %d ticks late: the actions", c.what, delay), strings.Join(r.lines(), "; "), c.want)
+		}
+	}
+}
