@@ -12,10 +12,7 @@ import (
 	"raftarium/viz/app/shell"
 )
 
-// This file contains the input code shared by desktop and browser: key names, the wheel step and dropped files.
-
-// wheelStep is the scroll distance per wheel notch, in points. The page also reports notches; see web/page/input.js.
-const wheelStep = 48
+// This file contains the input code shared by desktop and browser: key names and dropped files.
 
 // keyName returns k's browser key code without the "Key" or "Digit" prefix, or "" for a modifier. With Ctrl held no
 // character is typed, so letters are named according to the keyboard layout instead: a German keyboard's Z key has the
@@ -54,6 +51,10 @@ func droppedFiles() []shell.File {
 // readDrop reads the first file or link in dropped.
 func readDrop(dropped fs.FS) (files []shell.File) {
 	err := fs.WalkDir(dropped, ".", func(path string, e fs.DirEntry, err error) error {
+		if len(files) > 0 { // only one run can be open
+			files[0].HasCompanions = true
+			return fs.SkipAll
+		}
 		if err != nil || e.IsDir() {
 			return err
 		}
@@ -68,7 +69,7 @@ func readDrop(dropped fs.FS) (files []shell.File) {
 			f.Text, f.Err = string(data), err
 		}
 		files = append(files, f)
-		return fs.SkipAll // only one run can be open
+		return nil
 	})
 	if link, ok := droppedLink(err); ok {
 		return []shell.File{{Name: "The link", Text: link}}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"raftarium/internal/format/link"
@@ -154,4 +155,12 @@ func TestADroppedLinkIsRecoveredFromItsPath(t *testing.T) {
 	if files := readDrop(missingPath(dir + "/gone.txt")); len(files) != 1 || files[0].Err == nil {
 		t.Errorf("the drop of a missing file gives %+v, want an error", files)
 	}
+}
+
+func TestADropOfTwoFilesReadsTheFirstAndSaysSo(t *testing.T) {
+	dropped := fstest.MapFS{"a.txt": {Data: []byte("seed 1")}}
+	expect.DeepEqual(t, "the drop of one file", readDrop(dropped), []shell.File{{Name: "a.txt", Text: "seed 1"}})
+
+	dropped["b.txt"] = &fstest.MapFile{}
+	expect.DeepEqual(t, "the drop of two files", readDrop(dropped), []shell.File{{Name: "a.txt", Text: "seed 1", HasCompanions: true}})
 }

@@ -304,6 +304,15 @@ func (m *model) openFile(name string) {
 	}
 }
 
+// openDroppedFile is like openUserFile, but names f if the user dropped several files. An error or a warning already does.
+func (m *model) openDroppedFile(f File) {
+	m.openUserFile(f)
+	hasProblem := m.screen.Dialog() == onscreen.DialogMessage || m.screen.Toast().Bad
+	if f.HasCompanions && !hasProblem {
+		m.screen.Announce("Opened only " + names.Printable(f.Name, maxFieldBytes) + ". Drop one file at a time.")
+	}
+}
+
 // openUserFile opens a file that was dropped or chosen. It may hold a scenario, a recording, a history or a link.
 func (m *model) openUserFile(f File) {
 	if f.Err != nil {

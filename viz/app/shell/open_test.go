@@ -7,6 +7,8 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/teach/cases"
+	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
@@ -140,5 +142,15 @@ func TestOpenIsBesideSave(t *testing.T) {
 		if i := slices.IndexFunc(commands, func(c Command) bool { return c.ID == "open" }); commands[i-1].ID != "save" {
 			t.Errorf("in the list of commands, \"open\" follows %q, want \"save\"", commands[i-1].ID)
 		}
+	}
+}
+
+func TestADropOfSeveralFilesNamesTheOneThatOpened(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-3")
+	for _, text := range []string{"servers 3\n", lesson.Text, cases.All()[0].Text, "http://example.org/#open=lesson-2"} {
+		r := open(t, laptop)
+		r.do(Tick{Files: []File{{Name: "first.txt", Text: text, HasCompanions: true}}})
+		r.settle()
+		r.find("", "Opened only first.txt. Drop one file at a time.")
 	}
 }
