@@ -12,6 +12,20 @@ type ConfirmedWrite struct {
 	Client kv.ClientID
 	Seq    uint64
 	Index  raft.Index // of its entry, or 0 if unknown
+
+	// omittedBy is a bitmask of the servers whose snapshots cover Index but lack the write, with bit 0 for S1.
+	omittedBy uint32
+}
+
+// IsOmittedBy reports whether the server's snapshot is known to lack the write. It only has a meaning if that snapshot
+// covers w.Index.
+func (w ConfirmedWrite) IsOmittedBy(id raft.ID) bool { return w.omittedBy&(1<<(id-1)) != 0 }
+
+func (w *ConfirmedWrite) setOmittedBy(id raft.ID, isOmitted bool) {
+	w.omittedBy &^= 1 << (id - 1)
+	if isOmitted {
+		w.omittedBy |= 1 << (id - 1)
+	}
 }
 
 // IsIn reports whether e, which may be nil, holds the write.
@@ -51,11 +65,44 @@ func (list *confirmedWrites) add(w ConfirmedWrite, servers serverList) {
 	*list = append(*list, w)
 }
 
+// compact notes which writes are missing from the snapshot that s is about to take of its log up to last. Afterwards,
+// nothing else shows what the snapshot holds.
+func (list confirmedWrites) compact(s *server, last raft.Index) {
+	segments := [][]raft.Entry{s.status.Log}
+	if log, isSegmented := s.raft.(segmentedLog); isSegmented {
+		segments = log.AppendLog(nil)
+	}
+	for i := range list {
+		w := &list[i]
+		// Without an entry at its index, the previous snapshot has decided.
+		if e := entryInSegments(segments, w.Index); e != nil && w.Index <= last {
+			w.setOmittedBy(s.id, !w.IsIn(e))
+		}
+		if w.IsOmittedBy(s.id) && w.isInSegments(segments, last) { // another attempt has put it at another index
+			w.setOmittedBy(s.id, false)
+		}
+	}
+}
+
+// isInSegments reports whether an entry up to the index last holds the write.
+func (w ConfirmedWrite) isInSegments(segments [][]raft.Entry, last raft.Index) bool {
+	return slices.ContainsFunc(segments, func(segment []raft.Entry) bool {
+		return slices.ContainsFunc(segment, func(e raft.Entry) bool { return e.Index <= last && w.IsIn(&e) })
+	})
+}
+
+// install notes that a server has taken over the leader's snapshot.
+func (list confirmedWrites) install(id, leader raft.ID) {
+	for i := range list {
+		list[i].setOmittedBy(id, list[i].IsOmittedBy(leader))
+	}
+}
+
 // isUndisputed reports whether the leader has w at its index, or could have it in its snapshot, and no server has another
-// entry there.
+// entry there, or a snapshot without it.
 func isUndisputed(w ConfirmedWrite, servers serverList) bool {
 	leader := servers.leader()
-	if leader == nil {
+	if leader == nil || w.omittedBy != 0 {
 		return false
 	}
 	if w.Index <= leader.disk.base() {
@@ -80,7 +127,12 @@ func savedOrUnsavedEntry(s *server, index raft.Index) *raft.Entry {
 	if e := s.disk.entry(index); e != nil || !isSegmented {
 		return e
 	}
-	for _, segment := range log.AppendLog(nil) {
+	return entryInSegments(log.AppendLog(nil), index)
+}
+
+// entryInSegments returns the entry at index, or nil.
+func entryInSegments(segments [][]raft.Entry, index raft.Index) *raft.Entry {
+	for _, segment := range segments {
 		if len(segment) > 0 && segment[0].Index <= index && index <= segment[len(segment)-1].Index {
 			return &segment[index-segment[0].Index]
 		}

@@ -14,6 +14,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 )
 
@@ -72,6 +73,8 @@ func TestTheCardCountsLostWritesAfterLaterOperations(t *testing.T) {
 		r.playFor(200 * time.Millisecond)
 	})
 	r.find("violation/text", want)
+	expect.Equal(t, "the clients that are marked", r.markedWriters(), 5)
+	expect.Contains(t, "the text on C2, which has read since", strings.Join(r.textsIn(r.node("client/2").Rect), " "), "lost a write")
 
 	for range 12 { // more than a view lists for each client
 		r.click("button/fire")
@@ -161,6 +164,16 @@ func lostWritersIn(text string) int {
 	return max(n, 1)
 }
 
+// markedWriters returns the number of clients whose cards say that a write is lost.
+func (r *rig) markedWriters() (n int) {
+	for _, node := range r.tree.Nodes {
+		if strings.HasPrefix(node.ID, "client/") && strings.HasSuffix(node.Value, "write is lost") {
+			n++
+		}
+	}
+	return n
+}
+
 // moveAtRandom does one thing that a user might do in an experiment, and plays on for a while.
 func (r *rig) moveAtRandom(dice *rand.Rand) {
 	server := strconv.Itoa(1 + dice.IntN(5))
@@ -201,6 +214,9 @@ func TestTheScreenCountsLostWritesInRandomPlay(t *testing.T) {
 				losses += least
 				if got := lostWritersIn(r.account().Headline); got < least || got > most {
 					t.Fatalf("after %q, the account is %q, want %d to %d clients with lost writes", r.lines(), r.account().Headline, least, most)
+				}
+				if counted := lostWritersIn(r.account().Headline); r.screen.Tab() == onscreen.TabCluster {
+					expect.Equal(t, "the marked clients, compared with the account's count", r.markedWriters(), counted)
 				}
 				shown := r.wordsOf("violation/text") + r.wordsOf("sentence")
 				if got := lostWritersIn(shown); got != 0 && (got < least || got > most) {

@@ -22,15 +22,20 @@ import (
 // neither marks damage nor vouches for a read.
 type Report struct {
 	view *cluster.View // nil if the report is hidden
+	lost *lostCache    // nil if there is no damage
 }
 
 // In returns the report for v, which may be nil. With a seeded bug it's hidden, because finding the damage is the
-// student's job.
+// student's job. The report is valid until v changes.
 func In(v *cluster.View) Report {
 	if v == nil || v.Bug != "" {
 		return Report{}
 	}
-	return Report{view: v}
+	r := Report{view: v}
+	if r.Exists() {
+		r.lost = new(lostCache)
+	}
+	return r
 }
 
 // IsHidden reports whether showing the damage, or its absence, could give away an answer.

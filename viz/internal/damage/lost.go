@@ -12,21 +12,35 @@ import (
 // A confirmed write is lost if no leader's log has it, and either no log does, or a leader of the latest term has
 // committed without it.
 
-// LostWrites returns the view's confirmed writes that are lost, whatever their clients have done since.
+// lostCache holds the result of [Report.LostWrites], because each client's card asks for it.
+type lostCache struct {
+	isKnown bool
+	writes  []cluster.ConfirmedWrite
+}
+
+// LostWrites returns the view's confirmed writes that are lost, whatever their clients have done since. The caller must not
+// modify the result.
 func (r Report) LostWrites() []cluster.ConfirmedWrite {
-	if !r.Exists() {
+	if r.lost == nil {
 		return nil
 	}
-	return lostAmong(r.view, r.view.Confirmed)
+	if !r.lost.isKnown {
+		*r.lost = lostCache{isKnown: true, writes: lostAmong(r.view, r.view.Confirmed)}
+	}
+	return r.lost.writes
+}
+
+// HasLostWrite reports whether any confirmed write of c is lost. An [Account] counts exactly these clients.
+func (r Report) HasLostWrite(c *cluster.ClientView) bool {
+	return slices.ContainsFunc(r.LostWrites(), func(w cluster.ConfirmedWrite) bool { return w.Client == c.ID })
 }
 
 // ShowsLostWrite reports whether c shows the result of a write that is lost.
 func (r Report) ShowsLostWrite(c *cluster.ClientView) bool {
-	if !r.Exists() || c.Busy || c.GaveUp { // it shows a later operation
+	if c.Busy || c.GaveUp { // it shows a later operation
 		return false
 	}
-	i := slices.IndexFunc(r.view.Confirmed, func(w cluster.ConfirmedWrite) bool { return w.Client == c.ID && w.Seq == c.Last.Seq })
-	return i >= 0 && len(lostAmong(r.view, r.view.Confirmed[i:i+1])) > 0
+	return slices.ContainsFunc(r.LostWrites(), func(w cluster.ConfirmedWrite) bool { return w.Client == c.ID && w.Seq == c.Last.Seq })
 }
 
 // lostAmong returns those of writes that are lost, in a new slice.
@@ -63,7 +77,7 @@ func lostAmong(view *cluster.View, writes []cluster.ConfirmedWrite) (lost []clus
 func isRuledOut(view *cluster.View, term raft.Term, index raft.Index) bool {
 	return slices.ContainsFunc(view.Servers, func(s cluster.ServerView) bool {
 		last := s.Raft.Entry(s.Raft.Commit)
-		committedOwnEntry := last != nil && last.Term == term
+		committedOwnEntry := (last != nil && last.Term == term) || s.Raft.Snapshot.Term == term
 		return s.Leads() && s.Raft.Term == term && (s.Raft.Commit >= index || committedOwnEntry)
 	})
 }
@@ -75,7 +89,8 @@ func deleteStored(writes []cluster.ConfirmedWrite, s *cluster.ServerView) []clus
 		return nil
 	}
 	writes = slices.DeleteFunc(writes, func(w cluster.ConfirmedWrite) bool {
-		return w.Index < s.Raft.FirstIndex() || w.IsIn(s.Raft.Entry(w.Index))
+		mayBeInSnapshot := w.Index < s.Raft.FirstIndex() && !w.IsOmittedBy(s.ID)
+		return mayBeInSnapshot || w.IsIn(s.Raft.Entry(w.Index))
 	})
 	if len(writes) == 0 {
 		return nil

@@ -3,6 +3,7 @@ package damage_test
 import (
 	"bytes"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +17,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/damage"
@@ -278,4 +280,103 @@ func mentions(clause string, e *raft.Entry) bool {
 	label := strings.TrimSpace(new(facts.Entries).Text(e))
 	wordings := []string{label, fmt.Sprint("an entry from term ", e.Term), "a different entry"}
 	return slices.ContainsFunc(wordings, func(s string) bool { return strings.Contains(clause, s) })
+}
+
+// Each Append has its own value, so a settled leader's value shows which writes it has, even in a snapshot.
+func TestLostWritesAgreeWithTheValueDespiteSnapshots(t *testing.T) {
+	inSnapshots := 0
+	for seed := range uint64(slow.Count(12, 120)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { inSnapshots += compareLostWritesWithValue(t, seed) })
+	}
+	if inSnapshots == 0 {
+		t.Error("no snapshot covers a lost write, want some to check")
+	}
+}
+
+// appendsWithSnapshots returns a run in which S4 misses some Appends and then becomes the leader. Later, S5 catches up,
+// often through a snapshot, and takes over. Only the values of these two follow their logs, because the other servers have
+// applied entries that S4 overwrites.
+func appendsWithSnapshots(t *testing.T, seed uint64) *script.Scenario {
+	dice := rand.New(rand.NewPCG(seed, 0))
+	text := fmt.Sprintf("servers 5\nclients 4\nseed %d\nsnapshot %d\nworkload none\n", seed, 200+dice.IntN(400))
+	text += "without pre-vote leader-stickiness check-quorum election-restriction\n"
+	at := 500
+	add := func(line string) {
+		at += 30
+		text += fmt.Sprintf("at %dms %s\n", at, line)
+	}
+	addAppends := func(most int) {
+		for range 1 + dice.IntN(most) {
+			add(fmt.Sprintf("append c%d x v%d.", 1+dice.IntN(4), at))
+		}
+	}
+	add("crash s4")
+	add("crash s5")
+	at += 600
+	addAppends(8)
+	for _, next := range []string{"s4", "s5"} {
+		add("restart " + next)
+		if next == "s5" {
+			at += 400
+		}
+		text += fmt.Sprintf("at %dms timeout %s\n", at, next)
+		at += 200
+		addAppends(40)
+	}
+
+	sc, err := script.Parse(strings.NewReader(text), "appends")
+	if err != nil {
+		t.Fatalf("parsing %q: %v", text, err)
+	}
+	return sc
+}
+
+// compareLostWritesWithValue returns how often the leader's snapshot covered a lost write.
+func compareLostWritesWithValue(t *testing.T, seed uint64) (inSnapshots int) {
+	s, err := cluster.Open(builtin.Code(), appendsWithSnapshots(t, seed), cluster.Options{Narrate: true})
+	if err != nil {
+		t.Fatalf("opening the run: %v", err)
+	}
+	var v cluster.View
+	confirmed := map[string]kv.ClientID{}
+	for s.Now().Duration() < 5*time.Second && s.Step() {
+		s.View(&v)
+		for _, c := range v.Clients {
+			if c.Completed > 0 {
+				confirmed[c.LastOp.Value] = c.ID
+			}
+		}
+		leader := settledLeader(&v)
+		if leader == nil || leader.ID < 4 {
+			continue
+		}
+
+		value, _ := facts.ValueAt(leader, "x")
+		hasLost := map[kv.ClientID]bool{}
+		for appended, client := range confirmed {
+			hasLost[client] = hasLost[client] || !bytes.Contains(value, []byte(appended))
+		}
+		report := damage.In(&v)
+		for i, c := range v.Clients {
+			if got := report.HasLostWrite(&v.Clients[i]); got != hasLost[c.ID] {
+				t.Fatalf("after event %d, %v has lost a write: got %v, want %v; the leader's value is %q", v.Events, c.ID, got, hasLost[c.ID], value)
+			}
+		}
+		if slices.ContainsFunc(report.LostWrites(), func(w cluster.ConfirmedWrite) bool { return w.Index <= leader.Raft.Snapshot.Index }) {
+			inSnapshots++
+		}
+	}
+	return inSnapshots
+}
+
+// settledLeader returns the only leader if it's in the latest term and has applied its whole log, and otherwise nil.
+func settledLeader(v *cluster.View) *cluster.ServerView {
+	leader := v.Leader()
+	if len(v.ServersWhere((*cluster.ServerView).Leads)) != 1 || leader.Raft.Term < facts.HighestTerm(v) {
+		return nil
+	}
+	if leader.KV.Applied < leader.Raft.Last() || leader.Raft.LastTerm() < leader.Raft.Term {
+		return nil
+	}
+	return leader
 }

@@ -408,8 +408,11 @@ func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
 	state := viewtext.ClientState(t, c)
 	if flaw := cv.Damage.OfClient(c); flaw != "" {
 		state = t.Begin().Str(state).Str(", its result is ").Str(flaw).End()
-	} else if cv.Damage.ShowsLostWrite(c) {
+	}
+	if cv.Damage.ShowsLostWrite(c) {
 		state = t.Begin().Str(state).Str(", but its write is lost").End()
+	} else if cv.Damage.HasLostWrite(c) {
+		state = t.Begin().Str(state).Str(", but an earlier write is lost").End()
 	}
 	cv.AddThing(me, ui.Node{
 		ID:    t.Begin().Str("client/").Num(uint64(c.ID)).End(),
