@@ -148,6 +148,47 @@ func TestARuleThatIsOnInsteadOfOffIsOneDifference(t *testing.T) {
 	equal(t, "the differences", strings.Join(differences, "; "), want)
 }
 
+// Each future switches some rules at one time, in a single action.
+func TestOnlyRulesInDifferentStatesAreListed(t *testing.T) {
+	rules := []string{"election-restriction", "one-vote-per-term", "pre-vote", "session-table"}
+	for seed := range uint64(60) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		r := open(t, "servers 3\nworkload none\nwithout pre-vote")
+		original := play(r, 20*ms).Current()
+		var futures []*Future
+		var lines []string
+		var isOff [2]map[string]bool
+		for side := range isOff {
+			isOff[side] = map[string]bool{"pre-vote": true}
+			line := []string{"with", "without", "without"}[random.IntN(3)]
+			switchesOff := line == "without"
+			for _, i := range random.Perm(len(rules))[:1+random.IntN(3)] {
+				line += " " + rules[i]
+				isOff[side][rules[i]] = switchesOff
+			}
+			r.Switch(original)
+			goTo(r, 10*ms)
+			act(t, r, line)
+			futures = append(futures, play(r, 20*ms).Current())
+			lines = append(lines, line)
+		}
+		if !slices.ContainsFunc(rules, func(rule string) bool { return isOff[0][rule] != isOff[1][rule] }) {
+			continue
+		}
+
+		_, differences := r.Contrast(futures[1], futures[0])
+		for _, rule := range rules {
+			want := 0
+			if isOff[0][rule] != isOff[1][rule] {
+				want = 1
+			}
+			if got := strings.Count(strings.Join(differences, "; "), rule); got != want {
+				t.Errorf("the actions %q differ by %q, which names %s %d times, want %d", lines, differences, rule, got, want)
+			}
+		}
+	}
+}
+
 var deniedRuleState = regexp.MustCompile(`pre-vote had not been (on|off)(?: at (\w+))?`)
 
 func TestANameDeniesOnlyAStateThatTheRuleIsNotIn(t *testing.T) {
