@@ -12,12 +12,7 @@ import (
 // describeAction describes the direct effect of the move's last action. It returns "" for timeouts, promotions and
 // client operations, which other sentences cover.
 func describeAction(notes turnNotes, v *turnViews) string {
-	var n *cluster.Note // the last action's note
-	for i := range notes {
-		if notes[i].Kind == cluster.NoteAction && notes[i].Says != cluster.SaysCommentary {
-			n = &notes[i]
-		}
-	}
+	n := notes.lastAction()
 	if n == nil {
 		return ""
 	}

@@ -36,6 +36,26 @@ func (notes turnNotes) lastText(statement cluster.Statement) string {
 	return ""
 }
 
+// lastAction returns the note for the move's last action, or nil.
+func (notes turnNotes) lastAction() *cluster.Note {
+	for i, n := range slices.Backward(notes) {
+		if n.Kind == cluster.NoteAction && n.Says != cluster.SaysCommentary {
+			return &notes[i]
+		}
+	}
+	return nil
+}
+
+// position returns the index of the note that n points to, or len(notes) if n is nil.
+func (notes turnNotes) position(n *cluster.Note) int {
+	for i := range notes {
+		if &notes[i] == n {
+			return i
+		}
+	}
+	return len(notes)
+}
+
 // retries returns client c's repeated requests.
 func (notes turnNotes) retries(c kv.ClientID) []*cluster.Note {
 	return slices.DeleteFunc(notes.filter(cluster.SaysRequest), func(n *cluster.Note) bool { return n.Client != c || n.Attempt <= 1 })
