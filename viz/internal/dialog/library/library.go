@@ -13,6 +13,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -202,6 +203,9 @@ func (l *Library) solvedText(p *Progress) string {
 
 // results returns the matches for query. The built-in library also searches the cases and the rules' demonstrations.
 func (l *Library) results(query string) Topic {
+	if file, ok := l.numbered(query); ok {
+		return Topic{Title: "1 result", Scenarios: []scenarios.Scenario{file}}
+	}
 	if l.index == nil { // built lazily, because most users never search
 		files := l.All
 		if !l.Custom {
@@ -210,6 +214,31 @@ func (l *Library) results(query string) Topic {
 		l.index = newSearchIndex(files)
 	}
 	return l.index.results(query)
+}
+
+var numberedTitle = regexp.MustCompile(`^(lesson|puzzle|case)[ -]*(\d+)$`)
+
+// numbered returns the file that the screen shows under a number, if query is like "lesson 3".
+func (l *Library) numbered(query string) (file scenarios.Scenario, ok bool) {
+	match := numberedTitle.FindStringSubmatch(strings.ToLower(query))
+	if match == nil {
+		return file, false
+	}
+
+	var series []scenarios.Scenario
+	switch kind := match[1]; {
+	case kind == "lesson":
+		series = l.Lessons
+	case kind == "puzzle":
+		series = l.Puzzles
+	case !l.Custom:
+		series = cases.All()
+	}
+	number, err := strconv.Atoi(match[2])
+	if err != nil || number < 1 || number > len(series) {
+		return file, false
+	}
+	return series[number-1], true
 }
 
 // progressKey returns the store key for this library's progress.

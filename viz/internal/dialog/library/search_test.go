@@ -2,6 +2,7 @@ package library
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -137,4 +138,17 @@ func TestADemonstrationOrCaseComesFirstIfTheQueryNamesIt(t *testing.T) {
 	for _, file := range cases.All() {
 		expect.Equal(t, "the first result for "+file.Heading(), namesFound(l, file.Heading())[0], file.Name)
 	}
+}
+
+func TestANumberFindsItsLessonPuzzleOrCase(t *testing.T) {
+	l := withDemonstrations()
+	for kind, series := range map[string][]scenarios.Scenario{"lesson ": l.Lessons, "Puzzle ": l.Puzzles, "case": cases.All()} {
+		for i, file := range series {
+			query := kind + strconv.Itoa(i+1)
+			expect.DeepEqual(t, "the files found for "+query, namesFound(l, query), []string{file.Name})
+			expect.Len(t, "the answers above the file found for "+query, l.results(query).Answers, 0)
+		}
+	}
+	_, found := l.numbered("lesson 99")
+	expect.Equal(t, "lesson 99 exists", found, false)
 }
