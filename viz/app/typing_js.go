@@ -6,6 +6,7 @@ import (
 
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
+	"raftarium/viz/ui"
 )
 
 // Our text fields are drawn on the canvas, but on-screen keyboards, dead keys and input methods need a real HTML
@@ -86,7 +87,7 @@ func (h *pageHost) installTypingFunctions(g *game) {
 	h.host.Set("composed", h.callback(func(_ js.Value, args []js.Value) any {
 		text, _ := stringArgument(args)
 		for _, r := range text {
-			g.pressKeys(stroke{typed: []rune{r}})
+			g.pressKeys(ui.Stroke{Runes: []rune{r}})
 		}
 		g.updateAfterInput()
 		return nil
