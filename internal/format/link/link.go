@@ -69,6 +69,7 @@ type Reload struct {
 	Passed     int    // how many stops, from the first, have no question left to answer; 0 without a Base
 	LeftLesson bool
 	UndoGroups string // which actions Undo takes back together, in an encoding that only the visualizer reads
+	Guesses    string // the wrong choices at the open question of a case, in such an encoding too
 }
 
 // Encode returns the URL fragment without its "#", or "" for the zero Start. For the values that raftarium generates,
@@ -111,6 +112,7 @@ func (s Start) Encode() string {
 	add("passed", strconv.Itoa(work.Passed), work.Passed > 0)
 	add("left", "1", work.LeftLesson)
 	add("undo", work.UndoGroups, work.UndoGroups != "")
+	add("guesses", work.Guesses, work.Guesses != "")
 	if work.Base != "" {
 		add("base", pack(work.Base), true)
 	}
@@ -230,6 +232,8 @@ func parseReloadKey(work *Reload, key, value string) {
 		}
 	case "undo":
 		work.UndoGroups = unescape(value)
+	case "guesses":
+		work.Guesses = unescape(value)
 	case "left":
 		work.LeftLesson = value == "1"
 	}

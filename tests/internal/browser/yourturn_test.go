@@ -109,6 +109,21 @@ func resumeALesson(_ *testing.T, r *rig) {
 	r.js(`localStorage.removeItem('raftarium.course')`) // other tests share the browser
 }
 
+func reloadAPuzzleOnAPhone(_ *testing.T, r *rig) {
+	r.read("lesson-8.html")
+	r.js(element(".poster") + `.scrollIntoView({block: 'center'})`)
+	r.tapElement(".poster")
+	r.clickInPuzzle("move/lose-the-next-reply")
+	r.untilEqual("the puzzle's address has the move", `frames[0].raftariumHost.hash().includes('changes=')`, "true")
+
+	r.js(`window.isOldPage = true; setTimeout(() => location.reload())`)
+	r.untilEqual("the puzzle fills the reloaded page", `!window.isOldPage && Boolean(document.querySelector('dialog:modal iframe'))`, "true")
+	r.untilEqual("the reloaded puzzle lists the move", `Boolean(`+puzzleNode("task/move/1")+`)`, "true")
+
+	r.tapElement(".puzzle .close")
+	r.untilEqual("[open puzzles, the history's state] after Close", `[frames.length, String(history.state)]`, "0,null")
+}
+
 func playOnAPhone(_ *testing.T, r *rig) {
 	r.read("whole-book.html")
 	r.js(element(".poster") + `.scrollIntoView({block: 'center'})`)

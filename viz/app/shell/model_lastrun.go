@@ -126,7 +126,7 @@ func (m *model) continueLink() widget.Item {
 	case m.offeredRun != nil:
 		return widget.Item{Label: continueLabel(m.offeredRun, m.isPhone), Intent: shelved(*m.offeredRun)}
 	}
-	if stop := m.savedStopAhead(); stop > 0 {
+	if stop := m.savedStopAhead(); stop > 0 && m.guide.Current() <= 0 {
 		return widget.Item{Label: "Continue where you left off", Intent: func() { m.guide.JumpTo(stop) }}
 	}
 	return widget.Item{}

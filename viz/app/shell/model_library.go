@@ -183,19 +183,29 @@ func (m *model) saveProgress() {
 	if stop == guide.NoStop {
 		return
 	}
-	m.leftFirstStop = m.leftFirstStop || stop > 0
-	stop = max(stop, m.savedStopAhead()) // merely opening a lesson doesn't move its bookmark
+	// Opening a lesson at an earlier stop, as the link below a figure does, leaves its bookmark where it is.
+	if ahead := m.savedStopAhead(); ahead > 0 {
+		stop = ahead
+		solved = false
+	} else {
+		m.reachedBookmark = true
+	}
 	stops := m.guide.Stops()
 	taskIsOpen := stops[stop].Task && !solved
 	m.library.SaveProgress(m.host, &m.progress, m.origin.file.Name, stops, stop, taskIsOpen, moves)
 }
 
-// savedStopAhead returns the index of the bookmarked stop if the open lesson is still at its first one, and otherwise 0.
+// savedStopAhead returns the index of the bookmarked stop if the user hasn't reached it since opening the lesson, and
+// otherwise 0.
 func (m *model) savedStopAhead() int {
-	if m.leftFirstStop || !m.guide.InLesson() || m.nameInLibrary() == "" || m.guide.Current() > 0 {
+	if m.reachedBookmark || !m.guide.InLesson() || m.nameInLibrary() == "" {
 		return 0
 	}
-	return m.progress.Lessons[m.origin.file.Name].Resume(m.guide.Stops())
+	saved := m.progress.Lessons[m.origin.file.Name].Resume(m.guide.Stops())
+	if saved <= m.guide.Current() {
+		return 0
+	}
+	return saved
 }
 
 // adjacentLesson returns the next (by = 1) or previous (by = -1) lesson, or nil.

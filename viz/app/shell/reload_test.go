@@ -3,13 +3,16 @@ package shell
 import (
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
 
 	"raftarium/internal/format/link"
+	"raftarium/internal/teach/cases"
 	"raftarium/internal/teach/rulelesson"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/slow"
 )
 
 // addressBar returns the page's own address.
@@ -250,4 +253,59 @@ func TestABookmarkOfADifferentRunStaysInTheAddressBar(t *testing.T) {
 	before := opened.host.writes
 	opened.tick(addressInterval + 1)
 	expect.Equal(t, "changes of the address after opening a bookmark with a wrong digest", opened.host.writes-before, 0)
+}
+
+func TestAfterAReloadACaseKeepsItsQuestionAndGuesses(t *testing.T) {
+	describe := func(r *rig) string {
+		text := fmt.Sprintf("stop %d, choosing: %v, caption: %s %s, ruled out:", r.guide.Current(), r.guide.Case.Choosing(), r.guide.Caption().Lead, r.guide.Caption().Text)
+		for choice := range 5 {
+			text += fmt.Sprint(" ", r.guide.Case.RuledOut(choice))
+		}
+		return text
+	}
+	keys := strings.Fields("1 2 3 4 5 1 2 3 PageUp PageUp")
+	for seed, file := range cases.All()[:slow.Count(3, len(cases.All()))] {
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
+		r := openCaseAt(t, handset, file.Name, caseStepQuestion)
+		var pressed []string
+		for len(pressed) < 8 && r.guide.Case.Choosing() {
+			pressed = append(pressed, keys[random.IntN(len(keys))])
+			r.keysInCase(pressed[len(pressed)-1])
+			if r.guide.Case.Choosing() {
+				expect.Equal(t, fmt.Sprintf("%s after %q and a reload", file.Name, pressed), describe(r.afterReload()), describe(r))
+			}
+		}
+	}
+}
+
+func TestDamagedGuessesLeaveACaseOpen(t *testing.T) {
+	for _, guesses := range []string{"7", "7-1", "7-1-99", "99-1-0", "3-1-0", "-1-1", "x", "7-1-0-1-2-3-4"} {
+		r := open(t, handset)
+		r.OpenAddress("open="+cases.All()[0].Name+"&step=8&guesses="+guesses, true)
+		r.settle()
+		expect.Equal(t, "the choices are offered with guesses="+guesses, r.guide.Case.Choosing(), true)
+	}
+}
+
+func TestALinkNeverMovesALessonsBookmarkBack(t *testing.T) {
+	const saved = 5
+	for step := 1; step <= saved+1; step++ {
+		r := open(t, handset).inNewTab(link.Start{Open: "lesson-3", Step: saved})
+		r = r.inNewTab(link.Start{Open: "lesson-3", Step: step})
+		bookmark := func() int { return r.library.LoadProgress(r.host).Lessons["lesson-3"].Step }
+		expect.Equal(t, fmt.Sprint("the bookmark after a link to step ", step), bookmark(), max(saved, step))
+
+		r.guide.JumpTo(step)
+		r.settle()
+		expect.Equal(t, fmt.Sprint("the bookmark one stop after step ", step), bookmark(), max(saved, step+1))
+	}
+}
+
+func TestAnEmbeddedPuzzlesAddressHasItsMoves(t *testing.T) {
+	r := open(t, handset).inNewTab(link.Start{Open: "puzzle-2", Step: 99, Embed: true, Paused: true})
+	r.playMoves("Cut off S1", "Time out S2")
+
+	reloaded := r.afterReload()
+	expect.Equal(t, "the reloaded puzzle is embedded", reloaded.embedded, true)
+	expect.Len(t, "the moves after a reload", reloaded.guide.Turns.Attempt().Moves, 2)
 }

@@ -3,6 +3,8 @@ package guide
 import (
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"raftarium/internal/teach/cases"
 	"raftarium/netsim/cluster/script"
@@ -25,7 +27,7 @@ type Case struct {
 	questions *Questions
 
 	reviewed int    // the question from which the user last went back, or NoStop
-	wrong    []pick // the wrong choices so far
+	wrong    []pick // the wrong choices so far, each once, with the latest last
 	// explainsWrong means that the caption says why the last of those is wrong. It lasts until the user moves on.
 	explainsWrong bool
 }
@@ -106,6 +108,56 @@ func (k *Case) RuledOut(index int) bool {
 	return slices.Contains(k.wrong, pick{k.questions.open, index})
 }
 
+// Guesses encodes the user's work on the open question, which the playhead's position doesn't show. It returns "" if they
+// haven't gone back from that question or made a wrong choice.
+//
+// "7-1-0-3" stands for the question at stop 7, with the choices 0 and 3 ruled out. The second number is 1 if the caption
+// explains the last of those, and otherwise 0.
+func (k *Case) Guesses() string {
+	asked := k.questions.open
+	if !k.Unsolved() || k.reviewed != asked {
+		return ""
+	}
+	text := strconv.Itoa(asked) + "-0"
+	if k.explainsWrong {
+		text = strconv.Itoa(asked) + "-1"
+	}
+	for _, wrong := range k.wrong {
+		if wrong.asked == asked {
+			text += "-" + strconv.Itoa(wrong.index)
+		}
+	}
+	return text
+}
+
+// RestoreGuesses continues from the result of [Case.Guesses], after the playhead has left for its position. It ignores a
+// damaged text, and a question that the user has answered since.
+func (k *Case) RestoreGuesses(text string) {
+	var numbers []int
+	for field := range strings.SplitSeq(text, "-") {
+		n, err := strconv.Atoi(field)
+		if err != nil {
+			return
+		}
+		numbers = append(numbers, n)
+	}
+	asked := numbers[0]
+	if len(numbers) < 2 || !k.pos.InCase() || asked > k.stops.last() || !k.questions.awaitsAnswer(asked) {
+		return
+	}
+
+	k.questions.SkipBefore(asked)
+	k.questions.listChoices(true)
+	k.reviewed = asked
+	choices := k.stops.question(asked).Choices
+	for _, index := range numbers[2:] {
+		if index < len(choices) && !choices[index].Right {
+			k.ruleOut(pick{asked, index})
+		}
+	}
+	k.explainsWrong = k.explainsWrong && numbers[1] == 1
+}
+
 // depart must be called before the playhead leaves for another stop.
 func (k *Case) depart() {
 	k.explainsWrong = false
@@ -115,6 +167,7 @@ func (k *Case) depart() {
 }
 
 func (k *Case) ruleOut(wrong pick) {
+	k.wrong = slices.DeleteFunc(k.wrong, func(earlier pick) bool { return earlier == wrong })
 	k.wrong = append(k.wrong, wrong)
 	k.explainsWrong = true
 }

@@ -9,20 +9,23 @@
   const smallWindow = matchMedia('(max-width: 40rem), (max-height: 30rem)');
   let running = null; // the running puzzle's dialog, if any
 
-  function play(puzzle) {
+  // play starts a puzzle. hash is the position to continue from after a reload.
+  function play(puzzle, hash) {
     running?.close();
     const dialog = puzzle.querySelector('dialog');
     running = dialog;
 
     const frame = document.createElement('iframe');
     frame.title = dialog.getAttribute('aria-label');
-    frame.src = puzzle.dataset.address;
+    const address = new URL(puzzle.dataset.address, location.href);
+    if (hash) address.hash = hash;
+    frame.src = address;
     frame.addEventListener('load', () => passFocus(frame));
     dialog.prepend(frame);
 
-    if (smallWindow.matches) {
+    if (smallWindow.matches || hasHistoryEntry) {
       dialog.showModal();
-      addHistoryEntry();
+      if (!hasHistoryEntry) addHistoryEntry(puzzle);
     } else {
       puzzle.scrollIntoView({ block: 'nearest' });
       dialog.show();
@@ -33,9 +36,10 @@
   // A puzzle that fills the window looks like a page of its own, so it gets a history entry, and Back closes it.
   let hasHistoryEntry = false;
 
-  function addHistoryEntry() {
+  function addHistoryEntry(puzzle) {
     history.scrollRestoration = 'manual'; // the old position is wrong if the reader rotates the phone
-    history.pushState(null, '');
+    history.pushState({ puzzle: puzzle.dataset.name }, '');
+    storePosition('');
     hasHistoryEntry = true;
   }
 
@@ -45,6 +49,40 @@
     hasHistoryEntry = false;
     running?.close();
   });
+
+  // A reload returns to that entry, and the puzzle continues with the reader's moves.
+  const positionKey = 'raftarium.puzzle';
+
+  function storePosition(hash) {
+    try {
+      sessionStorage.setItem(positionKey, hash);
+    } catch {
+      // Storage is blocked, so a reload will start the puzzle again.
+    }
+  }
+
+  function storedPosition() {
+    try {
+      return sessionStorage.getItem(positionKey);
+    } catch {
+      return '';
+    }
+  }
+
+  function keepPosition() {
+    const hash = hasHistoryEntry && running?.querySelector('iframe').contentWindow.raftariumHost?.hash?.();
+    if (hash) storePosition(hash);
+  }
+  addEventListener('pagehide', keepPosition);
+  document.addEventListener('visibilitychange', keepPosition); // a phone may discard a hidden page without pagehide
+
+  function continueAfterReload() {
+    const puzzle = [...document.querySelectorAll('.puzzle')].find((p) => p.dataset.name === history.state?.puzzle);
+    if (!puzzle) return;
+    hasHistoryEntry = true;
+    puzzle.scrollIntoView({ block: 'center' });
+    play(puzzle, storedPosition());
+  }
 
   // passFocus focuses the puzzle's canvas once it's ready, unless the reader has moved on.
   async function passFocus(frame) {
@@ -78,6 +116,8 @@
       poster.focus({ preventScroll: !isOutOfView(poster) });
     });
   }
+
+  continueAfterReload();
 
   // storedBookmarks returns the progress saved by the visualizer's library, keyed by scenario name.
   function storedBookmarks() {
