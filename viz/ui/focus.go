@@ -154,11 +154,13 @@ func (s *focusSearch) tabFrom(cur int, dir Dir) (id string, wraps bool) {
 }
 
 // arrowFrom returns the index of the nearest node in direction dir from index cur, within the same panel or dialog. It
-// returns cur if there is none.
+// returns cur if there is none. Left and right stay in their row if they can, even though a wide button in the next row
+// may be nearer.
 func (s *focusSearch) arrowFrom(cur int, dir Dir) int {
 	here := s.panel(s.t, cur)
 	from := s.t.Nodes[cur].Rect
-	best, bestCost := cur, float32(0)
+	sideways := dir == FocusLeft || dir == FocusRight
+	best, bestCost, bestIsInRow := cur, float32(0), false
 	for i := range s.t.Nodes {
 		if i == cur || !s.focusable(i) {
 			continue
@@ -170,12 +172,23 @@ func (s *focusSearch) arrowFrom(cur int, dir Dir) int {
 		if along <= 0 { // wrong direction
 			continue
 		}
-		// A sideways gap costs triple, so that the focus tends to stay in its row or column.
-		if cost := along + 3*across; best == cur || cost < bestCost {
-			best, bestCost = i, cost
+		isInRow := sideways && shareRow(from, s.t.Nodes[i].Rect)
+		cost := along + 3*across // the gap costs triple, so that the focus tends to stay in its row or column
+		isBetter := cost < bestCost
+		if isInRow != bestIsInRow {
+			isBetter = isInRow
+		}
+		if best == cur || isBetter {
+			best, bestCost, bestIsInRow = i, cost, isInRow
 		}
 	}
 	return best
+}
+
+// shareRow reports whether each rectangle's centre is level with some part of the other.
+func shareRow(a, b draw.Rect) bool {
+	dy := a.Center().Y - b.Center().Y
+	return max(dy, -dy) < min(a.H, b.H)/2
 }
 
 // distance returns the distance from a's centre to b's along dir, and the gap between the rectangles perpendicular to
