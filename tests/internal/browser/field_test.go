@@ -121,6 +121,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	r.state("a run with the typed seed 3", func(s State) bool { return s.Seed == 3 })
 	gone("a tap on OK")
 
+	r.more("run") // a phone closes More after each choice
 	r.tap("button/seed")
 	r.until("the input has the focus", func() bool { return r.typed().Active })
 	r.ok(r.Key("9", kb.Escape))
@@ -129,6 +130,7 @@ func phoneKeyboard(t *testing.T, r *rig) {
 		t.Errorf("after typing 9 and Escape, the seed is %d (error %v), want 3 as before", s.Seed, err)
 	}
 	// A moving finger and a long press do not open the keyboard.
+	r.more("run")
 	x, y := r.node("button/seed").center()
 	r.ok(r.Touch("touchStart", x, y))
 	r.ok(r.Frames(90))

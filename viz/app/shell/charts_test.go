@@ -185,7 +185,9 @@ at 1010ms without session-table
 		t.Run(fmt.Sprintf("%vx%v", size.X, size.Y), func(t *testing.T) {
 			r := openChart(t, size, scenario, "2s", "%")
 			left, right := r.node("pair/A/cell/5/3").Rect, r.node("pair/B/cell/5/3").Rect
-			expect.Equal(t, "the top of future B's last row, which must equal A's", right.Y, left.Y)
+			shift := r.node("pair/B").Rect.Y - r.node("pair/A").Rect.Y // a phone has B below A
+			offset := int(right.Y - shift - left.Y)
+			expect.Equal(t, "the whole points by which the last row is lower in future B than in A", offset, 0)
 			expect.Equal(t, "the height of future B's last row, which must equal A's", right.H, left.H)
 		})
 	}

@@ -45,6 +45,7 @@ func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	expect.Equal(t, "after Leave: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.NoDialog))
 
 	// While a menu is open, a tap beside it closes it and does nothing else.
+	r.more("button/seed")
 	r.Apply(showMenu{menu: popup.Menu{Of: scene.ThingServer(1), At: draw.Point{X: 10, Y: 60}}})
 	r.tick(1)
 	expect.Equal(t, "the keyboard for a button behind a menu", at("button/seed"), "")

@@ -10,6 +10,7 @@ import (
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/ui"
 )
 
@@ -91,5 +92,50 @@ func TestOnAPhoneATickMarksEachFinishedClient(t *testing.T) {
 			})
 			expect.Equal(t, fmt.Sprintf("1.5s after %s: C%d (busy: %v) is marked as finished", id, client.ID, client.Busy), marked, !client.Busy)
 		}
+	}
+}
+
+func TestOnlyAPhoneClosesMoreAfterAChoice(t *testing.T) {
+	for id, isChoice := range map[string]bool{
+		"button/lose": true, "button/add": true, "button/rewind": true, "button/rules": true, "load/mixed": true,
+		"button/key": false, "button/reads": false, "fold/faults": false, "slider/loss": false,
+	} {
+		for _, size := range []draw.Point{handset, laptop} {
+			r := open(t, size).lead()
+			if size == laptop && id == "button/lose" { // it's in the bar
+				continue
+			}
+			r.tapOn(r.more(id))
+			isOpen := r.screen.Drawer() == onscreen.DrawerMore
+			expect.Equal(t, fmt.Sprintf("width %v: More is open after %s", size.X, id), isOpen, size == laptop || !isChoice)
+		}
+	}
+}
+
+func TestAPhoneShowsTwoFuturesAtFullWidth(t *testing.T) {
+	r := open(t, handset).lead()
+	r.perform("append c1 x A", "1s")
+	r.must(r.Seek("0.9s"))
+	r.settle()
+	r.perform("append c2 x B", "1s")
+	r.key("%")
+	r.tick(60)
+
+	for side, letter := range map[string]string{"pair/A": "A", "pair/B": "B"} {
+		area := r.node(side).Rect
+		expect.Equal(t, "the width of "+side, area.W, handset.X)
+		area.Y += 40 // below the side's name
+		area.H -= 40
+		cells := slices.DeleteFunc(r.textsIn(area), func(text string) bool { return text != letter })
+		expect.Len(t, "the cells of "+side+" that show "+letter, cells, len(r.view.Servers))
+	}
+}
+
+func TestAPhoneOmitsTheClustersIfTheLogsShowADecision(t *testing.T) {
+	for rule, hasClusters := range map[string]bool{"election-restriction": false, "one-vote-per-term": true} {
+		r := brokenRun(t, handset, rule)
+		r.compare()
+		names := slices.DeleteFunc(r.textsIn(r.node("pair/A").Rect), func(text string) bool { return text != "S3" })
+		expect.Equal(t, "without "+rule+", S3 appears in a cluster as well as in the logs", len(names) > 1, hasClusters)
 	}
 }

@@ -15,6 +15,9 @@ const (
 	headingBleed = 6  // how far a heading's button overhangs the column on each side
 )
 
+// foldPrefix begins the node ID of a section's heading.
+const foldPrefix = "fold/"
+
 // section is a collapsible group of rows.
 type section struct {
 	name  string // used in the settings and in the heading's ID
@@ -42,7 +45,7 @@ func (col *column) drawSection(s *section, folded bool) {
 	col.y += widget.Gap
 	c.List.Rect(draw.Rect{X: col.x, Y: col.y, W: col.w, H: 1}, 0, c.Theme.Line)
 
-	id := c.On("fold/"+s.name, Fold{s.name})
+	id := c.On(foldPrefix+s.name, Fold{s.name})
 	heading := ui.Button{ID: id, Label: s.title, Value: "open", Icon: draw.IconChevronDown, Selected: !folded}
 	if folded {
 		heading.Value = "folded"

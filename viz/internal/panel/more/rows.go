@@ -3,6 +3,7 @@ package more
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -115,6 +116,13 @@ func (ctl *controls) faultRows() []row {
 		buttonRow("", restart, ctl.button("add", ctl.AddLabel)),
 		actions,
 	}
+}
+
+// IsChoice reports whether the user is done with the panel after pressing its node n. They aren't after a slider, a
+// section's heading, or a button that steps through a setting's values.
+func IsChoice(n *ui.Node) bool {
+	stepsThroughValues := n.ID == "button/key" || n.ID == "button/reads"
+	return n.Role == ui.RoleButton && !strings.HasPrefix(n.ID, foldPrefix) && !stepsThroughValues
 }
 
 // loads defines the buttons that choose the clients' continuous workload.
