@@ -44,7 +44,7 @@ func (d *devices) read(g *game) shell.Tick {
 }
 
 // strokes returns nil, because keys are handled as they arrive.
-func (*devices) strokes() []ui.Stroke { return nil }
+func (*devices) strokes(*game) []ui.Stroke { return nil }
 
 // state returns the current device state, with no press or release events.
 func (d *devices) state(g *game) shell.Tick {

@@ -48,7 +48,7 @@ func (d *devices) read(g *game) shell.Tick {
 }
 
 // strokes returns this tick's keystrokes. Call it once per tick.
-func (d *devices) strokes() []ui.Stroke { return d.keys.read() }
+func (d *devices) strokes(g *game) []ui.Stroke { return d.keys.read(!g.frameHasTick) }
 
 // point converts a position from Ebitengine to points.
 func (g *game) point(x, y int) draw.Point {

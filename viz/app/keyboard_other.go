@@ -23,7 +23,7 @@ type keyboard struct {
 }
 
 // read polls the keys and characters, and returns the strokes that are complete. Call it once per tick.
-func (b *keyboard) read() []ui.Stroke {
+func (b *keyboard) read(beginsFrame bool) []ui.Stroke {
 	modifiers := heldModifiers()
 	b.named = b.named[:0]
 	add := func(k ebiten.Key, repeat bool) {
@@ -61,6 +61,9 @@ func (b *keyboard) read() []ui.Stroke {
 	}
 
 	b.runes = ebiten.AppendInputChars(b.runes[:0])
+	if !beginsFrame && len(b.named)+len(b.runes) == 0 { // see ui.Keyboard.Step
+		return nil
+	}
 	return b.joined.Step(b.named, b.runes, func(name string) bool {
 		return slices.ContainsFunc(b.keys, func(k ebiten.Key) bool { return keyName(k, modifiers.Ctrl) == name })
 	})

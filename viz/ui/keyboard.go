@@ -36,7 +36,8 @@ type Keyboard struct {
 
 type waitingKey struct {
 	Key
-	tick int
+	tick        int
+	hasRepeated bool // see typingKey
 }
 
 // typingKey is the key that typed last. The system repeats its character while it's held, but not the key itself.
@@ -45,6 +46,8 @@ type typingKey struct {
 	typed   rune
 	typedAt int // the tick of its first character
 	downAt  int // the last tick in which it was down
+	// hasRepeated means that it was held for long. A busy input method may deliver its characters long after its release.
+	hasRepeated bool
 }
 
 // characterTimeout is how many ticks a key waits for its character. Only a key that types nothing, such as a dead key,
@@ -57,6 +60,9 @@ const overdueTicks = 120
 
 // Step takes a tick's input, and returns the strokes that are now complete, in order. keys may be in any order. isDown
 // reports whether the named key was down at any time during the tick.
+//
+// An input method needs a few frames for each key, however long they take. So the caller should skip a frame's later ticks
+// if they have no input.
 func (b *Keyboard) Step(keys []Key, typed []rune, isDown func(name string) bool) (strokes []Stroke) {
 	b.tick++
 	if len(b.waiting) == 0 || len(typed) > 0 {
@@ -89,14 +95,29 @@ func (b *Keyboard) Step(keys []Key, typed []rune, isDown func(name string) bool)
 // enqueue adds a tick's keys. Their order is unknown, so those that type go first, because Enter usually ends a text.
 func (b *Keyboard) enqueue(keys []Key) {
 	for _, k := range keys {
-		if canType(k) && !k.Repeat { // such a key repeats through its characters
-			b.waiting = append(b.waiting, waitingKey{k, b.tick})
+		if canType(k) && k.Repeat { // such a key repeats through its characters
+			b.markRepeated(k.Name)
+		} else if canType(k) {
+			b.waiting = append(b.waiting, waitingKey{Key: k, tick: b.tick})
 		}
 	}
 	for _, k := range keys {
 		if !canType(k) {
-			b.waiting = append(b.waiting, waitingKey{k, b.tick})
+			b.waiting = append(b.waiting, waitingKey{Key: k, tick: b.tick})
 		}
+	}
+}
+
+// markRepeated notes that the latest press of the named key has lasted long enough to repeat.
+func (b *Keyboard) markRepeated(name string) {
+	for i, k := range slices.Backward(b.waiting) {
+		if k.Name == name {
+			b.waiting[i].hasRepeated = true
+			return
+		}
+	}
+	if b.last.Name == name {
+		b.last.hasRepeated = true
 	}
 }
 
@@ -114,7 +135,7 @@ func (b *Keyboard) appendCharacter(strokes []Stroke, r rune, later []rune) []Str
 	})
 	overdue := slices.IndexFunc(b.overdue, func(k waitingKey) bool { return k.Name == name })
 	// The last repeats may arrive after the key's release.
-	wasHeld := b.last.downAt > b.last.typedAt && b.tick-b.last.downAt < characterTimeout
+	wasJustHeld := b.last.downAt > b.last.typedAt && b.tick-b.last.downAt < characterTimeout
 
 	var keys []Key
 	switch {
@@ -123,7 +144,7 @@ func (b *Keyboard) appendCharacter(strokes []Stroke, r rune, later []rune) []Str
 	case overdue >= 0:
 		b.overdue = slices.Delete(b.overdue, overdue, overdue+1)
 		keys = []Key{{Name: name, Repeat: true}}
-	case wasHeld && isLastCharacter:
+	case isLastCharacter && (wasJustHeld || b.last.hasRepeated):
 		keys = []Key{b.last.Key}
 		keys[0].Repeat = true
 	case oldest >= 0: // a symbol, or a letter of another layout
@@ -143,10 +164,10 @@ func (b *Keyboard) appendPair(strokes []Stroke, i int, r rune) []Stroke {
 		}
 	}
 
-	k := b.waiting[i].Key
+	k := b.waiting[i]
 	b.waiting = append(stillWaiting, b.waiting[i+1:]...)
-	b.last = typingKey{Key: k, typed: r, typedAt: b.tick}
-	return append(strokes, Stroke{Keys: []Key{k}, Runes: []rune{r}})
+	b.last = typingKey{Key: k.Key, typed: r, typedAt: b.tick, hasRepeated: k.hasRepeated}
+	return append(strokes, Stroke{Keys: []Key{k.Key}, Runes: []rune{r}})
 }
 
 // keyNameOf returns the name of the key that types r on a US keyboard, if r is a letter, a digit or a space.

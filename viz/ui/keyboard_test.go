@@ -119,6 +119,11 @@ func TestStrokesOfUnusualInput(t *testing.T) {
 		{"a key that types nothing", slices.Concat(press("", "Quote"), press("", "Enter"), timeout), "Quote:,Enter:"},
 		{"a letter after such a key", slices.Concat(press("", "Quote"), press("c", "C")), "C:c"},
 		{"a character after the timeout", slices.Concat(press("", "C"), timeout, press("c")), "C:,C*:c"},
+		{
+			"a held key's characters, long after its release",
+			slices.Concat(press("", "S"), []keyTick{{keys: []Key{{Name: "S", Repeat: true}}}}, press("s"), timeout, press("ss")),
+			"S:s,S*:s,S*:s",
+		},
 		{"a French letter long after a timeout", slices.Concat(press("", "A"), make([]keyTick, overdueTicks), press("a", "Q")), "A:,Q:a"},
 	} {
 		got, _ := play(c.ticks)
