@@ -18,7 +18,7 @@ func TestNarrationDescribesTheEffectOfAMove(t *testing.T) {
 	for _, c := range []struct{ file, moves, want string }{
 		{"puzzle-3", "Split the network, Save cat at S1", "S1 commits entry 1, even though only S1 and S2 have it. C1 gets its OK."},
 		{"puzzle-4", "Cut off S3, Cut off S1", "S1 is cut off, and S3 is reconnected."},
-		{"puzzle-5", "Save cat at S1", "S1 commits entry 1. C1 gets its OK."},
+		{"puzzle-5", "Save cat at S1", "C1 gets its OK. S1 commits entry 1."}, // S1 replies before it commits
 		{"puzzle-5", "Cut off S1, Save cat at S1", "C1 gets its OK, even though no leader has committed entry 1."},
 		{"puzzle-7", "C1 pays at S1", "S1 commits entry 2, even though it isn't on any disk. C1 gets its OK."},
 		{"puzzle-7", "C1 pays at S1, Crash S1", "The crash erases its memory, including entry 2 (x=paid): its disk has no copy."},
