@@ -218,8 +218,9 @@ func TestAnExtraRunCostsThePointsOfItsTest(t *testing.T) {
 	if err != nil {
 		t.Fatalf("grading the small lab: %v", err)
 	}
-	retry := all[0].Tests[1]
-	expect.Equal(t, "the points", all[0].Points, 70)
+	retry, lostReply := all[0].Tests[1], all[0].Tests[2]
+	expect.Equal(t, "the points", all[0].Points, 60)
 	expect.Equal(t, "the possible points", all[0].Of, 80)
 	expect.Contains(t, "why "+retry.Name+" failed", retry.Reason, "took effect twice", "extra run late-request")
+	expect.Contains(t, "why "+lostReply.Name+" failed", lostReply.Reason, "took effect twice", "extra run old-try")
 }
