@@ -131,8 +131,8 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 	} {
 		t.Run(c.bug, func(t *testing.T) {
 			r := smallService(t, c.pkg, c.bug, DefaultSeeds)
-			if c.bug == "gives-up" { // the extra run of retry finds it too, but with a request that does arrive
-				r.Tests = slices.DeleteFunc(r.Tests, func(name string) bool { return name == "retry" })
+			if c.bug == "gives-up" { // these tests' extra runs find it too, but with a request that does arrive
+				r.Tests = slices.DeleteFunc(r.Tests, func(name string) bool { return name == "retry" || name == "lost-reply" })
 			}
 			o := requireFailure(t, r, c.rule)
 			f := o.Failure.Finding
