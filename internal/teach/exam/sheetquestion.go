@@ -47,12 +47,26 @@ func GeneratedLogQuestion(q *practice.Question, program string) SheetQuestion {
 type SheetQuestion struct {
 	Text    string // the teacher's words, which are printed and never read
 	IsOwn   bool   // from a teacher's file
-	Table   [][]string
+	Table   [][]Cell // a row of indexes, then one row per server; the first column has the labels
 	History *history.Answer
 	Parts   []Part // only a teacher's logs can have more than one
 
 	// Only the key may show this, the parts' answers, and the solution in History.
 	Replay string // the command that shows the answer, or ""
+}
+
+// Cell is a cell of a table of logs.
+type Cell struct {
+	Text    string // a label, an index or an entry's term
+	Command string // an entry's command, or ""
+}
+
+// String returns the cell as in "1" or "1(add)".
+func (c Cell) String() string {
+	if c.Command == "" {
+		return c.Text
+	}
+	return c.Text + "(" + c.Command + ")"
 }
 
 // Part is one thing that a [SheetQuestion] asks about its figure.
@@ -142,7 +156,10 @@ func (q *SheetQuestion) TextFigure() string {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 1, ' ', 0)
 	for _, row := range q.Table {
-		cells := append(slices.Clone(row[1:]), make([]string, len(q.Table[0])-len(row))...)
+		cells := make([]string, len(q.Table[0])-1) // a short log ends with blank cells
+		for i, cell := range row[1:] {
+			cells[i] = cell.String()
+		}
 		fmt.Fprintf(w, "%-6s\t%s\n", row[0], strings.Join(cells, "\t"))
 	}
 	if h := q.History; h != nil {
@@ -176,9 +193,8 @@ func historyPart(a *history.Answer) Part {
 		p.verdict = "None, because this history is not linearizable."
 		return p
 	}
-	results := len(a.Results) // the explanation begins with a line for each
-	p.verdict = strings.Join(p.Proof[:results], " ")
-	p.Proof = p.Proof[results:]
+	p.verdict = strings.Join(a.PossibleResults(maxListedValues), " ")
+	p.Proof = a.Reasons(maxListedValues)
 	return p
 }
 
@@ -192,19 +208,19 @@ func proofLines(a *cluster.Answer, labels words.Labels) []string {
 }
 
 // logTable lays out logs as a table: a header row of indexes, then one labelled row per server.
-func logTable(servers []script.FigureRow) [][]string {
-	table := [][]string{{"index"}}
+func logTable(servers []script.FigureRow) [][]Cell {
+	table := [][]Cell{{{Text: "index"}}}
 	for _, s := range servers {
-		row := []string{rowLabel(s)}
+		row := []Cell{{Text: rowLabel(s)}}
 		for i, term := range s.Log {
-			cell := fmt.Sprint(term)
-			if i < len(s.Commands) && s.Commands[i] != "" {
-				cell += "(" + s.Commands[i] + ")"
+			cell := Cell{Text: fmt.Sprint(term)}
+			if i < len(s.Commands) {
+				cell.Command = s.Commands[i]
 			}
 			row = append(row, cell)
 		}
 		for len(table[0]) < len(row) {
-			table[0] = append(table[0], strconv.Itoa(len(table[0])))
+			table[0] = append(table[0], Cell{Text: strconv.Itoa(len(table[0]))})
 		}
 		table = append(table, row)
 	}

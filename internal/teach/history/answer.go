@@ -51,6 +51,19 @@ type Outcomes struct {
 	Complete bool
 }
 
+// sentence says which values subject can have.
+func (o Outcomes) sentence(subject string, maxValues int) string {
+	switch {
+	case len(o.Values) == 0:
+		return fmt.Sprintf("%s is unknown: the search reached its limit.", subject)
+	case !o.Complete:
+		return fmt.Sprintf("%s can be %s. The search reached its limit, so this list may be incomplete.", subject, joinWords(o.Values, "or", min(maxValues, 6)))
+	case len(o.Values) == 1:
+		return fmt.Sprintf("%s must be %s.", subject, o.Values[0])
+	}
+	return fmt.Sprintf("%s can be %s.", subject, joinWords(o.Values, "or", maxValues))
+}
+
 // Decided reports whether the verdict is yes or no and every list in Results is complete.
 func (a *Answer) Decided() bool {
 	return a.Linearizable != check.Unknown && !slices.ContainsFunc(a.Results, func(o Outcomes) bool { return !o.Complete })
@@ -86,31 +99,28 @@ const maxListedResults = 8
 
 // Explanation returns the paragraphs that follow the verdict, with list items indented by two spaces. maxValues is
 // roughly how many possible values to show per list.
-func (a *Answer) Explanation(maxValues int) (lines []string) {
-	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
-	outcomes := func(subject string, o Outcomes) {
-		switch {
-		case len(o.Values) == 0:
-			add("%s is unknown: the search reached its limit.", subject)
-		case !o.Complete:
-			add("%s can be %s. The search reached its limit, so this list may be incomplete.", subject, joinWords(o.Values, "or", min(maxValues, 6)))
-		case len(o.Values) == 1:
-			add("%s must be %s.", subject, o.Values[0])
-		default:
-			add("%s can be %s.", subject, joinWords(o.Values, "or", maxValues))
-		}
-	}
+func (a *Answer) Explanation(maxValues int) []string {
+	return append(a.PossibleResults(maxValues), a.Reasons(maxValues)...)
+}
+
+// PossibleResults returns the first part of [Answer.Explanation], which has a sentence for each "?".
+func (a *Answer) PossibleResults(maxValues int) (lines []string) {
 	for _, o := range a.Results {
 		name := a.describeAs(o.Op, (*Op).invocation)
 		switch {
 		case !a.Ops[o.Op].writesUnknown:
-			outcomes("The result of "+name, o)
+			lines = append(lines, o.sentence("The result of "+name, maxValues))
 		case slices.Contains(o.Values, unknownText):
-			add("The results do not determine the value of %s.", name)
+			lines = append(lines, fmt.Sprintf("The results do not determine the value of %s.", name))
 		default:
-			outcomes("The value of "+name, o)
+			lines = append(lines, o.sentence("The value of "+name, maxValues))
 		}
 	}
+	return lines
+}
+
+// Reasons returns the rest of [Answer.Explanation].
+func (a *Answer) Reasons(maxValues int) (lines []string) {
 	if a.Reason != "" {
 		lines = append(lines, strings.Split(a.Reason, "\n")...)
 	}
@@ -120,7 +130,7 @@ func (a *Answer) Explanation(maxValues int) (lines []string) {
 	lines = append(lines, a.orderLines()...)
 	for i := range a.Ops {
 		if a.Linearizable == check.Yes && a.Rank(i) == 0 {
-			add("%s has no reply. In this order, it never takes effect.", a.describe(i))
+			lines = append(lines, a.describe(i)+" has no reply. In this order, it never takes effect.")
 		}
 	}
 	for _, o := range a.Finals {
@@ -128,7 +138,7 @@ func (a *Answer) Explanation(maxValues int) (lines []string) {
 		if o.Key != noKey {
 			subject += " of " + quoteIfNeeded(o.Key)
 		}
-		outcomes(subject, o)
+		lines = append(lines, o.sentence(subject, maxValues))
 	}
 	if !a.Refused && !a.generated && !a.onPaper { // a sheet prints the premises with its figure
 		lines = append(lines, a.Premises())

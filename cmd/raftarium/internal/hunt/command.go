@@ -27,7 +27,7 @@ import (
 type huntOptions struct {
 	seeds, from uint64
 	jobs        int
-	headerFlags map[string]*cli.HeaderFlag // see runOptions.headerFlags
+	headerFlags map[string]*cli.HeaderFlag // keyed by the name of the header line that each one sets
 	out         string
 	json        bool
 	shard       string

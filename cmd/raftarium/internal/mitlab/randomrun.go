@@ -74,7 +74,7 @@ func (p *plan) addFault(a script.Action) {
 	case script.Loss: // the schedule only ever turns loss off
 		p.lossPercent(off)
 	default:
-		panic("lab has no step for the random fault " + a.String()) // unreachable: a test plans all of keywords.LabFaults
+		panic("lab has no step for the random fault " + a.String()) // unreachable: a test plans all of script.LabFaultNames
 	}
 }
 

@@ -185,16 +185,18 @@ func printFigures(ctx context.Context, p cli.Program, q *exam.SheetQuestion) (un
 	return front.String(), key.String(), err
 }
 
-// htmlTable formats the result of logTable, with each command below its term.
-func htmlTable(rows [][]string) string {
-	table := "<table><tr><th>" + strings.Join(rows[0], "<th>")
+// htmlTable formats a question's logs, with each command below its term.
+func htmlTable(rows [][]exam.Cell) string {
+	table := "<table><tr>"
+	for _, heading := range rows[0] {
+		table += "<th>" + heading.Text
+	}
 	for _, row := range rows[1:] {
-		table += "<tr><th>" + html.EscapeString(row[0])
+		table += "<tr><th>" + html.EscapeString(row[0].Text)
 		for _, cell := range row[1:] {
-			term, command := cutCommand(cell)
-			table += "<td>" + term
-			if command != "" {
-				table += "<small>" + html.EscapeString(command) + "</small>"
+			table += "<td>" + cell.Text
+			if cell.Command != "" {
+				table += "<small>" + html.EscapeString(cell.Command) + "</small>"
 			}
 		}
 	}

@@ -123,7 +123,7 @@ func preformattedBlock(text string) block {
 }
 
 // tableBlocks prints logs. If they're too wide for the page, the later indexes get another table below.
-func tableBlocks(rows [][]string) (blocks []block) {
+func tableBlocks(rows [][]exam.Cell) (blocks []block) {
 	first, width := 1, columnWidth(rows, 0)
 	for column := 1; column < len(rows[0]); column++ {
 		if column > first && width+columnWidth(rows, column) > pageWidth {
@@ -139,42 +139,36 @@ func tableBlocks(rows [][]string) (blocks []block) {
 // maxCellWidth is the width at which a label or a command wraps.
 const maxCellWidth = 50
 
-func columnWidth(rows [][]string, column int) float64 {
+func columnWidth(rows [][]exam.Cell, column int) float64 {
 	const minWidth, padding = 4, 2
 	width := float64(minWidth)
 	for _, row := range rows {
 		if column == 0 {
-			width = max(width, textWidth(row[0], keyPoints))
+			width = max(width, textWidth(row[0].Text, keyPoints))
 		} else if column < len(row) {
-			term, command := cutCommand(row[column])
-			width = max(width, textWidth(term, questionPoints), textWidth(command, commandPoints))
+			cell := row[column]
+			width = max(width, textWidth(cell.Text, questionPoints), textWidth(cell.Command, commandPoints))
 		}
 	}
 	return min(width, maxCellWidth) + padding
 }
 
 // tableBlock prints the labels, and the columns from first up to but excluding end.
-func tableBlock(rows [][]string, first, end int) block {
+func tableBlock(rows [][]exam.Cell, first, end int) block {
 	const termHeight, borders = 4.4, 0.8
-	var shown [][]string
+	var shown [][]exam.Cell
 	height := float64(figureMargin)
 	for _, row := range rows {
 		cells := row[min(first, len(row)):min(end, len(row))]
 		shown = append(shown, slices.Concat(row[:1], cells))
 
-		rowHeight := max(termHeight, textHeight(row[0], keyPoints, maxCellWidth))
+		rowHeight := max(termHeight, textHeight(row[0].Text, keyPoints, maxCellWidth))
 		for _, cell := range cells {
-			if _, command := cutCommand(cell); command != "" {
-				rowHeight = max(rowHeight, termHeight+textHeight(command, commandPoints, maxCellWidth))
+			if cell.Command != "" {
+				rowHeight = max(rowHeight, termHeight+textHeight(cell.Command, commandPoints, maxCellWidth))
 			}
 		}
 		height += rowHeight + borders
 	}
 	return block{"<figure>" + htmlTable(shown) + "</figure>", height}
-}
-
-// cutCommand splits a cell such as "1(add)".
-func cutCommand(cell string) (term, command string) {
-	term, command, _ = strings.Cut(cell, "(")
-	return term, strings.TrimSuffix(command, ")")
 }
