@@ -1,7 +1,6 @@
 package bug
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +9,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 )
 
 // Answer is a student's diagnosis of a bug. Unanswered parts are zero.
@@ -81,25 +79,8 @@ func (m *Marks) Why() string {
 // Full reports whether the answer earns full credit.
 func (m *Marks) Full() bool { return m.Points() == Points }
 
-// Check returns an error if the answer names an unknown property or rule. Omitted parts are
-// valid.
-func (a *Answer) Check(rules []raft.Rule) error {
-	var names []string
-	for _, r := range rules {
-		names = append(names, r.Name)
-	}
-	return errors.Join(prefixError("property", checkProperty(a.Property)), prefixError("rule", checkRule(a.Rule, names)))
-}
-
-// prefixError prefixes a non-nil err with the name of an answer part.
-func prefixError(part string, err error) error {
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("%s: %w", part, err)
-}
-
-func checkProperty(p check.Property) error {
+// CheckProperty returns an error unless p is empty or known.
+func CheckProperty(p check.Property) error {
 	all := check.Properties()
 	if p == "" || slices.Contains(all, p) {
 		return nil
@@ -114,7 +95,8 @@ func checkProperty(p check.Property) error {
 	return fmt.Errorf("found %q, but no property has that name; the properties are %s", p, strings.Join(names, ", "))
 }
 
-func checkRule(rule string, names []string) error {
+// CheckRule returns an error unless rule is empty or among names.
+func CheckRule(rule string, names []string) error {
 	if rule == "" || slices.Contains(names, rule) {
 		return nil
 	}
@@ -145,7 +127,7 @@ func (s *Solution) gradeProperty(p *Part, given check.Property) {
 	case "":
 		p.Hint = "no property was named: run the scenario, and look at the first violation"
 	default:
-		if err := checkProperty(given); err != nil {
+		if err := CheckProperty(given); err != nil {
 			p.Hint = err.Error()
 			return
 		}
@@ -211,7 +193,7 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 		p.Hint = "no rule was named: choose one from the list of rules"
 		return nil
 	}
-	if err := checkRule(given, code.RuleNames()); err != nil {
+	if err := CheckRule(given, code.RuleNames()); err != nil {
 		p.Hint = err.Error()
 		return nil
 	}

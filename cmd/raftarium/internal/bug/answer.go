@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -75,18 +74,26 @@ error.`,
 	return cmd
 }
 
+// checkNames returns an error for each flag that names an unknown property or rule.
+func checkNames(p cli.Program, a bug.Answer) error {
+	var errs []error
+	if err := bug.CheckProperty(a.Property); err != nil {
+		errs = append(errs, fmt.Errorf("--property: %w", err))
+	}
+	if err := bug.CheckRule(a.Rule, p.Code.RuleNames()); err != nil {
+		errs = append(errs, fmt.Errorf("--rule: %w\n`%s rules` lists the rules", err, p.CommandName()))
+	}
+	return errors.Join(errs...)
+}
+
 func runBugAnswer(p cli.Program, b *cluster.Bug, o answerOptions, w io.Writer) error {
 	a := bug.Answer{Property: check.Property(o.property), Event: netsim.EventID(o.event), Rule: o.rule}
 	a = a.Standard()
 	if a == (bug.Answer{}) && !o.solution {
 		return cli.Misusef("give at least one of --property, --event and --rule, or use --solution to see the answer")
 	}
-	if err := a.Check(p.Code.Rules()); err != nil {
-		text := "--" + strings.ReplaceAll(err.Error(), "\n", "\n--") // one line per flag
-		if a.Rule != "" && !slices.Contains(p.Code.RuleNames(), a.Rule) {
-			text += fmt.Sprintf("\n`%s rules` lists the rules", p.CommandName())
-		}
-		return cli.Misuse(errors.New(text))
+	if err := checkNames(p, a); err != nil {
+		return cli.Misuse(err)
 	}
 	r, err := bug.Mark(p.Code, b, a, o.solution)
 	if err != nil {
