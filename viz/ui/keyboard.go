@@ -31,6 +31,10 @@ type Keyboard struct {
 	// overdue lists the recent keys that gave up waiting. If the character still comes, it mustn't act again.
 	overdue []waitingKey
 
+	// backlogUntil is the tick until which a lagging input method may have more characters. Two taps of a key in one tick
+	// count as one, so the waiting keys can run out first, and Enter would cut a text short.
+	backlogUntil int
+
 	last typingKey
 }
 
@@ -54,6 +58,9 @@ type typingKey struct {
 // waits that long.
 const characterTimeout = 15
 
+// backlogDelay is the delay of a character, in ticks, that shows that the input method lags.
+const backlogDelay = 6
+
 // overdueTicks is how long after its press an overdue key may still get its character. A later one belongs to another
 // key, as "a" does to Q on a French keyboard.
 const overdueTicks = 120
@@ -72,13 +79,16 @@ func (b *Keyboard) Step(keys []Key, typed []rune, isDown func(name string) bool)
 		b.last.downAt = b.tick
 	}
 	b.overdue = slices.DeleteFunc(b.overdue, func(k waitingKey) bool { return b.tick-k.tick > overdueTicks })
+	if len(typed) > 0 && b.tick < b.backlogUntil {
+		b.backlogUntil = b.tick + characterTimeout
+	}
 	b.enqueue(keys)
 
 	for i, r := range typed {
 		strokes = b.appendCharacter(strokes, r, typed[i+1:])
 	}
 
-	for len(b.waiting) > 0 {
+	for len(b.waiting) > 0 && b.tick >= b.backlogUntil {
 		next := b.waiting[0]
 		if canType(next.Key) {
 			if b.tick-max(next.tick, b.progressAt) < characterTimeout {
@@ -165,6 +175,9 @@ func (b *Keyboard) appendPair(strokes []Stroke, i int, r rune) []Stroke {
 	}
 
 	k := b.waiting[i]
+	if b.tick-k.tick >= backlogDelay {
+		b.backlogUntil = b.tick + characterTimeout
+	}
 	b.waiting = append(stillWaiting, b.waiting[i+1:]...)
 	b.last = typingKey{Key: k.Key, typed: r, typedAt: b.tick, hasRepeated: k.hasRepeated}
 	return append(strokes, Stroke{Keys: []Key{k.Key}, Runes: []rune{r}})

@@ -124,6 +124,11 @@ func TestStrokesOfUnusualInput(t *testing.T) {
 			slices.Concat(press("", "S"), []keyTick{{keys: []Key{{Name: "S", Repeat: true}}}}, press("s"), timeout, press("ss")),
 			"S:s,S*:s,S*:s",
 		},
+		{
+			"a double letter and Enter, if the input method lags",
+			slices.Concat(press("", "D", "Enter"), make([]keyTick, backlogDelay), press("d"), press("d"), timeout),
+			"D:d,:d,Enter:",
+		},
 		{"a French letter long after a timeout", slices.Concat(press("", "A"), make([]keyTick, overdueTicks), press("a", "Q")), "A:,Q:a"},
 	} {
 		got, _ := play(c.ticks)
