@@ -56,7 +56,11 @@ func Replace(name string, data []byte, perm fs.FileMode) error {
 func Create(name string, perm fs.FileMode) (*File, error) {
 	earlier, err := os.Stat(name)
 	isNew := errors.Is(err, fs.ErrNotExist)
-	if err == nil && earlier.Mode().IsRegular() && !isOpenedByShell(name, earlier) {
+	isRegular := err == nil && earlier.Mode().IsRegular()
+	mode := os.O_CREATE | os.O_TRUNC
+	if isRegular && isOpenedByShell(name, earlier) {
+		mode = os.O_APPEND // the shell has emptied the file for >, and must keep its contents for >>
+	} else if isRegular {
 		f, err := createDraft(name, earlier)
 		if isReadOnly := errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS); !isReadOnly {
 			return f, errorAbout(name, err)
@@ -65,7 +69,7 @@ func Create(name string, perm fs.FileMode) (*File, error) {
 	}
 
 	// Read access to a pipe would make us a reader too, so writes could block forever once the real reader is gone.
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, perm)
+	file, err := os.OpenFile(name, os.O_WRONLY|mode, perm)
 	if err != nil {
 		return nil, err
 	}

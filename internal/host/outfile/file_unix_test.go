@@ -119,6 +119,21 @@ func TestADescriptorGetsTheOutput(t *testing.T) {
 	expect.Equal(t, "the contents, read through the descriptor", string(text), "new")
 }
 
+func TestADescriptorForAppendingKeepsItsContents(t *testing.T) {
+	opened, err := os.OpenFile(filepath.Join(t.TempDir(), "log.txt"), os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o666)
+	if err != nil {
+		t.Fatalf("opening a file as a shell would for >>: %v", err)
+	}
+	defer opened.Close()
+	fmt.Fprint(opened, "earlier, ")
+
+	err = outfile.Replace(fmt.Sprint("/dev/fd/", opened.Fd()), []byte("new"), outfile.Public)
+
+	expect.Equal(t, "the error", err, nil)
+	text, _ := io.ReadAll(io.NewSectionReader(opened, 0, 100)) // the comparison notices an error
+	expect.Equal(t, "the contents", string(text), "earlier, new")
+}
+
 func TestCheckingAPipeDoesNotWaitForItsReader(t *testing.T) {
 	pipe := filepath.Join(t.TempDir(), "grades.csv")
 	if err := syscall.Mkfifo(pipe, 0o600); err != nil {

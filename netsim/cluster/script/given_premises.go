@@ -60,6 +60,7 @@ func newPremises(source Source, g Given, n int, extras rowExtras) Premises {
 		Unread: quoteLines(source, slices.Concat(extras.unread, proseLines(source))),
 		file:   source.Name,
 	}
+	p.refuse(AboutAll, extras.damage)
 	if p.Unread != nil {
 		p.refuse(AboutAll, unreadMessage(p.Table(g, n), p.Unread))
 	}

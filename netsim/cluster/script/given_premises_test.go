@@ -141,3 +141,10 @@ func TestAPartitionLineUsesTheTablesLabels(t *testing.T) {
 		expect.Contains(t, "the error for "+line, fmt.Sprint(err), want)
 	}
 }
+
+func TestATableWithBytesThatAreNotTextGetsNoAnswer(t *testing.T) {
+	for _, damaged := range []string{"\xff", "\x00", "\x1b", "\ufffd"} {
+		_, err := reading("A: 1 1\nB: 1(a" + damaged + ")\nC: 1\n")
+		expect.Contains(t, fmt.Sprintf("the error for %q", damaged), fmt.Sprint(err), "line 2: ")
+	}
+}

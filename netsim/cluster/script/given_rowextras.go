@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/plaintext"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
@@ -21,6 +22,7 @@ type rowExtras struct {
 	oldLeaders []raft.ID // see [logrows.LogSet]
 	down       []raft.ID // servers labelled as crashed
 	faults     faultLines
+	damage     string   // describes the first character in a table that isn't text, if any
 	remarks    []string // notes on how the rows were interpreted
 	unread     []UnreadLine
 }
@@ -38,8 +40,12 @@ func readRowExtras(source Source, g Given) rowExtras {
 		remarks = append(remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
 	}
 	remarks = append(remarks, leaderRemarks(g, p.Leaders)...)
+	var damage string
+	if line, err := plaintext.CheckLines(source.Text); err != nil {
+		damage = fmt.Sprintf("line %d: %v", line, err)
+	}
 	return rowExtras{
-		rows: p.Rows, conflict: logrows.CompareCommands(p.Rows, g.Labels),
+		rows: p.Rows, conflict: logrows.CompareCommands(p.Rows, g.Labels), damage: damage,
 		leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down,
 		faults: p.faults, remarks: remarks, unread: p.Unread,
 	}

@@ -146,16 +146,16 @@ func (r *runner) playWithTrace(ctx context.Context) (err error) {
 	if output.SameFile(r.flags.trace, r.flags.history) { // some clashes are only detectable once the file exists
 		return cli.Misusef("--history: found %q, but --trace writes that file: name another one", r.flags.history)
 	}
-	return r.play(ctx, trace.Write)
+	return r.play(ctx, trace)
 }
 
-// play simulates the scenario, writes all the output, and returns the command's overall error. observe, if not nil, is
-// called for every event.
-func (r *runner) play(ctx context.Context, observe func(*netsim.Record)) error {
+// play simulates the scenario, writes all the output, and returns the command's overall error. trace, if not nil, gets
+// every event.
+func (r *runner) play(ctx context.Context, trace *output.Trace) error {
 	mon := &monitor{streams: r.streams, memory: cli.GuardMemory(ctx), gc: cli.NewGCTuner()}
 	defer runtime.KeepAlive(mon.gc) // keep delaying garbage collection during the replays too
 
-	result, err := r.simulateAndPrint(ctx, mon, observe)
+	result, err := r.simulateAndPrint(ctx, mon, trace)
 	if err != nil {
 		return err
 	}
@@ -175,8 +175,11 @@ func (r *runner) play(ctx context.Context, observe func(*netsim.Record)) error {
 // because an earlier violation still counts. It returns an error only if the run couldn't start.
 //
 // The session doesn't outlive this call, because rendering an image replays the run and needs the memory.
-func (r *runner) simulateAndPrint(ctx context.Context, mon *monitor, observe func(*netsim.Record)) (result runResult, err error) {
-	options := simulationOptions{breakpoint: r.breakpoint, explain: r.explain, narration: r.narration, observe: observe}
+func (r *runner) simulateAndPrint(ctx context.Context, mon *monitor, trace *output.Trace) (result runResult, err error) {
+	options := simulationOptions{breakpoint: r.breakpoint, explain: r.explain, narration: r.narration}
+	if trace != nil {
+		options.observe = trace.Write
+	}
 	sim, err := openSimulation(r.program.Code, r.scenario, options)
 	if err != nil {
 		return result, cli.Misuse(err)
@@ -192,6 +195,9 @@ func (r *runner) simulateAndPrint(ctx context.Context, mon *monitor, observe fun
 	}
 	played := &playedRun{code: r.program.Code, scenario: r.scenario, session: sim.session, began: time.Now(), linkDiffers: linkDiffers}
 	played.interruption = sim.advance(ctx, mon, end)
+	if trace != nil {
+		_ = trace.Flush() // it may share a pipe with the verdict; closeTrace reports an error
+	}
 
 	var judge *check.Judge // held only for --history
 	if r.flags.history != "" {

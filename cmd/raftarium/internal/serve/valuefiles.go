@@ -31,9 +31,15 @@ func withValueFiles(cmd *cobra.Command, files ...valueFile) *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		names := strings.Fields(cmd.Use)[1:]
 		for _, f := range given() {
-			value, err := readValue(cmd.InOrStdin(), cmd.Flag(f.flag).Value.String())
+			var value []byte
+			err := cli.AwaitInput(cmd.Context(), "value", func() (err error) {
+				if value, err = readValue(cmd.InOrStdin(), cmd.Flag(f.flag).Value.String()); err != nil {
+					return cli.Misuse(fmt.Errorf("--%s: %w", f.flag, err))
+				}
+				return nil
+			})
 			if err != nil {
-				return cli.Misuse(fmt.Errorf("--%s: %w", f.flag, err))
+				return err
 			}
 			args = slices.Insert(args, slices.Index(names, f.argument), string(value))
 		}
