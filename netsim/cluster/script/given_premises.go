@@ -37,6 +37,8 @@ type Premises struct {
 	Partition [][]raft.ID
 	Lasting   bool // the servers in Down never restart, and Partition never heals
 
+	// Title is the first line if it's skipped as a title, such as "Question 3". Its author may have meant it as a premise.
+	Title string
 	// Unread lists the unread lines in order. A run ignores them, but a question gets no answer.
 	Unread []UnreadLine
 	// DownOnlyInLabel lists the servers in Down that the scenario's run doesn't crash.
@@ -58,6 +60,7 @@ func newPremises(source Source, g Given, n int, extras rowExtras) Premises {
 		Leaders: extras.leaders, OldLeaders: extras.oldLeaders, Down: extras.down,
 		Partition: extras.faults.partition, Lasting: extras.faults.lasting,
 		Unread: quoteLines(source, slices.Concat(extras.unread, proseLines(source))),
+		Title:  extras.title,
 		file:   source.Name,
 	}
 	if p.Unread != nil {

@@ -83,6 +83,38 @@ func TestOneMessageListsAllUnreadLinesAndTheTable(t *testing.T) {
 	}
 }
 
+func TestAdviceOnALabelListsItsRemarksAndShowsTheKeywords(t *testing.T) {
+	for row, want := range map[string]string{
+		"S1 (лидер, терм 3): 1": `"(лидер) (терм 3)" aren't keywords`,
+		"S1 (langsam): 1 1*":    `"(langsam)" isn't a keyword`,
+		"S1† (langsam): 1":      `keywords in brackets; "(langsam)" isn't a keyword`,
+	} {
+		_, err := reading(row + "\nS2: 1\nS3: 1")
+		expect.Contains(t, "the refusal of "+row, fmt.Sprint(err), want, "Keywords are English: state a premise like `S1 (leader, term 3):`")
+	}
+}
+
+// The rule: a label with one server and any other text is that server's row, and is unread.
+func TestARemarkInALabelMakesItsRowUnread(t *testing.T) {
+	labels := []string{"S%d ausgefallen", "S%d†", "†S%d", "S%d x", "S%d, упал", "Server %d 宕机", "Ausgefallener S%d", "S%d лидер терм 3"}
+	for _, label := range labels {
+		for server := 1; server <= 3; server++ {
+			rows := []string{"S1: 1", "S2: 1 1", "S3: 1 1 1"}
+			rows[server-1] = fmt.Sprintf(label, server) + rows[server-1][len("S1"):]
+			slices.Reverse(rows)
+			text := strings.Join(rows, "\n") + "\ncommitted 1"
+
+			table, err := reading(text)
+			expect.Contains(t, "the refusal of\n"+text, fmt.Sprint(err), fmt.Sprintf("line %d, %q: a label is one name", 4-server, rows[3-server]))
+			expect.Contains(t, "the table in\n"+text, table, "S1:    1\nS2:    1 1\nS3:    1 1 1\n")
+		}
+	}
+	for _, label := range []string{"S3 und S4", "S3-4", "S3 and 4"} {
+		_, err := reading("S1: 1\nS2: 1\n" + label + ": 1")
+		expect.Contains(t, "the refusal of "+label, fmt.Sprint(err), "each server needs its own row")
+	}
+}
+
 // The rule: Premises.Table writes a text that reads back with the same logs and premises.
 func TestAWrittenTableReadsBack(t *testing.T) {
 	random := rand.New(rand.NewPCG(228, 2))

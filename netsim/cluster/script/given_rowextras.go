@@ -21,6 +21,7 @@ type rowExtras struct {
 	oldLeaders []raft.ID // see [logrows.LogSet]
 	down       []raft.ID // servers labelled as crashed
 	faults     faultLines
+	title      string   // see [Premises]
 	remarks    []string // notes on how the rows were interpreted
 	unread     []UnreadLine
 }
@@ -41,7 +42,7 @@ func readRowExtras(source Source, g Given) rowExtras {
 	return rowExtras{
 		rows: p.Rows, conflict: logrows.CompareCommands(p.Rows, g.Labels),
 		leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down,
-		faults: p.faults, remarks: remarks, unread: p.Unread,
+		faults: p.faults, title: p.Title, remarks: remarks, unread: p.Unread,
 	}
 }
 

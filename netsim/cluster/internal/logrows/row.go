@@ -28,6 +28,7 @@ type row struct {
 
 	// Text that has no effect on the logs.
 	remarks     []string
+	labelRemark string       // the "†" of "S1†:"; see numberRowsWithRemarks
 	annotations []annotation // the remarks that follow an entry
 	starred     bool         // an entry is marked with *
 }

@@ -36,6 +36,35 @@ func sortByLabel(rows []row) error {
 	return nil
 }
 
+var (
+	// serverInLabel captures the text before the first server in a label, that server's number, and the text after it.
+	serverInLabel = regexp.MustCompile(`^(\D*?)\b(?:s|n|server ?|node ?)(\d+)(.*)$`)
+	// anotherNumber matches the rest of "s4-5" and "s4 and 5".
+	anotherNumber = regexp.MustCompile(`^\PL*(and|to)?\PL*\d`)
+)
+
+// numberRowsWithRemarks assigns a row like "S2 ausgefallen: 1" or "S2†: 1" to the one server that it names, unless that
+// server has a row already. The rest of the label makes the row unread.
+func numberRowsWithRemarks(rows []row) {
+	for i := range rows {
+		r := &rows[i]
+		match := serverInLabel.FindStringSubmatch(r.name)
+		isLog := r.delimited && r.separator != "=" && r.hasRowForm()
+		if r.kind != freeform || match == nil || !isLog {
+			continue
+		}
+
+		server := highestServer("s" + match[2])
+		remark := strings.TrimSpace(match[1] + match[3])
+		hasOthers := highestServer(remark) > 0 || anotherNumber.MatchString(match[3])
+		if highestServer(r.name) > 0 && !hasOthers && !hasRowFor(rows, server) {
+			r.kind = numbered
+			r.number = server
+			r.labelRemark = remark
+		}
+	}
+}
+
 // lettersCountServers reports whether all labels are letters from the start of the alphabet, unlike "X" and "Y", or
 // "L" and "F" for a leader and a follower.
 func lettersCountServers(rows []row) bool {

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"raftarium/internal/words"
 )
 
 // Every line is notation, a comment, or unread. A run starts from our best reading of a text, so that a stored file
@@ -26,6 +28,8 @@ const (
 	serverOrRemark = "this could be a server's log or a remark: label a server like `S4: 1 1`, or begin a remark with #"
 	onlyTerms      = "a log can hold only terms: move any remark behind a # at the end of the line"
 	markedEntries  = "its marks could mean committed entries: remove them, and state any commit in a line like `committed 2`"
+	keywordAdvice  = "Keywords are English: state a premise like `S1 (leader, term 3):` or `S1 (crashed):`, " +
+		"and move any other remark behind a # at the end of the line"
 )
 
 // The keywords of a label. docs/reference/notation.md lists them.
@@ -41,15 +45,25 @@ const (
 func (r *row) whyUnread(entries int, table []row) string {
 	remarks := r.unreadRemarks(entries)
 	hasLoneStar := strings.Count(strings.TrimPrefix(r.trimmed, "* "), "*")%2 == 1 // a pair is Markdown
-	switch {
-	case r.starred, r.hasMarkingBrackets(table):
-		return markedEntries
-	case !r.hasPlainLabel(table), hasLoneStar:
-		return "a label is one name, with any keywords in brackets, like `S1:` or `Ann (leader, term 3):`"
-	case len(remarks) > 0:
-		return fmt.Sprintf("%.40q isn't a keyword or a command: remove it, or move it behind a # at the end of the line", remarks[0])
+	hasMarks := r.starred || r.hasMarkingBrackets(table)
+
+	var problems []string
+	if hasMarks {
+		problems = append(problems, markedEntries)
 	}
-	return ""
+	if r.labelRemark != "" || !r.hasPlainLabel(table) || (hasLoneStar && !hasMarks) {
+		problems = append(problems, "a label is one name, with any keywords in brackets")
+	}
+	if len(remarks) > 0 {
+		verb := words.ByCount(len(remarks), "isn't a keyword or a command", "aren't keywords or commands")
+		problems = append(problems, fmt.Sprintf("%.200q %s", strings.Join(remarks, " "), verb))
+	}
+
+	advice := strings.Join(problems, "; ")
+	if advice == "" || advice == markedEntries {
+		return advice
+	}
+	return advice + ". " + keywordAdvice
 }
 
 // hasPlainLabel reports whether the label is one name, perhaps with a letter or a number, or else consists of keywords
@@ -184,8 +198,9 @@ func (r *row) isLogWithRemark() bool {
 	return r.delimited && len(words) > 0 && !hasLetter(words[0]) && hasDigit(words[0]) && r.hasTextCells()
 }
 
-// unreadText returns the lines around the table, apart from a title in the first line and the names of the columns.
-func (l *layout) unreadText(around []row) (unread []Unread) {
+// readText returns the title in the first line, if any, and the other lines around the table, apart from the names of the
+// columns.
+func (l *layout) readText(around []row) (title string, unread []Unread) {
 	columnNames := l.heading
 	if n := len(l.above); n > 0 && l.above[n-1].namesOnlyColumns() {
 		columnNames = &l.above[n-1]
@@ -194,7 +209,9 @@ func (l *layout) unreadText(around []row) (unread []Unread) {
 		isFirst := len(l.above) > 0 && r.line == l.above[0].line
 		isTitle := isFirst && (r.isWordAndNumber(l.logs) || r.isLoneCellAbove(columnNames))
 		switch {
-		case isTitle, columnNames != nil && r.raw == columnNames.raw:
+		case columnNames != nil && r.raw == columnNames.raw:
+		case isTitle:
+			title = r.trimmed
 		case r.hasEntries():
 			unread = append(unread, r.unread(serverOrRemark))
 		case r.isLogWithRemark():
@@ -203,7 +220,7 @@ func (l *layout) unreadText(around []row) (unread []Unread) {
 			unread = append(unread, r.unread(""))
 		}
 	}
-	return unread
+	return title, unread
 }
 
 // ignoredTextWarnings tells the user which lines, remarks and asterisks have no effect on a run.
