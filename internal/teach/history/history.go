@@ -26,6 +26,8 @@ type History struct {
 	Clients, Keys []string
 	// Diagram is true if the source is a diagram, whose times are column numbers.
 	Diagram bool
+	// Title is the first line if it's skipped as a title, such as "Question 3". Its author may have meant it as a premise.
+	Title string
 	// Unread lists the text that isn't notation. If there is any, the history gets no answer.
 	Unread []UnreadLine
 

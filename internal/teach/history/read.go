@@ -87,6 +87,9 @@ func isRowWithOperation(line string) bool {
 		return true
 	}
 	if words, _ := cells(line); isTableRow(words) && !beginsWithDrawing(line) {
+		if isEnd(wordAt(words, operationColumn)) { // a number too many, which the reader explains
+			words = words[1:]
+		}
 		return beginsOperation(wordAt(words, operationColumn))
 	}
 	if !isDiagramRow(line) {

@@ -142,6 +142,7 @@ func TestAmbiguousTextIsRefusedWithItsCause(t *testing.T) {
 		"|--Wx1 (gone)--|":                              "replace its closing bar with ...",
 		"|--Wx1--*":                                     `found "--*" after Wx1`,
 		"|--Rx1--X":                                     "got no reply, so it cannot have the result",
+		"Ann 0 4 7 put x 1":                             "more than two numbers",
 		"c1 7 0 4 put x 1":                              "more than two numbers",
 		"c1 0 4 append x ?":                             "the value of a Put without a version",
 		"|-Wx1-| |-Abort-|":                             `found "Abort"`,
@@ -227,7 +228,7 @@ func TestAnswersGiveTheirReasons(t *testing.T) {
 		{"|-Rx0-| |-Wx0-|\nx = 0", "no answer", `line 2: "x = 0"`},
 		{"w1 0 9 put k a\nw2 0 9 put k b\nr1 1 2 get k a\nr1 3 4 get k b\nr2 1 2 get k b\nr2 3 4 get k a", "No", "the same two writes in opposite orders",
 			"r1's Get(k)=a returned before r1's Get(k)=b began, so w1's Put(k,a) must take effect before w2's Put(k,b)."},
-		{"Quiz 1\n" + example, "line 1 is read as a title", "c2's Append(x,2) got no reply"},
+		{"Quiz 1\n" + example, `line 1 is read as a title: "Quiz 1"`, "c2's Append(x,2) got no reply"},
 	} {
 		got := said(answer(t, c[0]))
 		for _, want := range c[1:] {

@@ -175,7 +175,8 @@ func (r *reader) readOther(s statement, all []statement) {
 		}
 		hint = err.Error()
 	case s == all[0] && isTitle(all):
-		h.noteReading("line %d is read as a title.", s.line)
+		h.Title = strings.TrimSpace(withoutComment(s.text))
+		h.noteReading("line %d is read as a title: %s.", s.line, quoteExcerpt(h.Title))
 		return
 	case resemblesHeading(s.text):
 		hint = "a table has one heading, and its columns are client, start, end, operation, key, value and result"
@@ -201,7 +202,7 @@ func (r *reader) readTableRow(number int, line string) error {
 	client := words[clientColumn].text
 	if isTime(wordAt(words, operationColumn)) {
 		return fmt.Errorf("found more than two numbers after the client %s, but expected a start and an end, like `c1 0 4.5 put x 1`: "+
-			"remove other columns, and any spaces inside a name or a number", quoteExcerpt(client))
+			"remove other columns, and any spaces inside a name or a number, or end the name with a colon, like `Client 1:`", quoteExcerpt(client))
 	}
 
 	times, err := readInterval(words[startColumn], words[endColumn])

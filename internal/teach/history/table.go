@@ -29,7 +29,7 @@ func cells(line string) (words []word, closed bool) {
 	if !closed {
 		return words, false
 	}
-	words = joinClientName(words)
+	words = joinClientName(words, twoPartLabel.MatchString(line))
 
 	// A spreadsheet quotes the operation or the whole row. Other quotes belong to a key or a value.
 	quotesOperation := wordAt(words, operationColumn).quoted && !words[clientColumn].isAnyOf(initialWords)
@@ -63,7 +63,7 @@ func unquoteFrom(row []word, first int) (words []word, closed bool) {
 		words = append(words, inner...)
 		closed = closed && innerClosed
 	}
-	return joinClientName(words), closed
+	return joinClientName(words, false), closed
 }
 
 // wordAt returns words[i], or an empty word if the row is shorter.
@@ -74,13 +74,20 @@ func wordAt(words []word, i int) word {
 	return word{}
 }
 
-// joinClientName merges "Client 1" or "Process A" into one word if two times and an operation follow.
-func joinClientName(words []word) []word {
-	if len(words) < 2 || !words[0].isAnyOf(clientWords) {
+// twoPartLabel matches a name in any script with a letter, or with a number that clearly ends the label, as in
+// "Клиент 1:" or a table's cell. In "Ann 1 0 4 put x 1", any of the three numbers could be the extra one.
+var twoPartLabel = regexp.MustCompile(`^[\s|]*[\pL\pM]+ +(\pL[\s:,;|]|\pN+ *(:\D|[;|\t\[]|(, *[^, ]+){2},))`)
+
+// joinClientName merges "Client 1" or "Process A" into one word if two times and an operation follow. A name that isn't
+// in clientWords needs isLabel.
+func joinClientName(words []word, isLabel bool) []word {
+	if len(words) < 2 {
 		return words
 	}
 	joined := append([]word{{text: words[0].text + " " + words[1].text}}, words[2:]...)
-	if len(joined) > operationColumn && hasTimes(joined) {
+	operation := wordAt(joined, operationColumn)
+	isName := words[0].isAnyOf(clientWords) || (isLabel && (operation.quoted || beginsOperation(operation)))
+	if isName && len(joined) > operationColumn && hasTimes(joined) {
 		return joined
 	}
 	return words
@@ -162,7 +169,7 @@ func isValidRow(line string) bool {
 func beginsOperation(w word) bool { return isVerb(w) || isKeylessShortForm(w) }
 
 // timesLast matches "C1: write(x,1) [0,5]". It captures the client, the operation, the interval and the rest.
-var timesLast = regexp.MustCompile(`^\s*([^\s:(#]+(?: \w+:|:|\s))\s*([^#]*)(\[[^\[\]]*[\])])(.*)$`)
+var timesLast = regexp.MustCompile(`^\s*([^\s:(#]+(?: [\pL\pN_]+:|:|\s))\s*([^#]*)(\[[^\[\]]*[\])])(.*)$`)
 
 // withTimesFirst moves an interval from behind a row's operation to its usual place. Other lines stay as they are.
 func withTimesFirst(line string) string {

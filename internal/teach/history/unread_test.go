@@ -166,3 +166,20 @@ func replay(t *testing.T, h *History, order string, asked int) (result string) {
 	expect.Len(t, "operations in "+order, done, len(h.Ops))
 	return result
 }
+
+func TestALabelMayBeInAnyScript(t *testing.T) {
+	rows := []string{"%s: get(x) → 0 [0,2]", "%s: 0 2 get x -> 0", "%s [0,2] get x -> 0", "| %s | 0 | 2 | get x -> 0 |", "%s,0,2,get x -> 0", "%s: |--Rx0--|"}
+	for _, label := range []string{"Client 1", "Клиент 1", "Клиент Б", "Prozess A", "客户端 2", "ग्राहक 1"} {
+		for _, row := range rows {
+			text := strings.Replace(row, "%s", label, 1)
+			h, err := Read(text)
+			if err != nil {
+				t.Errorf("reading %q: %v", text, err)
+				continue
+			}
+			expect.DeepEqual(t, "the clients in "+text, h.Clients, []string{label})
+			expect.Len(t, "the unread lines in "+text, h.Unread, 0)
+			expect.Equal(t, "Is for "+text, Is(text), true)
+		}
+	}
+}
