@@ -63,11 +63,11 @@ func withoutCellMarks(line string) string {
 	return emptyCells.ReplaceAllString(line, "")
 }
 
-// introduction joins the "# text:" lines. Students see no other comment.
+// introduction returns the "# text:" lines. Students see no other comment.
 func (d *directives) introduction() string {
 	var lines []string
 	for _, text := range d.texts {
 		lines = append(lines, text.value)
 	}
-	return strings.TrimSpace(strings.Join(lines, " "))
+	return strings.TrimSpace(strings.Join(lines, "\n"))
 }

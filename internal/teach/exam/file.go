@@ -26,6 +26,9 @@ const (
 	maxIntroduction = 1500
 )
 
+// textAdvice tells a teacher how to print a line that isn't notation.
+const textAdvice = "Students don't see a plain # comment: to print a line on the sheet, begin it with `# text:`."
+
 // File is a teacher's question. It holds a history, or logs with a comment such as "# about: electable:b" for each
 // part.
 type File struct {
@@ -90,6 +93,9 @@ func (f *File) historyQuestion() (q SheetQuestion, err error) {
 
 	h.ForPaper()
 	a := h.Check()
+	if h.Unread != nil {
+		return q, f.ErrorAt(0, "%s %s\n%s", a.Verdict(), a.Reason, textAdvice)
+	}
 	if a.Refused {
 		return q, f.ErrorAt(0, "%s %s", a.Verdict(), a.Reason)
 	}
@@ -98,6 +104,7 @@ func (f *File) historyQuestion() (q SheetQuestion, err error) {
 		return q, f.ErrorAt(0, "the key would have no complete answer, because the search reached its limit: use fewer overlapping operations. %s", a.Reason)
 	}
 	q = HistoryQuestion(a)
+	q.SkippedTitle = h.Title
 	q.Parts[0].Proof = append(orders, q.Parts[0].Proof...)
 	return q, nil
 }
@@ -107,10 +114,15 @@ func (f *File) logQuestion(ctx context.Context, code cluster.Code) (q SheetQuest
 	if err != nil {
 		return q, err
 	}
+	premises := sc.Premises()
 	rows, err := sc.Figure()
+	if err != nil && premises.Unread != nil {
+		return q, fmt.Errorf("%w\n%s", err, textAdvice)
+	}
 	if err != nil {
 		return q, err
 	}
+	q.SkippedTitle = premises.Title
 	q.Table = logTable(rows)
 	if len(rows) > maxFigureRows || len(q.Table[0])-1 > maxFigureColumns {
 		return q, f.ErrorAt(0, "logs on a sheet can have at most %d servers and %d entries", maxFigureRows, maxFigureColumns)

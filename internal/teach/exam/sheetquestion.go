@@ -45,11 +45,14 @@ func GeneratedLogQuestion(q *practice.Question, program string) SheetQuestion {
 
 // SheetQuestion is a question with its answers, as plain text. Its figure is either a table or a history.
 type SheetQuestion struct {
-	Text    string // the teacher's words, which are printed and never read
-	IsOwn   bool   // from a teacher's file
+	Text    string   // the teacher's lines, which are printed and never read
+	IsOwn   bool     // from a teacher's file
 	Table   [][]Cell // a row of indexes, then one row per server; the first column has the labels
 	History *history.Answer
 	Parts   []Part // only a teacher's logs can have more than one
+
+	// SkippedTitle is the file's first line if it's skipped as a title. Only the teacher is told.
+	SkippedTitle string
 
 	// Only the key may show this, the parts' answers, and the solution in History.
 	Replay string // the command that shows the answer, or ""

@@ -2,6 +2,7 @@ package practice
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"raftarium/cmd/raftarium/internal/cli"
@@ -15,24 +16,29 @@ import (
 // maxOwnQuestions limits the questions from a teacher's files, counting each part, and so the number of files too.
 const maxOwnQuestions = 100
 
-// readOwnQuestions returns the questions in the named files, in order.
+// readOwnQuestions returns the questions in the named files, in order, and warns about each skipped title. Its error
+// covers all faulty files.
 func readOwnQuestions(ctx context.Context, p cli.Program, s cli.Streams, names []string) (questions []exam.SheetQuestion, err error) {
 	if len(names) > maxOwnQuestions {
 		return nil, cli.Misusef("found %d files, but a sheet can have at most %d", len(names), maxOwnQuestions)
 	}
+	var mistakes []error
 	parts := 0
 	for _, name := range names {
 		text, name, err := opening.ReadHistory(name, s)
 		if err != nil {
-			return nil, err
+			mistakes = append(mistakes, err)
+			continue
 		}
 		file := exam.NewFile(name, plaintext.Text([]byte(text)))
 		if len(text) > history.MaxText {
-			return nil, cli.Misuse(file.ErrorAt(0, "the file is too large: a question can have at most %d KB", history.MaxText>>10))
+			mistakes = append(mistakes, cli.Misuse(file.ErrorAt(0, "the file is too large: a question can have at most %d KB", history.MaxText>>10)))
+			continue
 		}
 		parts += file.Count()
 		if parts > maxOwnQuestions {
-			return nil, cli.Misuse(file.ErrorAt(0, "a sheet can have at most %d questions from files", maxOwnQuestions))
+			mistakes = append(mistakes, cli.Misuse(file.ErrorAt(0, "a sheet can have at most %d questions from files", maxOwnQuestions)))
+			break
 		}
 
 		q, err := file.Question(ctx, p.Code)
@@ -40,11 +46,16 @@ func readOwnQuestions(ctx context.Context, p cli.Program, s cli.Streams, names [
 			return nil, fmt.Errorf("interrupted in %s", script.Visible(name))
 		}
 		if err != nil {
-			return nil, cli.Misuse(err)
+			mistakes = append(mistakes, cli.Misuse(err))
+			continue
+		}
+		if q.SkippedTitle != "" {
+			fmt.Fprintf(s.Err, "warning: %s: %.80q is skipped as a title, so it states no premise. To print it, begin it with `# text:`.\n",
+				script.Visible(name), q.SkippedTitle)
 		}
 		questions = append(questions, q)
 	}
-	return questions, nil
+	return questions, errors.Join(mistakes...)
 }
 
 // premisesReport tells the teacher what the key assumes for each file, because it never reads the "# text:" lines.

@@ -151,6 +151,57 @@ func TestStudentsSeeOnlyTheMarkedTextOfAFile(t *testing.T) {
 	}
 }
 
+func TestOnlyTheTeacherIsToldOfASkippedTitle(t *testing.T) {
+	for title, rest := range map[string]string{
+		"Nodes 5":     "# about: possible\n" + labelledRows,
+		"Raft logs,,": "Server,1,2\nS1,1,1\nS2,1,\nS3,1,\n# about: safe",
+		"Anfang 5":    "c1 0 1 put x 1",
+	} {
+		files, sheet := questionFiles(t, title+"\n"+rest)
+		for _, flags := range [][]string{{"--students", "2"}, {"--sheet", sheet}} {
+			r := clitest.Invoke(t, "", slices.Concat([]string{"practice"}, flags, files)...)
+			r.WantStatus(cli.StatusOK)
+			expect.Equal(t, "warnings about "+title, strings.Count(r.Stderr, fmt.Sprintf("q1.txt: %q is skipped as a title", title)), 1)
+		}
+		text, page := printExam(t, "Quiz", title+"\n"+rest)
+		expect.Equal(t, "the exam shows "+title, strings.Contains(text+page, title), false)
+	}
+}
+
+func TestOneRefusalCoversAllFaultyFiles(t *testing.T) {
+	files, _ := questionFiles(t, labelledRows, "# about: safe\n"+labelledRows, "c1 5 3 put x 1")
+	r := clitest.Invoke(t, "", slices.Concat([]string{"practice", files[0] + ".missing"}, files)...)
+	r.WantStatus(2)
+	expect.Contains(t, "the refusal", r.Stderr, "q1.txt.missing", "q1.txt:1: these logs have no question", "q3.txt: line 1")
+	expect.Equal(t, "the output", r.Stdout, "")
+}
+
+func TestTheTeachersLinesStayApart(t *testing.T) {
+	const question = "# about: possible\n" + labelledRows
+	text, page := printExam(t, "Quiz", "# text: Elections\n# text:\n# text: A is down.\n"+question)
+	expect.Contains(t, "the text", text, "1. Elections\n\n   A is down.\n   Can Raft")
+	expect.Contains(t, "the page", page, "Elections</p><p class=\"\">\u00a0</p><p class=\"\">A is down.</p>", "Page 1 of 1")
+
+	_, page = printExam(t, "Quiz", strings.Repeat("# text: a\n", 50)+question)
+	front, key, _ := strings.Cut(page, "<h1>Key for")
+	expect.Contains(t, "the sheet with 50 lines of text", front, "Page 2 of 2")
+	expect.Contains(t, "its key", key, "Page 2 of 2")
+}
+
+func TestOnlyAPageWithLogsExplainsThem(t *testing.T) {
+	files, sheet := questionFiles(t, "c1 0 1 put x 1")
+	clitest.Invoke(t, "", "practice", "--questions", "4", "--histories", "4", "--sheet", sheet, files[0]).WantStatus(cli.StatusOK)
+	data, err := os.ReadFile(sheet)
+	if err != nil {
+		t.Fatalf("reading the sheet: %v", err)
+	}
+	var explains []bool
+	for _, page := range strings.Split(string(data), `<section class="questions">`)[1:] {
+		explains = append(explains, strings.Contains(page, "each row is a server's log"))
+	}
+	expect.DeepEqual(t, "the pages that explain logs", explains, []bool{false, true, false})
+}
+
 func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 	for _, c := range []struct{ file, want string }{
 		{labelledRows, "q2.txt:1: these logs have no question"},
@@ -191,6 +242,9 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"# about: electable\nA: 1\nB: 1 1\nC: 1 1 3 <- answer", `line 4, "C: 1 1 3 <- answer": a log can hold only terms`},
 		{"# about: possible\nA: 1\nB: 1 1\nC: 1\nB was just elected.", `line 5, "B was just elected."`},
 		{"# about: safe\nc1 0 1 put x 1", "q2.txt:1: a history is a question by itself"},
+		{"# about: safe\n" + labelledRows + "Who wins?", "begin it with `# text:`"},
+		{"c1 0 1 put x 1\nIs this linearizable?", "begin it with `# text:`"},
+		{"Клиент 1 0 2 get(x) → 5", `more than two numbers after the client "Клиент"`},
 		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", "q2.txt: line 2"},
 	} {
 		t.Run(c.want, func(t *testing.T) {

@@ -73,36 +73,37 @@ func practiceHTML(ctx context.Context, p cli.Program, sheets []practiceSheet) (s
 		for i, page := range questionPages {
 			fmt.Fprintf(&front, `<section class="questions"><header><h1>%s</h1><span class="name">Name:</span>%s</header>`,
 				html.EscapeString(sheet.heading("Raft practice, sheet")), pageNumber(i, questionPages))
-			fmt.Fprintf(&front, "\n<p>%s</p>\n%s</section>\n", sheet.legend(), page)
+			fmt.Fprintf(&front, "\n<p>%s</p>\n%s</section>\n", legend(page.questions), page.html)
 		}
 		for i, page := range keyPages {
 			fmt.Fprintf(&key, "<section><header><h1>Key for %s</h1>%s</header>\n", html.EscapeString(sheet.heading("sheet")), pageNumber(i, keyPages))
 			key.WriteString("<p class=\"aside\">Each answer gives one reason or example. A student may find another that is also right.</p>\n")
-			key.WriteString(page + "</section>\n")
+			key.WriteString(page.html + "</section>\n")
 		}
 	}
 	head := strings.Replace(practiceHead, "TITLE", html.EscapeString(cmp.Or(sheets[0].title, "Raft practice")), 1)
 	return head + front.String() + key.String() + "</html>\n", nil
 }
 
-func pageNumber(i int, pages []string) string {
+func pageNumber(i int, pages []page) string {
 	return fmt.Sprintf("<span>Page %d of %d</span>", i+1, len(pages))
 }
 
 // printPages returns the body of each page of a sheet and of its key. A teacher's questions come first, on pages of
 // their own.
-func printPages(ctx context.Context, p cli.Program, sheet practiceSheet) (front, key []string, err error) {
+func printPages(ctx context.Context, p cli.Program, sheet practiceSheet) (front, key []page, err error) {
 	height := bodyHeight(sheet.heading("Raft practice, sheet"))
 	questions := paginator{class: "question own", height: height}
 	answers := paginator{class: "key own", height: height}
 	own := 0
 	for ; own < len(sheet.questions) && sheet.questions[own].IsOwn; own++ {
-		question, answer, err := printOwnQuestion(ctx, p, own+1, &sheet.questions[own])
+		q := &sheet.questions[own]
+		question, answer, err := printOwnQuestion(ctx, p, own+1, q)
 		if err != nil {
 			return nil, nil, err
 		}
-		questions.add(own+1, question)
-		answers.add(own+1, answer)
+		questions.add(own+1, q, question)
+		answers.add(own+1, q, answer)
 	}
 
 	front, key, err = printGeneratedPages(ctx, p, own+1, sheet.questions[own:])
@@ -111,22 +112,22 @@ func printPages(ctx context.Context, p cli.Program, sheet practiceSheet) (front,
 
 // printGeneratedPages spreads generated questions evenly over as few pages as possible. The key's pages match the
 // sheet's.
-func printGeneratedPages(ctx context.Context, p cli.Program, firstNumber int, questions []exam.SheetQuestion) (front, key []string, err error) {
+func printGeneratedPages(ctx context.Context, p cli.Program, firstNumber int, questions []exam.SheetQuestion) (front, key []page, err error) {
 	capacity := 6
 	if slices.ContainsFunc(questions, func(q exam.SheetQuestion) bool { return q.History != nil }) {
 		capacity = 4 // a diagram and its answer are taller
 	}
 	pages := (len(questions) + capacity - 1) / capacity
-	front = make([]string, pages)
-	key = make([]string, pages)
+	front = make([]page, pages)
+	key = make([]page, pages)
 	for i := range questions {
 		printed, err := printQuestion(ctx, p, firstNumber+i, &questions[i])
 		if err != nil {
 			return nil, nil, err
 		}
 		perPage := (len(questions) + pages - 1) / pages
-		front[i/perPage] += "<div class=\"question\">" + printed.front + "</div>\n"
-		key[i/perPage] += "<div class=\"key\">" + printed.key + "</div>\n"
+		front[i/perPage].add(&questions[i], "question", printed.front)
+		key[i/perPage].add(&questions[i], "key", printed.key)
 	}
 	return front, key, nil
 }

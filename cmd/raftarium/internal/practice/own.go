@@ -1,6 +1,7 @@
 package practice
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"html"
@@ -32,9 +33,9 @@ func printOwnQuestion(ctx context.Context, p cli.Program, number int, q *exam.Sh
 		return nil, nil, err
 	}
 	label := strconv.Itoa(number) + "."
-	front = append(front, labelledBlock(label, q.Text, questionPoints))
+	front = append(front, introductionBlocks(label, q.Text, questionPoints)...)
 	front = append(front, unsolved...)
-	key = append(key, labelledBlock(label, q.Text, keyPoints))
+	key = append(key, introductionBlocks(label, q.Text, keyPoints)...)
 	key = append(key, solved...)
 	if premises := q.Premises(p.Pictures.Sheet != nil); premises != "" {
 		front = append(front, textBlock("", premises, questionPoints))
@@ -54,6 +55,16 @@ func printOwnQuestion(ctx context.Context, p cli.Program, number int, q *exam.Sh
 		}
 	}
 	return front, key, nil
+}
+
+// introductionBlocks gives each line of the teacher's text a paragraph, so that a page can end after any of them.
+func introductionBlocks(label, text string, points float64) []block {
+	lines := strings.Split(text, "\n")
+	blocks := []block{labelledBlock(label, lines[0], points)}
+	for _, line := range lines[1:] {
+		blocks = append(blocks, textBlock("", cmp.Or(line, "\u00a0"), points)) // an empty paragraph has no height
+	}
+	return blocks
 }
 
 // answerBlock asks one part, and leaves room for the answer.

@@ -5,6 +5,8 @@ import (
 	"math"
 	"strings"
 	"unicode"
+
+	"raftarium/internal/teach/exam"
 )
 
 // Every page names its sheet and says "Page 1 of 3", so we must break the pages ourselves, without a browser to measure
@@ -24,6 +26,18 @@ const (
 type block struct {
 	html   string
 	height float64
+}
+
+// page is the body of a printed page.
+type page struct {
+	html      string
+	questions []exam.SheetQuestion // those that it shows, wholly or in part
+}
+
+// add appends an element of the given class, which shows q.
+func (p *page) add(q *exam.SheetQuestion, class, body string) {
+	p.html += fmt.Sprintf("<div class=%q>%s</div>\n", class, body)
+	p.questions = append(p.questions, *q)
 }
 
 // textWidth estimates the width of text in a font of the given size in points. It allows for a wide fallback font.
@@ -70,19 +84,19 @@ type paginator struct {
 	class  string  // of each question's element
 	height float64 // of a page's body
 
-	pages []string
+	pages []page
 	used  float64 // on the last page
 }
 
 // add appends a question. It stays on one page if it fits on one, and otherwise continues on the next.
-func (p *paginator) add(number int, blocks []block) {
+func (p *paginator) add(number int, q *exam.SheetQuestion, blocks []block) {
 	const padding, continuedHeight = 5, 6
 	total := float64(padding)
 	for _, b := range blocks {
 		total += b.height
 	}
 	if p.pages == nil || (p.used > 0 && p.used+total > p.height) {
-		p.pages = append(p.pages, "")
+		p.pages = append(p.pages, page{})
 		p.used = 0
 	}
 
@@ -90,17 +104,13 @@ func (p *paginator) add(number int, blocks []block) {
 	body := ""
 	for _, b := range blocks {
 		if body != "" && p.used+b.height > p.height {
-			p.write(body)
-			p.pages = append(p.pages, "")
+			p.pages[len(p.pages)-1].add(q, p.class, body)
+			p.pages = append(p.pages, page{})
 			p.used = padding + continuedHeight
 			body = fmt.Sprintf("<p><b>%d.</b> (continued)</p>", number)
 		}
 		body += b.html
 		p.used += b.height
 	}
-	p.write(body)
-}
-
-func (p *paginator) write(body string) {
-	p.pages[len(p.pages)-1] += fmt.Sprintf("<div class=%q>%s</div>\n", p.class, body)
+	p.pages[len(p.pages)-1].add(q, p.class, body)
 }

@@ -29,12 +29,13 @@ func (s *practiceSheet) heading(untitled string) string {
 	return fmt.Sprintf("%s, sheet %d", s.title, s.number)
 }
 
-func (s *practiceSheet) legend() string {
+// legend explains the questions of a sheet, or of one page.
+func legend(questions []exam.SheetQuestion) string {
 	task := "Answer yes or no, and give the reason."
-	if slices.ContainsFunc(s.questions, hasOpenPart) {
+	if slices.ContainsFunc(questions, hasOpenPart) {
 		task = "Give the reason for each answer."
 	}
-	if !slices.ContainsFunc(s.questions, func(q exam.SheetQuestion) bool { return q.Table != nil }) {
+	if !slices.ContainsFunc(questions, func(q exam.SheetQuestion) bool { return q.Table != nil }) {
 		return task
 	}
 	return "In the tables, each row is a server's log, and each number is an entry's term. " + task
@@ -44,7 +45,7 @@ func (s *practiceSheet) legend() string {
 func practiceText(sheets []practiceSheet) string {
 	var front, key strings.Builder
 	for _, sheet := range sheets {
-		fmt.Fprintf(&front, "%s\n%s\n\n", sheet.heading("Sheet"), sheet.legend())
+		fmt.Fprintf(&front, "%s\n%s\n\n", sheet.heading("Sheet"), legend(sheet.questions))
 		fmt.Fprintf(&key, "Key for %s\n\n", sheet.heading("sheet"))
 		for i := range sheet.questions {
 			front.WriteString(questionText(i+1, &sheet.questions[i]) + "\n")
@@ -60,21 +61,20 @@ func hasOpenPart(q exam.SheetQuestion) bool {
 
 // questionText prints a question for the students. An only part comes first, and several come below the figure.
 func questionText(number int, q *exam.SheetQuestion) string {
-	lines := []string{q.Text, q.Premises(false)}
-	lines = append(lines, strings.Split(q.TextFigure(), "\n")...)
+	paragraphs := []string{q.Text, q.Premises(false), q.TextFigure()}
 	if len(q.Parts) == 1 {
-		lines = slices.Insert(lines, 1, q.Parts[0].Question)
+		paragraphs = slices.Insert(paragraphs, 1, q.Parts[0].Question)
 	} else {
 		for i, part := range q.Parts {
-			lines = append(lines, q.PartLabel(i)+part.Question+" "+q.PremisesOfPart(i))
+			paragraphs = append(paragraphs, q.PartLabel(i)+part.Question+" "+q.PremisesOfPart(i))
 		}
 	}
 
 	var text strings.Builder
 	indent := fmt.Sprintf("%d. ", number)
-	for _, line := range lines {
-		if line != "" {
-			text.WriteString(indent + strings.TrimRight(line, " ") + "\n")
+	for _, paragraph := range paragraphs {
+		for line := range strings.Lines(paragraph) {
+			text.WriteString(strings.TrimRight(indent+line, " \n") + "\n")
 			indent = "   "
 		}
 	}
