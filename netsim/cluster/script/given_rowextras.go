@@ -23,6 +23,7 @@ type rowExtras struct {
 	down       []raft.ID // servers labelled as crashed
 	faults     faultLines
 	damage     string   // describes the first character in a table that isn't text, if any
+	title      string   // see [Premises]
 	remarks    []string // notes on how the rows were interpreted
 	unread     []UnreadLine
 }
@@ -47,7 +48,7 @@ func readRowExtras(source Source, g Given) rowExtras {
 	return rowExtras{
 		rows: p.Rows, conflict: logrows.CompareCommands(p.Rows, g.Labels), damage: damage,
 		leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down,
-		faults: p.faults, remarks: remarks, unread: p.Unread,
+		faults: p.faults, title: p.Title, remarks: remarks, unread: p.Unread,
 	}
 }
 
