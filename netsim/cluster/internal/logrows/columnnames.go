@@ -81,7 +81,8 @@ func checkTitle(title, firstLog *row) error {
 //	Server | Role | Log    server            role log      the column "role" has no entries
 //	Server Term Log        server term log                 the column "term" has no entries
 func checkNames(head *row, overLabels, overEntries []string) error {
-	const noEntries = "the column %.20q doesn't seem to hold log entries: remove it. A current term goes in the label, " + termExample
+	const noEntries = "the column %.20q doesn't seem to hold log entries: remove it. A current term or a crash goes in the label, " +
+		termExample + " or `S2 (crashed): 1 1`"
 	if i := slices.IndexFunc(overLabels, namesVariable); i >= 0 {
 		return head.errorf(noEntries, overLabels[i])
 	}
