@@ -44,7 +44,8 @@ var figure2Calls = []string{
 	"\t\tr.campaign()", "\t\tr.onTimeout()",
 	"r.Term+1, r.self", "r.nextTerm(), r.self",
 	"case peer == r.self:", "case peer == r.self, r.skips(peer):",
-	"range u.Entries", "range entriesToStore(u)",
+	"range u.Entries", "range r.entriesToStore(u)",
+	"\t\tr.commit = index", "\t\tr.beforeCommit()\n\t\tr.commit = index",
 	"r.applied < r.commit", "r.applied < r.applyLimit()",
 
 	"roleCandidate, 1\n", "roleCandidate, 1\n\tif bug == \"no-own-vote\" {\n\t\tr.VotedFor = noVote\n\t}\n",
@@ -88,6 +89,10 @@ func TestFigure2(t *testing.T) {
 	for _, c := range []struct{ bug, test, rule, evidence string }{
 		{"blind-ack", snapshotTest, judge.Acknowledged, at("variants.go", "blame: blind-ack")},
 		{"saves-later", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
+		{"saves-5ms-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
+		{"saves-just-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
+		{"saves-a-copy-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
+		{"keeps-conflicting-entries", "agreement", judge.Acknowledged, "has term 1, not the leader's term 2"},
 		{"keeps-role", "election", judge.VoteMajority, at("raft.go", "r.Term = term")},
 		{"keeps-vote", "election", job.Progress, "keeps its votedFor"},
 		{"never-backs-up", "backup", job.Progress, "rightly rejects"},
@@ -142,6 +147,7 @@ func TestFigure2(t *testing.T) {
 		"", "sticky", "check-quorum", "pre-vote", "pre-vote+sticky+check-quorum", "ignores-ballots+check-quorum",
 		"drops-late-replies", "drops-replies-to-old-requests", "reads-terms-from-a-timer", "refuses-first-request",
 		"acknowledges-its-commit", "refuses-inside-snapshot", "saves-later-and-waits", "saves-later-but-before-use",
+		"saves-just-before-commit",
 	} {
 		t.Run(cmp.Or(design, "plain")+" passes without a warning", func(t *testing.T) {
 			report := expectReport(t, runnerFor(t, design, 1), 0, allJudged)
@@ -186,4 +192,12 @@ func TestFalsePromisesFailEvenIfTheLogIsUnreadable(t *testing.T) {
 			expect.Contains(t, "the unread fields", fmt.Sprint(report.Unread), "log")
 		})
 	}
+}
+
+func TestALateSaveRaftStateFails(t *testing.T) {
+	_, runnerFor := figure2Lab(t,
+		"r.disk.Save(b.Bytes(), r.image)", "r.disk.SaveRaftState(b.Bytes())",
+		"func MakePersister", "func (p *Persister) SaveRaftState(state []byte) { p.state = state }\n\nfunc MakePersister")
+
+	requireFailure(t, runnerFor(t, "saves-just-after-commit", DefaultSeeds, "commit-crash"), judge.Persistence)
 }

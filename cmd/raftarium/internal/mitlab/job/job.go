@@ -71,7 +71,7 @@ const (
 	Mark      // chooses one of Servers for Reelect or Favor
 	Favor     // for N ms, drops all requests except those of the server of the last Mark
 	KeepLog   // the services of Servers take no more snapshots until they restart
-	AtApply   // waits until a command is applied for the first time, on any server
+	AtApply   // waits until a command is applied for the first time, on any server, and meanwhile stalls the saves of Servers
 	HoldAcks  // waits until a follower acknowledges entries, and holds back that leader's replies from then until Release
 	SplitVote // holds back the servers' requests until each running server has sent one
 	HoldVotes // likewise, but until Release

@@ -159,7 +159,7 @@ func (d *driver) perform(step job.Step) {
 	case job.KeepLog:
 		d.cluster.stopSnapshots(chosen)
 	case job.AtApply:
-		d.awaitFirstApply()
+		d.awaitFirstApply(chosen)
 	case job.HoldAcks:
 		d.cluster.holdAcknowledgements()
 	case job.SplitVote:
@@ -183,9 +183,16 @@ func (d *driver) perform(step job.Step) {
 
 // awaitFirstApply waits up to a second for any server to apply a command that none has applied before, and keeps
 // submitting the background load. It returns at that exact time, so that the next job.Step can act before the servers
-// repair or save anything.
-func (d *driver) awaitFirstApply() {
+// repair or save anything. Until then, it stalls the saves of the chosen servers, a bitmask.
+func (d *driver) awaitFirstApply(chosen int) {
 	const limit = time.Second
+	for id, n := range d.cluster.nodes {
+		if n != nil && inSet(chosen, id) {
+			n.stallsSaves.Store(true)
+			defer n.stallsSaves.Store(false)
+		}
+	}
+
 	applied := make(chan struct{})
 	mu.Lock()
 	commands.firstApply = applied

@@ -49,6 +49,12 @@ func Enter(raft any, method string) (leave func()) {
 	}
 }
 
+// SaveState is the hook before SaveRaftState, with which older labs save state without a snapshot.
+func SaveState(any, []byte) func(...any) {
+	currentServer().beforeSave(caller(1)) // skip package build's wrapper
+	return ignoreResults
+}
+
 // Offer is the hook in a send statement: package build turns `ch <- v` into `ch <- Offer(ch)(v)`. The returned
 // function passes v on unchanged, and observes it if ch is the server's applyCh. The channel itself stays in
 // place, because a relay between two channels would hide deadlocks.

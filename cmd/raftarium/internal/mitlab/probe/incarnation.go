@@ -35,6 +35,8 @@ type incarnation struct {
 	paused         atomic.Pointer[chan struct{}] // nil unless it is paused; resume closes the channel
 	locksHeld      atomic.Int32                  // number of mutexes that its goroutines hold; 0 if raceDetectorOn
 	firstLock      site                          // where locksHeld last rose from 0; used only by the running goroutine
+	saveLock       site                          // firstLock at its last save under a mutex; used likewise
+	stallsSaves    atomic.Bool                   // job.AtApply is delaying its saves
 	mayHaveChanged atomic.Bool                   // the scheduler must read its state again
 
 	// mu guards all remaining fields.

@@ -60,6 +60,7 @@ func (m *RWMutex) acquire(write, wait bool, at site) bool {
 	if m.guardsState || thisJob.Service {
 		r.incarnation.maybeStall(at, "Lock")
 	}
+	r.incarnation.beforeLock(at)
 	r.incarnation.blockIfPausedOrCrashed(m.guardsState)
 
 	m.mu.Lock()

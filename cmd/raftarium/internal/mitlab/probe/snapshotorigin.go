@@ -40,13 +40,14 @@ func followsSnapshots() bool { return thisJob.Snapshots && !thisJob.Service && !
 // again, so it notes only the first call with new data, or the first after forgetSave.
 func Save(_ any, _, snapshot []byte) func(...any) {
 	inc := currentServer()
+	at := caller(1) // skip package build's wrapper
+	inc.beforeSave(at)
 	if !followsSnapshots() || !inc.isRecorded() {
 		return ignoreResults
 	}
 	mu.Lock()
 	defer mu.Unlock()
 	if !saves[inc.id].has(snapshot) {
-		at := caller(1) // skip package build's wrapper
 		saves[inc.id] = &snapshotSave{server: inc.id, data: bytes.Clone(snapshot), at: at, time: now()}
 	}
 	return ignoreResults

@@ -22,7 +22,7 @@ const (
 	markRPC     = "ClientEnd).Call("
 	markOffer   = ".Offer["
 	markTurn    = "ticket.await("
-	markStall   = "incarnation).maybeStall("
+	markStall   = "incarnation).stall("
 	markDelay   = ".delayUntilApplied("
 	markCond    = "Cond).Wait("
 	markOnce    = "Once).wait("

@@ -24,8 +24,7 @@ type stallState struct {
 var stalls = stallState{random: rng(splitMix(^thisJob.Seed))}
 
 // maybeStall randomly delays the calling goroutine before the named action at the given site. inc is its server, and
-// may be nil. Nothing stalls while the server holds a mutex, and service tests stall only service code. stacks.go
-// matches this method by name.
+// may be nil. Nothing stalls while the server holds a mutex, and service tests stall only service code.
 func (inc *incarnation) maybeStall(at site, action string) {
 	percent := int(stalls.percent.Load())
 	if percent == 0 || raceDetectorOn || !inc.isRecorded() || inc.locksHeld.Load() > 0 {
@@ -41,6 +40,47 @@ func (inc *incarnation) maybeStall(at site, action string) {
 		return
 	}
 	length := time.Millisecond + stalls.random.upTo(stalls.random.upTo(longestStall)) // two draws favour short stalls
+	mu.Unlock()
+	inc.stall(at, action, length)
+}
+
+// saveStall is long enough for a heartbeat to carry a new entry, and for a polling applier to notice its commit.
+const saveStall = 300 * time.Millisecond
+
+// mayStallSave reports whether the calling goroutine should be delayed if it's about to save. inc may be nil. Nothing
+// stalls while the server holds a mutex, and neither do the driver's own calls, such as Start.
+func (inc *incarnation) mayStallSave() bool {
+	if raceDetectorOn || !inc.isRecorded() || !inc.stallsSaves.Load() || inc.locksHeld.Load() > 0 {
+		return false
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	return inc.serviceCalls == 0
+}
+
+// beforeSave handles a Persister call at the given site. inc may be nil.
+//
+// Delaying a save that holds a mutex would delay the applier too. So beforeSave only notes where that mutex was locked,
+// and beforeLock delays the next goroutine that gets there.
+func (inc *incarnation) beforeSave(at site) {
+	if inc.isRecorded() && inc.locksHeld.Load() > 0 {
+		inc.saveLock = inc.firstLock
+	}
+	if inc.mayStallSave() {
+		inc.stall(at, "saving", saveStall)
+	}
+}
+
+// beforeLock delays a Lock that led to the server's last save, if its saves are being stalled. inc may be nil.
+func (inc *incarnation) beforeLock(at site) {
+	if inc.mayStallSave() && at == inc.saveLock {
+		inc.stall(at, "Lock", saveStall)
+	}
+}
+
+// stall delays the calling goroutine before the named action at the given site. stacks.go matches this method by name.
+func (inc *incarnation) stall(at site, action string, length time.Duration) {
+	mu.Lock()
 	inc.delayedUntil = max(inc.delayedUntil, now()+length)
 	over := make(chan struct{})
 	// Record one event when the stall starts, and another, with its length, when it ends.

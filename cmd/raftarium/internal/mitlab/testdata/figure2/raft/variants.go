@@ -155,7 +155,10 @@ func (r *Raft) skips(peer int) bool {
 }
 
 // entriesToStore returns the entries that a follower takes from a request that matches its log.
-func entriesToStore(u Update) []Item {
+func (r *Raft) entriesToStore(u Update) []Item {
+	if bug == "keeps-conflicting-entries" && u.PrevIndex+len(u.Entries) <= r.last() {
+		return nil
+	}
 	if bug == "stores-one-entry" && len(u.Entries) > 1 {
 		return u.Entries[:1]
 	}
@@ -263,11 +266,11 @@ func acknowledged(end int, a Answer) int {
 }
 
 // savesLater reports whether a leader saves a new entry only some time after it has sent it.
-func savesLater() bool { return strings.HasPrefix(bug, "saves-later") }
+func savesLater() bool { return strings.HasPrefix(bug, "saves-") }
 
 // beforeBroadcast starts such a save.
 func (r *Raft) beforeBroadcast() {
-	if !savesLater() {
+	if !strings.HasPrefix(bug, "saves-later") {
 		return
 	}
 	time.AfterFunc(80*time.Millisecond, func() {
@@ -278,6 +281,27 @@ func (r *Raft) beforeBroadcast() {
 			r.count(r.last())
 		}
 	})
+}
+
+// beforeCommit starts a save that ends after the commit, but long before the applier's next poll.
+func (r *Raft) beforeCommit() {
+	saveAfter := func(delay time.Duration) {
+		time.Sleep(delay)
+		r.Lock()
+		defer r.Unlock()
+		r.save()
+	}
+	switch bug {
+	case "saves-5ms-after-commit":
+		go saveAfter(5 * time.Millisecond)
+	case "saves-just-after-commit":
+		go saveAfter(0)
+	case "saves-a-copy-after-commit": // without the lock
+		clone := &Raft{durable: r.durable, disk: r.disk, image: r.image}
+		go clone.save()
+	case "saves-just-before-commit":
+		r.save()
+	}
 }
 
 // ownCopies returns 1 if a leader counts its own copy of an entry.
