@@ -1,6 +1,7 @@
 package bug
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // Answer is a student's diagnosis of a bug. Unanswered parts are zero.
@@ -78,6 +80,24 @@ func (m *Marks) Why() string {
 
 // Full reports whether the answer earns full credit.
 func (m *Marks) Full() bool { return m.Points() == Points }
+
+// Check returns an error if the answer names an unknown property or rule. Omitted parts are
+// valid.
+func (a *Answer) Check(rules []raft.Rule) error {
+	var names []string
+	for _, r := range rules {
+		names = append(names, r.Name)
+	}
+	return errors.Join(prefixError("property", CheckProperty(a.Property)), prefixError("rule", CheckRule(a.Rule, names)))
+}
+
+// prefixError prefixes a non-nil err with the name of an answer part.
+func prefixError(part string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", part, err)
+}
 
 // CheckProperty returns an error unless p is empty or known.
 func CheckProperty(p check.Property) error {

@@ -21,8 +21,14 @@ func randomWords(r *rand.Rand) string {
 	for range r.IntN(7) {
 		words = append(words, rest[r.IntN(len(rest))])
 	}
+	if twoTimes.MatchString(strings.Join(words, " ")) {
+		return randomWords(r)
+	}
 	return strings.Join(words, " ") + []string{"", ".", "?", ":"}[r.IntN(4)]
 }
+
+// twoTimes matches the start of a table's row. "Anfangs 1 1 a x y" is notation for an Append by the client Anfangs.
+var twoTimes = regexp.MustCompile(`^\S+ \d \d `)
 
 var lineNumber = regexp.MustCompile(`line \d+`)
 

@@ -28,6 +28,12 @@ func randomProse(random *rand.Rand) string {
 	return line + []string{"", ".", "?", "。", "!"}[random.IntN(5)]
 }
 
+// isOnlyKeywords reports whether a line from randomProse could be part of a label.
+func isOnlyKeywords(line string) bool {
+	isOtherWord := func(word string) bool { return !slices.Contains([]string{"leader", "down", "the", "log", "of"}, word) }
+	return !slices.ContainsFunc(strings.Fields(line), isOtherWord)
+}
+
 // reading returns everything that an answer about a text's logs depends on, or the reason why there is no answer.
 func reading(text string) (string, error) {
 	sc, err := script.Parse(strings.NewReader(text), "f")
@@ -56,6 +62,9 @@ func TestProseIsRefusedUntilItIsAComment(t *testing.T) {
 		at := 1 + random.IntN(len(lines)-1)
 		with := func(line string) string { return strings.Join(slices.Insert(slices.Clone(lines), at, line+"\n"), "") }
 		prose := randomProse(random)
+		for strings.Contains(table, `\\`) && isOnlyKeywords(prose) { // a row in LaTeX may span lines, so it's a label
+			prose = randomProse(random)
+		}
 		_, err = reading(with(prose))
 		if err == nil {
 			t.Fatalf("got an answer, want a refusal of line %d in\n%s", at+1, with(prose))
