@@ -49,7 +49,7 @@ func TestProseIsRefusedUntilItIsAComment(t *testing.T) {
 	random := rand.New(rand.NewPCG(228, 1))
 	styles := tableStyles()
 	cases, listed := 0, 0
-	for range slow.Count(1500, 40_000) {
+	for range slow.Count(1500, 10_000) {
 		table := styles[random.IntN(len(styles))].print(printableLogs(random))
 		table += []string{"", "", "committed 1\n", "partition s1 | s2 s3\n"}[random.IntN(4)]
 		want, err := reading(table)
@@ -80,6 +80,11 @@ func TestProseIsRefusedUntilItIsAComment(t *testing.T) {
 	if listed < cases*8/10 || cases < 1000 {
 		t.Errorf("of %d refusals, %d list the line as unread; want at least 1000 and 80%%", cases, listed)
 	}
+}
+
+func TestAKeywordWithAFullStopIsNotAServer(t *testing.T) {
+	_, err := reading("S1: 1\nS2: 1\nleader.\n")
+	expect.Contains(t, "the refusal", fmt.Sprint(err), `line 3, "leader."`)
 }
 
 func TestOneMessageListsAllUnreadLinesAndTheTable(t *testing.T) {

@@ -73,7 +73,8 @@ func (r *row) hasPlainLabel(table []row) bool {
 	isSymbol := func(c rune) bool {
 		return !unicode.In(c, unicode.L, unicode.M, unicode.N) && !strings.ContainsRune(" ().,|-•_", c)
 	}
-	isLoneWord := !r.delimited && strings.TrimSpace(r.cells) == "" && r.kind != numbered && r.kind != unlabelled
+	endsLikeLabel := r.delimited && !strings.HasSuffix(r.trimmed, ".") // "Leader." is a sentence
+	isLoneWord := !endsLikeLabel && strings.TrimSpace(r.cells) == "" && r.kind != numbered && r.kind != unlabelled
 	if strings.ContainsFunc(name, isSymbol) || isLoneWord {
 		return false
 	}
