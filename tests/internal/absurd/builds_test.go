@@ -124,12 +124,13 @@ var labEdits = map[string][][2]string{
 	},
 }
 
-// labFlaws is the package that labEdits use. It reads the row from the environment, so that all rows share one build.
+// labFlaws is the format of the package that labEdits use. Its operand is the row, which can't come from the environment
+// because grade hides that.
 const labFlaws = `package flaw
 
 import ("os"; "runtime")
 
-var row = os.Getenv("` + rowVariable + `")
+var row = %q
 
 func Is(name string) bool { return row == name }
 
@@ -146,15 +147,14 @@ func StopIf(machine string) {
 	}
 }`
 
-// flawedLab returns a copy of the small lab that has r's flaw while the test runs.
+// flawedLab returns a copy of the small lab that has r's flaw.
 func flawedLab(t *testing.T, r row) string {
-	t.Setenv(rowVariable, r.String())
 	dir := testdir.For(t, "absurd-lab")
 	if err := os.CopyFS(dir, os.DirFS(root+"/cmd/raftarium/internal/mitlab/testdata/small")); err != nil {
 		t.Fatalf("copying the small lab: %v", err)
 	}
 
-	write(t, filepath.Join(dir, "flaw", "flaw.go"), labFlaws)
+	write(t, filepath.Join(dir, "flaw", "flaw.go"), fmt.Sprintf(labFlaws, r.String()))
 	for name, edits := range labEdits {
 		file := filepath.Join(dir, name)
 		text := strings.Replace(read(t, file), "\nimport ", "\nimport \"course/flaw\"\nimport ", 1)
