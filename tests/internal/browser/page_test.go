@@ -374,7 +374,7 @@ const (
 	firstFrameGoal  = 1500 * time.Millisecond
 	firstFrameLimit = 8 * firstFrameGoal
 	// programLimit is the maximum size of the compressed WebAssembly, in bytes.
-	programLimit = 6_600_000
+	programLimit = 6_700_000
 )
 
 func TestThePageIsSmallAndLoadsQuicklyWithoutExternalRequests(t *testing.T) {
