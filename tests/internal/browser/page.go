@@ -190,10 +190,16 @@ func (p *Page) Go(url string) error {
 
 // Reload reloads the page and waits until the program is ready.
 func (p *Page) Reload() error {
-	if _, err := run(p, chromedp.Reload()); err != nil {
+	if err := p.ReloadDocument(); err != nil {
 		return err
 	}
 	return p.Ready()
+}
+
+// ReloadDocument is like Reload, but for a page without the program, such as a chapter of the book.
+func (p *Page) ReloadDocument() error {
+	_, err := run(p, chromedp.Reload())
+	return err
 }
 
 // Ready waits until the first frame is drawn. If startup fails, it returns the page's error message.

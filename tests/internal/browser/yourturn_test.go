@@ -116,8 +116,8 @@ func reloadAPuzzleOnAPhone(_ *testing.T, r *rig) {
 	r.clickInPuzzle("move/lose-the-next-reply")
 	r.untilEqual("the puzzle's address has the move", `frames[0].raftariumHost.hash().includes('changes=')`, "true")
 
-	r.js(`(window.isOldPage = true, setTimeout(() => location.reload()))`)
-	r.untilEqual("the puzzle fills the reloaded page", `!window.isOldPage && Boolean(document.querySelector('dialog:modal iframe'))`, "true")
+	r.ok(r.ReloadDocument())
+	r.untilEqual("the puzzle fills the reloaded page", `Boolean(document.querySelector('dialog:modal iframe'))`, "true")
 	r.untilEqual("the reloaded puzzle lists the move", `Boolean(`+puzzleNode("task/move/1")+`)`, "true")
 
 	r.tapElement(".puzzle .close")
