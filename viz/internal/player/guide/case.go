@@ -115,7 +115,9 @@ func (k *Case) RuledOut(index int) bool {
 // explains the last of those, and otherwise 0.
 func (k *Case) Guesses() string {
 	asked := k.questions.open
-	if !k.Unsolved() || k.reviewed != asked {
+	hasGuessed := slices.ContainsFunc(k.wrong, func(wrong pick) bool { return wrong.asked == asked })
+	hasWorked := hasGuessed || k.reviewed == asked
+	if !k.Unsolved() || !hasWorked {
 		return ""
 	}
 	text := strconv.Itoa(asked) + "-0"
