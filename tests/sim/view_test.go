@@ -79,8 +79,10 @@ func busyCluster(t *testing.T) *TestCluster {
 // Successive views share memory, so this test takes one after every event.
 func TestEveryViewOfAWaitEqualsAFreshOneForever(t *testing.T) {
 	encode := func(v *cluster.View) string {
-		fields := *v
-		fields.Ledger = nil // it looks entries up in the running cluster
+		fields := struct {
+			*cluster.View
+			Ledger, Playback struct{} // these hide two fields that aren't plain data
+		}{View: v}
 		text, err := json.Marshal(fields)
 		if err != nil {
 			t.Fatalf("encoding a view: %v", err)
