@@ -152,10 +152,18 @@ func askEach(ctx context.Context, s *cluster.Session, asked []Question) (answers
 	return answers, nil
 }
 
-// repairClause returns a phrase like ", after a restart of S2" if a yes needs a fault to end, or "".
+// repairClause returns a phrase like ", after a restart of S2" if a yes needs a fault to end, or "". It names none of
+// several faults, because the answer doesn't prove that all of them must end, and a marker would ask for each.
 func (e *logExam) repairClause(a *cluster.Answer) string {
 	if a.WhileDown != cluster.No {
 		return ""
+	}
+	faults := len(a.Down)
+	if a.Partitioned {
+		faults++
+	}
+	if faults > 1 {
+		return ", but only if at least one fault ends"
 	}
 	return ", " + a.Repair(e.labels)
 }

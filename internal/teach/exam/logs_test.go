@@ -57,7 +57,7 @@ func TestTheKeyAnswersWithTheFaultsThatThePremisesState(t *testing.T) {
 		"":                       {"Cy is down.", "Ann, Bob and Cy.", "Bob and Cy: yes, with 2 of 3 votes (Bob and Cy), after a restart of Cy."},
 		"committed 1":            {"Cy is down.", "up to index 1", "Ann, Bob and Cy."},
 		"faults last":            {"Cy is down and never restarts.", "Bob: no, with 1 of 3 votes (Bob).", "Cy: no, because a crashed server"},
-		"partition Ann | Bob Cy": {"A partition separates Ann from Bob and Cy.", "once the network heals"},
+		"partition Ann | Bob Cy": {"A partition separates Ann from Bob and Cy.", "but only if at least one fault ends"},
 	} {
 		key, err := keyOf(t, table+lines)
 		if err != nil {
@@ -66,5 +66,18 @@ func TestTheKeyAnswersWithTheFaultsThatThePremisesState(t *testing.T) {
 		for _, part := range want {
 			expect.Contains(t, fmt.Sprintf("the key with %q", lines), key, part)
 		}
+	}
+}
+
+func TestTheKeyRequiresNoNeedlessRecovery(t *testing.T) {
+	for _, table := range []string{
+		"A: 1\nB: 1\nC (crashed): 1\npartition A | B C", // A doesn't need C
+		"A: 1\nB (crashed): 1\nC (crashed): 1",          // either restart is enough
+	} {
+		key, err := keyOf(t, "# about: electable:a\n"+table)
+		if err != nil {
+			t.Fatalf("%s: %v", table, err)
+		}
+		expect.Contains(t, "the key for\n"+table, key, "Yes, but only if at least one fault ends.")
 	}
 }
