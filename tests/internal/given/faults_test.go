@@ -216,3 +216,10 @@ func TestAScenarioGetsAdviceForATablesFaultLine(t *testing.T) {
 		expect.Contains(t, "the error for\n"+text, fmt.Sprint(err), want)
 	}
 }
+
+func TestAnUndecidedCommitDuringFaultsNamesTheLeadersReplies(t *testing.T) {
+	s := startWithFaults(t, "S1 (leader, term 2): 1 2\nS2 (crashed): 1 2\nS3 (crashed): 1\nfaults last")
+	a := askAbout(t, s, "committable 2 2")
+	expect.Equal(t, "the decision", a.Decision, cluster.NotDecided)
+	expect.Contains(t, "the reason", a.Reason, "S1 may already have replies from servers that it can no longer reach")
+}

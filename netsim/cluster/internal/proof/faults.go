@@ -89,7 +89,7 @@ func SafeWhileFaultsLast(c *Cluster, e Position) (proved bool, text string) {
 }
 
 // DoomedWhileFaultsLast tries to prove that the running servers can't commit e, because no server that holds it can
-// lead a majority. text is the proof.
+// lead a majority. text is the proof, or the reason it failed, or "" if Doomed fails for the same reason.
 func DoomedWhileFaultsLast(c *Cluster, e Position) (proved bool, text string) {
 	s, provable := survivorsOf(c)
 	if !provable {
@@ -107,13 +107,14 @@ func DoomedWhileFaultsLast(c *Cluster, e Position) (proved bool, text string) {
 		newCopies := slices.DeleteFunc(reach(c, id, s.up), holds)
 		return (holds(id) || entriesInFlight) && len(holders)+len(newCopies) >= s.quorum
 	}
+	if i := slices.IndexFunc(s.up, mayCommitAlone); i >= 0 {
+		return false, c.Labels.Name(s.up[i]) + " may already have replies from servers that it can no longer reach"
+	}
 	switch {
-	case slices.ContainsFunc(s.up, mayCommitAlone):
-		return false, ""
 	case s.majority == nil:
 		return true, fmt.Sprintf("%s, so no leader can commit %s (§5.3)", noMajority, c.EntryName(e))
 	case entriesInFlight:
-		return false, ""
+		return false, "entries are on their way to a server"
 	}
 
 	only := fmt.Sprintf("only %s can form a majority", c.Labels.Names(s.majority))
