@@ -27,7 +27,8 @@ const (
 )
 
 // textAdvice tells a teacher how to print a line that isn't notation.
-const textAdvice = "Students don't see a plain # comment: to print a line on the sheet, begin it with `# text:`."
+const textAdvice = "Students don't see a plain # comment: to print a line on the sheet, begin it with `# text:`. " +
+	"Write each part of the question like `# about: electable:s2`, and raftarium words it for you."
 
 // File is a teacher's question. It holds a history, or logs with a comment such as "# about: electable:b" for each
 // part.

@@ -194,3 +194,24 @@ func TestATableWithBytesThatAreNotTextGetsNoAnswer(t *testing.T) {
 		expect.Contains(t, fmt.Sprintf("the error for %q", damaged), fmt.Sprint(err), "line 2: ")
 	}
 }
+
+// The rule: text that touches an entry has the form of a command, so it's never silently read as part of the label.
+func TestAKeywordInPlaceOfACommandGetsNoAnswer(t *testing.T) {
+	for _, keyword := range []string{"down", "stopped", "leader", "term 2"} {
+		for _, log := range []string{"1(%s)", "1(x=1) 2(%s)", "1(%s) 2(x=1)"} {
+			row := "S1: " + fmt.Sprintf(log, keyword)
+			_, err := reading(row + "\nS2: 1\nS3: 1\n")
+			expect.Contains(t, "the refusal of "+row, fmt.Sprint(err), "could be a command")
+		}
+	}
+	for _, row := range []string{"S1: 1 2 (down)", "S1(down): 1 2", "S1: 1(x=1) 2(x=2) (down)", "S1: 1 2 current term 3"} {
+		if _, err := reading(row + "\nS2: 1\nS3: 1\n"); err != nil {
+			t.Errorf("%s: got %v, want an answer", row, err)
+		}
+	}
+}
+
+func TestASpreadsheetWithAStatusColumnGetsATablesAdvice(t *testing.T) {
+	_, err := reading("Server,Status,Log\nS1,crashed,1,2\nS2,up,1,2\nS3,up,1\n")
+	expect.Contains(t, "the refusal", fmt.Sprint(err), `the column "status"`, "`S2 (crashed): 1 1`")
+}

@@ -117,7 +117,8 @@ func parseTerms(words []string) (log []raft.Term, err error) {
 	for _, word := range words {
 		n, ok := parseNumber(word)
 		if !ok || n < 1 || n > MaxTerm {
-			return nil, fmt.Errorf("%.20q isn't a term: terms are numbers from 1 to %d, like `S1: 1 1 2`", word, MaxTerm)
+			return nil, fmt.Errorf("%.20q isn't a term: terms are numbers from 1 to %d, like `S1: 1 1 2`, "+
+				"or with commands and a remark `S1: 1(x=3) 2(y=1) # slow`", word, MaxTerm)
 		}
 		log = append(log, raft.Term(n))
 	}

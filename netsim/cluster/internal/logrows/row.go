@@ -31,6 +31,9 @@ type row struct {
 	labelRemark string       // the "†" of "S1†:"; see numberRowsWithRemarks
 	annotations []annotation // the remarks that follow an entry
 	starred     bool         // an entry is marked with *
+
+	// keywordOnEntry is the "down" of "S1: 1 2(down)". A run takes it for a keyword, but it has the form of a command.
+	keywordOnEntry string
 }
 
 // newRow parses a line. The line may turn out to be prose, so any error is stored in err rather than returned.
@@ -63,8 +66,14 @@ func newRow(line string) row {
 		ignored := r.readRemark(m.text)
 		r.remarks = append(r.remarks, ignored...)
 		followsEntry := m.offset > cellsStart && hasDigit(text[cellsStart:m.offset])
-		if ignored != nil && followsEntry {
-			r.annotations = append(r.annotations, newAnnotation(text[:m.offset], m.text, text[m.offset:], r.hasPairs()))
+		if !followsEntry {
+			continue
+		}
+		a := newAnnotation(text[:m.offset], m.text, text[m.offset:], r.hasPairs())
+		if ignored != nil {
+			r.annotations = append(r.annotations, a)
+		} else if a.inline {
+			r.keywordOnEntry = m.text
 		}
 	}
 	if subscript.MatchString(line) {
@@ -107,12 +116,12 @@ func cutRemarks(text string) (without string, remarks []remark) {
 	}
 }
 
-// parenthesizeTerm turns a trailing current term into a remark: "s1: 1 1 current term 3" becomes "s1: 1 1(current term
-// 3)".
+// parenthesizeTerm turns a trailing current term into a remark: "s1: 1 1 current term 3" becomes "s1: 1 1 (current
+// term 3)".
 func parenthesizeTerm(text string) string {
 	log, rest, _ := strings.Cut(text, " current")
 	if strings.Contains(log, ":") && strings.Contains("current"+rest, "term") && !containsAny(text, "(", "|") {
-		return log + "(current" + rest + ")"
+		return log + " (current" + rest + ")"
 	}
 	return text
 }

@@ -42,7 +42,8 @@ var tuples = regexp.MustCompile(`^( *\(\d+, *\d+,[^,()]*\),?)+ *$`)
 func isCertainLog(r row) bool {
 	hasServerLabel := r.kind != freeform && r.kind != unlabelled && r.delimited // "leader: x"
 	isShortLog := (r.kind == numbered || r.belowHashHeading) && r.isNumeric()   // "S1 1"
-	return hasServerLabel || isShortLog || r.isListOfNumbers()
+	isCSVRow := r.hasServerNumber() && inList(r.separator, ", ;")               // "S1,crashed,1"
+	return hasServerLabel || isShortLog || isCSVRow || r.isListOfNumbers()
 }
 
 // Row is the result of [Line].

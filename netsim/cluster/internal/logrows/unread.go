@@ -54,6 +54,9 @@ func (r *row) whyUnread(entries int, table []row) string {
 	if r.labelRemark != "" || !r.hasPlainLabel(table) || (hasLoneStar && !hasMarks) {
 		problems = append(problems, "a label is one name, with any keywords in brackets")
 	}
+	if r.keywordOnEntry != "" {
+		problems = append(problems, fmt.Sprintf("%.40q could be a command or a keyword: rename the command, or move the keyword into the label", r.keywordOnEntry))
+	}
 	if len(remarks) > 0 {
 		verb := words.ByCount(len(remarks), "isn't a keyword or a command", "aren't keywords or commands")
 		problems = append(problems, fmt.Sprintf("%.200q %s", strings.Join(remarks, " "), verb))
