@@ -13,9 +13,9 @@ import (
 )
 
 // selection decides which of a source folder's files students get. Teachers also keep grades, secret seeds and
-// solutions there, so a file must have a reason to be shipped: it's a Go file, an exercise's README or .raft
-// scenario, an image in a shipped README, or embedded by a shipped package. Paths are relative to the source
-// folder, and use slashes.
+// solutions there, so a file must have a reason to be shipped: it's a Go file, an exercise's README, an image or
+// .raft scenario that this README names, or embedded by a shipped package. Paths are relative to the source folder, and
+// use slashes.
 type selection struct {
 	root string
 	// isShipped maps each file that was considered to the decision. A skipped folder's path ends in a slash.
@@ -38,7 +38,7 @@ func selectFiles(root string, folders []string) (shipped, leftOut []string, err 
 		if path.Ext(name) == ".go" {
 			packages[path.Dir(name)] = true
 		} else if path.Base(name) == "README.md" {
-			s.addImages(name)
+			s.addNamedFiles(name)
 		}
 	}
 	for folder := range packages {
@@ -87,8 +87,8 @@ func isCourseFile(name string) bool {
 	case isIgnoredByGo(base):
 		return false
 	case path.Ext(base) != ".go":
-		isInExercise := strings.HasPrefix(path.Dir(name), exercisesDir+"/")
-		return name == courseReadme || (isInExercise && (base == "README.md" || path.Ext(base) == ".raft"))
+		isExercisesReadme, _ := path.Match(exercisesDir+"/*/README.md", name) // the pattern is valid
+		return name == courseReadme || isExercisesReadme
 	case path.Dir(name) == finaleDir:
 		return base == "main.go" // `start` writes the others, from the teacher's solution
 	}
@@ -100,23 +100,37 @@ var (
 	// imageAddress captures an image file's address in a Markdown link, a link definition, an HTML attribute or a
 	// srcset list.
 	imageAddress = regexp.MustCompile(`(?i)(?:\]\(|\]:|=|\d[xw],)\s*["'<]?([^"'<>\]=\n]+?\.(?:png|jpe?g|gif|webp|avif|svg))\b`)
+	// scenarioPath matches a scenario's path in a sentence, a command or a link.
+	scenarioPath = regexp.MustCompile(`[\pL\pN_./-]+\.raft\b`)
 )
 
-// addImages ships the images that a README shows or links to.
-func (s *selection) addImages(readme string) {
-	text, _ := fs.ReadFile(os.DirFS(s.root), readme) // copying the README reports the error
-	for _, match := range imageAddress.FindAllStringSubmatch(htmlComment.ReplaceAllString(string(text), ""), -1) {
+// addNamedFiles ships the images that a README shows or links to, and the scenarios in its folder that it mentions.
+func (s *selection) addNamedFiles(readme string) {
+	data, _ := fs.ReadFile(os.DirFS(s.root), readme) // copying the README reports the error
+	text := htmlComment.ReplaceAllString(string(data), "")
+	folder := path.Dir(readme)
+
+	for _, match := range imageAddress.FindAllStringSubmatch(text, -1) {
 		address := match[1]
 		if unescaped, err := url.PathUnescape(address); err == nil { // otherwise it's a plain name, such as 100%.png
 			address = unescaped
 		}
 		name, isFromRoot := strings.CutPrefix(address, "/")
 		if !isFromRoot {
-			name = path.Join(path.Dir(readme), address)
+			name = path.Join(folder, address)
 		}
-		if info, err := fs.Lstat(os.DirFS(s.root), name); err == nil && info.Mode().IsRegular() {
-			s.isShipped[name] = true
-		}
+		s.addIfRegular(name)
+	}
+
+	for _, mention := range scenarioPath.FindAllString(text, -1) {
+		relative := strings.TrimPrefix(path.Clean(mention), folder+"/") // commands give the path from the root
+		s.addIfRegular(path.Join(folder, relative))
+	}
+}
+
+func (s *selection) addIfRegular(name string) {
+	if info, err := fs.Lstat(os.DirFS(s.root), name); err == nil && info.Mode().IsRegular() {
+		s.isShipped[name] = true
 	}
 }
 

@@ -53,9 +53,10 @@ func TestAPrivateFileInAnyFolderIsNamedAndNotShipped(t *testing.T) {
 	names := []string{"grades.csv", ".env", "notes.md", "node.go.old", "_node.go", ".node.go", "key.pdf", "scan.png", "seeds", "#node.go#", "key.txt"}
 	random := rand.New(rand.NewPCG(1, 2))
 	private := []string{"tests/exercises/hidden.txt", "tests/exercises/solution.go", "tests/exercises/01-election/exam/hidden.txt"}
-	for _, folder := range []string{"docs/scenarios", "internal/teach/cases", "internal/teach/rulelesson", "viz"} {
+	for _, folder := range []string{"docs/scenarios", "internal/teach/cases", "internal/teach/rulelesson", "viz", exercisesDir + "/01-election/notes"} {
 		private = append(private, folder+"/midterm.txt", folder+"/midterm.raft", folder+"/README.md")
 	}
+	private = append(private, exercisesDir+"/01-election/midterm.raft")
 	planted := map[string]bool{}
 	for _, name := range clean.shipped {
 		if folder := path.Dir(name); !planted[folder] {
@@ -82,7 +83,12 @@ func TestAFileIsShippedOnlyForAReason(t *testing.T) {
 		name, readme, embed, file string
 		want                      bool
 	}{
-		{"scenario", "", "", e + "/a.raft", true},
+		{"scenario", "Open `a.raft`.", "", e + "/a.raft", true},
+		{"scenario in a command", "go run ./" + e + " ./" + e + "/runs/a.raft", "", e + "/runs/a.raft", true},
+		{"scenario in a link", "[a](runs/a.raft)", "", e + "/runs/a.raft", true},
+		{"scenario with a similar name", "Open midterm.raft.", "", e + "/term.raft", false},
+		{"scenario in a comment", "<!-- key.raft -->", "", e + "/key.raft", false},
+		{"scenario outside the exercise", "Write one like docs/key.raft.", "", "docs/key.raft", false},
 		{"image", "![a](a.png)", "", e + "/a.png", true},
 		{"image with a title", `![a](./img/A.JPG "a")`, "", e + "/img/A.JPG", true},
 		{"image with an escaped space", "![a](my%20a.png)", "", e + "/my a.png", true},
