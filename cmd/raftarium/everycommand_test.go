@@ -20,6 +20,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli/clitest"
 	"raftarium/cmd/raftarium/internal/root"
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/usercache"
 )
 
 func fullProgram() cli.Program {
@@ -72,6 +73,7 @@ func folderWithInputs(t *testing.T) string {
 func TestEveryCommandReportsAnInterruptAlike(t *testing.T) {
 	dir := folderWithInputs(t)
 	clitest.UseTemporaryFolder(t)
+	usercache.Replace(t) // some commands unpack the embedded source
 	// DIR stands for the folder with the inputs.
 	lines := map[string]string{
 		"grade":    "--exercise 01-election DIR/leeann_101_2001_work",

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/internal/testutil/usercache"
 )
 
 const gradeAnn = "grade --exercise 01-election --scenarios runs leeann_101_2001_work "
@@ -109,6 +110,7 @@ func TestEveryOutputSurvivesAFailedWrite(t *testing.T) {
 }
 
 func TestEveryOutputsFolderIsCheckedBeforeTheWork(t *testing.T) {
+	usercache.Replace(t) // grade unpacks the embedded source
 	dir := folderWithInputs(t)
 	for flag, line := range outputLines {
 		value := strings.LastIndex(line, " ") + 1
