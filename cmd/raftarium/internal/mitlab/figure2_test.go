@@ -50,6 +50,7 @@ var figure2Calls = []string{
 
 	"roleCandidate, 1\n", "roleCandidate, 1\n\tif bug == \"no-own-vote\" {\n\t\tr.VotedFor = noVote\n\t}\n",
 	"\t\tr.applied++\n", "\t\tr.applied++\n\t\tif r.Log[r.applied-r.Base].Value == nil {\n\t\t\tcontinue\n\t\t}\n",
+	"r.commit = u.PrevIndex\n", "r.commit = u.PrevIndex\n\t\tif bug == \"snapshot-drops-log\" {\n\t\t\tr.Log = r.Log[:1]\n\t\t}\n",
 	"2*r.votes > len(r.ends)", `2*r.votes > len(r.ends) || bug == "wins-with-two-votes"`,
 	"if peer != r.self {", `if peer != r.self && (bug != "asks-one-peer" || peer == (r.self+1)%len(r.ends)) {`,
 	"90 * time.Millisecond", `time.Duration(90+map[string]int{"slow-heartbeat": 260}[bug]) * time.Millisecond`,
@@ -93,6 +94,7 @@ func TestFigure2(t *testing.T) {
 		{"saves-just-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
 		{"saves-a-copy-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
 		{"keeps-conflicting-entries", "agreement", judge.Acknowledged, "has term 1, not the leader's term 2"},
+		{"snapshot-drops-log", snapshotTest, judge.Acknowledged, "takes or installs a snapshot up to index"},
 		{"keeps-role", "election", judge.VoteMajority, at("raft.go", "r.Term = term")},
 		{"keeps-vote", "election", job.Progress, "keeps its votedFor"},
 		{"never-backs-up", "backup", job.Progress, "rightly rejects"},

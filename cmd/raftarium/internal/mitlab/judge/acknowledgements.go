@@ -64,9 +64,14 @@ func (a *acknowledgements) checkRemoval(e *tape.Event, before *tape.State, ack *
 	index := lastIndex(request)
 	text := fmt.Sprintf("%s removed entry %d after acknowledging it to the current leader, which relies on that copy. "+
 		"While that leader's term lasts, the follower must keep the entry in its log or its snapshot.", nameOf(e), index)
+	change := "changes its log, which"
+	if e.State.Base > before.Base {
+		text += " If a snapshot's last entry is in the log, keep the entries after it (Figure 13, step 6)."
+		change = fmt.Sprintf("takes or installs a snapshot up to index %d, and its log", e.State.Base)
+	}
 	return violationAt(index, Acknowledged, "§5.3", text,
 		a.fact(ack),
-		serverFact(e, e.State.LogSite, "changes its log, which then ends at index %d", s.log.Last()))
+		serverFact(e, e.State.LogSite, "%s then ends at index %d", change, s.log.Last()))
 }
 
 func (a *acknowledgements) fact(ack *tape.Event) job.Line {
