@@ -1,3 +1,5 @@
+//go:build !js && !noweb
+
 package web
 
 import (
