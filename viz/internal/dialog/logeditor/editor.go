@@ -75,8 +75,11 @@ func (e *Editor) Keep(keep bool) { e.keep = keep }
 
 // HasWork reports whether the draft must be kept and isn't empty.
 func (e *Editor) HasWork() bool {
-	hasEntries := slices.ContainsFunc(e.Logs, func(log []raft.Term) bool { return len(log) > 0 })
-	return e.keep && (hasEntries || len(e.Terms) > 0 || e.typing.isActive())
+	return e.keep && (hasEntries(e.Logs) || len(e.Terms) > 0 || e.typing.isActive())
+}
+
+func hasEntries(logs [][]raft.Term) bool {
+	return slices.ContainsFunc(logs, func(log []raft.Term) bool { return len(log) > 0 })
 }
 
 // replace starts a new draft from a copy of g, keeping the undo history.
@@ -253,12 +256,16 @@ func (e *Editor) readTypedRows() {
 		return
 	}
 
-	var logs script.PastedLogs
-	logs, t.err = t.read()
+	var parts []script.PastedLogs
+	var remarks []string
+	parts, t.err = t.parts()
 	if t.err == nil {
 		e.restore(t.before)
 		e.row = t.row
-		e.insert(logs)
+		for _, logs := range parts {
+			e.insert(logs)
+			remarks = append(remarks, logs.Remarks...)
+		}
 		if t.lineIsBlank() {
 			e.row++
 			e.column = 0
@@ -269,7 +276,7 @@ func (e *Editor) readTypedRows() {
 	}
 	e.typing = t
 	e.changed()
-	e.remark = strings.Join(logs.Remarks, " ") // after changed, which clears it
+	e.remark = strings.Join(remarks, " ") // after changed, which clears it
 }
 
 // pressInCell handles a key that moves the cursor or edits its cell, and ends any typed rows. It needs no bounds checks,
@@ -355,7 +362,7 @@ func (e *Editor) shownUnread() []script.UnreadLine {
 func (e *Editor) removedRows() []raft.ID {
 	old := e.replaced.Logs
 	kept := min(len(e.Logs), len(old))
-	if !slices.ContainsFunc(old[kept:], func(log []raft.Term) bool { return len(log) > 0 }) {
+	if !hasEntries(old[kept:]) {
 		return nil
 	}
 	return script.FirstServers(len(old))[kept:]

@@ -101,3 +101,22 @@ func (t *typing) read() (script.PastedLogs, error) {
 	}
 	return logs, err // this error quotes only what the user typed
 }
+
+// parts returns what the text inserts into the draft, in order. That is the whole text, unless it isn't a table but
+// corrects some rows of an existing one, as "S2: 1 2\nS4: 1" does.
+func (t *typing) parts() ([]script.PastedLogs, error) {
+	whole, tableErr := t.read()
+	if tableErr == nil || !hasEntries(t.before.Logs) {
+		return []script.PastedLogs{whole}, tableErr
+	}
+
+	var rows []script.PastedLogs
+	for line := range strings.Lines(strings.TrimSpace(t.text)) {
+		row, err := script.ReadLogs(line)
+		if err != nil || row.Only == raft.None {
+			return nil, tableErr
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
