@@ -221,7 +221,7 @@ func (v *visualizer) explains(text string) bool {
 
 // hasDialog reports whether a dialog is open, such as an error message.
 func (v *visualizer) hasDialog() bool {
-	_, ok := v.find(func(n node) bool { return n.Role == "dialog" })
+	_, ok := v.find(func(n node) bool { return n.Role == "dialog" && n.ID != "card" }) // a card leaves the run usable
 	return ok
 }
 

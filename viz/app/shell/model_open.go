@@ -380,9 +380,18 @@ func (m *model) goToSavedPosition() bool {
 	toast, hasToast := m.screen.Toast(), m.screen.HasToast()
 	m.restorePosition(l, m.travel.Current(), nil)
 	if hasToast { // a jump dismisses it, but it may warn about the file
-		m.screen.ShowToast(toast)
+		m.showOpeningToast(toast)
 	}
 	return true
+}
+
+// showOpeningToast shows the toast of a run that has just been opened. A new toast would close the card that was
+// restored with the run, so only a warning counts as new.
+func (m *model) showOpeningToast(toast popup.Toast) {
+	m.screen.ShowToast(toast)
+	if m.card != nil && !toast.Bad {
+		m.card.recordAlerts(m.captionAlerts())
+	}
 }
 
 // openRecording opens a recorded run of another implementation, such as one saved by `raftarium lab`. The user can move

@@ -68,6 +68,22 @@ func TestRetypingTwoRowsSaysThatTheOthersAreGone(t *testing.T) {
 	expect.Equal(t, "S4's state", r.node("editor/state/4").Value, "crashed")
 }
 
+func TestRetypingLaterRowsKeepsTheOthers(t *testing.T) {
+	for rows, want := range map[string]string{
+		"S2: 1 2\nS4: 1 2\n": "log s1 1 1\nlog s2 1 2\nlog s3 1\nlog s4 1 2\nlog s5 1\n",
+		"S3: 1 2\nS4: 1 2\n": "log s1 1 1\nlog s2 1 1\nlog s3 1 2\nlog s4 1 2\nlog s5 1\n",
+		"S5: 1 2\nS1: 1 2\n": "log s1 1 2\nlog s2 1 1\nlog s3 1\nlog s4 1\nlog s5 1 2\n",
+	} {
+		r := open(t, editorWindow)
+		r.Apply(Paste{"S1: 1 1\nS2: 1 1\nS3: 1\nS4: 1\nS5: 1"})
+		r.tick(1)
+		r.click("editor/1/1")
+		r.typeRows(rows)
+		expect.Equal(t, "the draft after typing\n"+rows, r.editor.String(), want)
+		expect.Equal(t, "Start is disabled after typing\n"+rows, r.node("dialog/ok").Disabled, false)
+	}
+}
+
 func TestTheEditorChecksALeadersLabel(t *testing.T) {
 	r := open(t, editorWindow)
 	r.Apply(Paste{"S1: 1 2\nS2: 1 2\nS3 (leader, term 3): 1"})
@@ -86,14 +102,9 @@ func (r *rig) openQuestion() string {
 	return state
 }
 
-// The rule: Save, Share and a reload keep the whole question.
-func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
-	asks := []exam.Ask{
-		{About: script.Fact{Kind: script.FactElectable, Server: 3}},
-		{About: script.Fact{Kind: script.FactSafe, N: 1, Term: raft.Term(1)}},
-		{About: script.Fact{Kind: script.FactSafe, N: 2, Term: raft.Term(1)}, Commit: true},
-	}
-	ways := map[string]func(r *rig) *rig{
+// waysToReopen returns the ways in which a user gets a run back, by name.
+func waysToReopen(t *testing.T) map[string]func(r *rig) *rig {
+	return map[string]func(r *rig) *rig{
 		"a reload": (*rig).afterReload,
 		"Share": func(r *rig) *rig {
 			r.Apply((*model).copyLink)
@@ -102,10 +113,25 @@ func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
 			other.OpenAddress(fragment, true)
 			return other
 		},
+		"pasting the link": func(r *rig) *rig {
+			r.Apply((*model).copyLink)
+			other := open(t, laptop)
+			other.Apply(Paste{r.host.copied})
+			return other
+		},
 		"Save": func(r *rig) *rig {
 			r.shortcut("S")
 			return dropFile(t, r.host.saved)
 		},
+	}
+}
+
+// The rule: Save, Share and a reload keep the whole question.
+func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
+	asks := []exam.Ask{
+		{About: script.Fact{Kind: script.FactElectable, Server: 3}},
+		{About: script.Fact{Kind: script.FactSafe, N: 1, Term: raft.Term(1)}},
+		{About: script.Fact{Kind: script.FactSafe, N: 2, Term: raft.Term(1)}, Commit: true},
 	}
 	for i, table := range []string{
 		crashedTable,
@@ -125,11 +151,32 @@ func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
 			r.Apply(asks[i%len(asks)])
 			want := r.openQuestion()
 			expect.Equal(t, fmt.Sprintf("%q, %s: an answer is open", table, start), r.showsExamAnswer(), true)
-			for way, reopen := range ways {
+			for way, reopen := range waysToReopen(t) {
 				expect.Equal(t, fmt.Sprintf("%q, %s, after %s", table, start, way), reopen(r).openQuestion(), want)
 			}
 		}
 	}
+}
+
+func TestAnEntrysCardSurvivesSaveShareAndReload(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Open{"a.txt", crashedTable})
+	r.tick(1)
+	r.click("cell/3/2")
+	want := r.node("card/text").Label
+	for way, reopen := range waysToReopen(t) {
+		reopened := reopen(r)
+		reopened.settle()
+		expect.Equal(t, "the card after "+way, reopened.node("card/text").Label, want)
+	}
+}
+
+func TestAnAnswersRemarksHaveNoBackticks(t *testing.T) {
+	r := open(t, laptop)
+	r.openUserFile(File{Name: "a.txt", Text: crashedTable})
+	r.Apply(exam.Ask{About: script.Fact{Kind: script.FactElectable, Server: 3}})
+	r.settle()
+	expect.Contains(t, "the remark", r.node("outlook/remark/1").Label, "“crash s1”")
 }
 
 func TestAPremiseInTheEditorChangesNoSetting(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -116,12 +117,12 @@ func (p *AnswerPanel) Draw(c widget.Surface, r draw.Rect, in In) {
 func (p *AnswerPanel) card(c widget.Surface, in In) *card {
 	card := newCard(c, in.Narrow, in.textScale())
 	card.addLead("outlook/answer", p.verdict(in.View), c.Theme.Text)
-	card.addText("outlook/reason", p.Answer.Reason, c.Theme.Text)
+	card.addText("outlook/reason", names.ForScreen(p.Answer.Reason), c.Theme.Text)
 	card.addLaterVotes(&p.Answer)
 	card.addText("outlook/premises", "Premises: "+strings.Join(p.Answer.Premises, " "), c.Theme.Text)
 	for i, text := range p.Remarks {
 		if text != "" {
-			card.addText("outlook/remark/"+strconv.Itoa(i+1), text, c.Theme.Warning)
+			card.addText("outlook/remark/"+strconv.Itoa(i+1), names.ForScreen(text), c.Theme.Warning)
 		}
 	}
 
