@@ -385,11 +385,11 @@ func (m *model) goToSavedPosition() bool {
 	return true
 }
 
-// showOpeningToast shows the toast of a run that has just been opened. A new toast would close the card that was
-// restored with the run, so only a warning counts as new.
+// showOpeningToast shows the toast of a run that has just been opened. Unlike other toasts, it stays behind an open
+// card, which was restored with the run.
 func (m *model) showOpeningToast(toast popup.Toast) {
 	m.screen.ShowToast(toast)
-	if m.card != nil && !toast.Bad {
+	if m.card != nil {
 		m.card.recordAlerts(m.captionAlerts())
 	}
 }

@@ -119,6 +119,10 @@ func waysToReopen(t *testing.T) map[string]func(r *rig) *rig {
 			other.Apply(Paste{r.host.copied})
 			return other
 		},
+		"Save and a launch": func(r *rig) *rig {
+			r.shortcut("S")
+			return launchWithText(t, r.host.saved, Options{})
+		},
 		"Save": func(r *rig) *rig {
 			r.shortcut("S")
 			return dropFile(t, r.host.saved)
@@ -159,12 +163,13 @@ func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
 }
 
 func TestAnEntrysCardSurvivesSaveShareAndReload(t *testing.T) {
-	r := open(t, laptop)
-	r.Apply(Open{"a.txt", crashedTable})
-	r.tick(1)
-	r.click("cell/3/2")
-	want := r.node("card/text").Label
 	for way, reopen := range waysToReopen(t) {
+		r := open(t, laptop)
+		r.Apply(Open{"a.txt", "S1 (crashed): 1 2\nS2 (leader, term 2): 1 2\nS3: 1 2\n"}) // the label causes a warning
+		r.tick(1)
+		r.click("cell/3/2")
+		want := r.node("card/text").Label
+
 		reopened := reopen(r)
 		reopened.settle()
 		expect.Equal(t, "the card after "+way, reopened.node("card/text").Label, want)
