@@ -93,7 +93,9 @@ func checkLink(t *testing.T, s *sample) {
 		expect.Equal(t, "with this version's digest, a dialog is open", v.hasDialog(), false)
 		expect.Equal(t, "with this version's digest, the run plays", v.State().Playing, start.Play)
 	}
-	checkScreen(t, s, open(t, bookmark(t, s.name)))
+	v := open(t, bookmark(t, s.name))
+	expect.Equal(t, "a card is open", v.has("card"), strings.HasPrefix(start.About, "cell/"))
+	checkScreen(t, s, v)
 }
 
 // checkScreen checks the facts about what a link shows:

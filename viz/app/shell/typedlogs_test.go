@@ -181,7 +181,7 @@ func TestEnterStaysInARowWithAMistake(t *testing.T) {
 		r := open(t, laptop)
 		r.key("@")
 		r.typeRows(rows + "\n")
-		expect.Contains(t, "the status", r.node("editor/status").Label, `"q"`, "like “S1: 1 1 2”")
+		expect.Contains(t, "the status", r.node("editor/status").Label, `"q"`, "like “S1: 1 1 2”, or with commands and a remark “S1: 1(x=3) 2(y=1) # slow”.")
 		r.enterKeys("<<<1")
 		expect.Equal(t, fmt.Sprintf("the draft after correcting %q", rows), r.editor.String(), "log s1 1 1 2\nlog s2 1 1\n")
 	}
