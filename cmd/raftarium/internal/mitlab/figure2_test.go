@@ -21,7 +21,7 @@ var figure2Calls = []string{
 	"\tdurable\n", "\tdurable\n\textras\n",
 	"\tr.commit = r.Base\n", "\tr.commit = r.Base\n\tr.afterRestore()\n",
 	"\tvar b bytes.Buffer\n", "\tr.saved = r.last()\n\tvar b bytes.Buffer\n",
-	"Term, Retry int", "Term, Retry, Match int",
+	"Term, Retry int", "Term, Retry, Match, Behind int",
 	"\tImage                             []byte\n", "\tImage []byte\n\tFrom int\n",
 	"Image: r.image}", "Image: r.image, From: r.self}",
 	"...), nil})", "...), nil, r.self})",
@@ -47,6 +47,14 @@ var figure2Calls = []string{
 	"range u.Entries", "range r.entriesToStore(u)",
 	"\t\tr.commit = index", "\t\tr.beforeCommit()\n\t\tr.commit = index",
 	"r.applied < r.commit", "r.applied < r.applyLimit()",
+	"\t\t\tr.Log = append(r.Log[:i-r.Base], item)", "\t\t\tr.saved = min(r.saved, i-1)\n\t\t\tr.Log = append(r.Log[:i-r.Base], item)",
+	"\tif len(u.Entries) > 0 && bug != \"unsaved-log\"", "\tif r.savesBeforeReply(u, a) && bug != \"unsaved-log\"",
+	"\tif bug == \"always-truncate\"", "\tu = firstEntries(u, a)\n\tif bug == \"always-truncate\"",
+	"\t\t\tgo r.push(peer, \"Raft.Append\"", "\t\t\tr.beforeAppend(peer)\n\t\t\tgo r.push(peer, \"Raft.Append\"",
+	"end > r.match[peer]", "end+matchOffset() > r.match[peer]",
+	"= end, end+1", "= end+matchOffset(), r.nextAfter(peer, end)",
+	"r.next[peer] = a.Retry", "r.next[peer] = r.nextAfterRefusal(peer, a.Retry)",
+	"m >= index", "m >= index+matchOffset()",
 
 	"roleCandidate, 1\n", "roleCandidate, 1\n\tif bug == \"no-own-vote\" {\n\t\tr.VotedFor = noVote\n\t}\n",
 	"\t\tr.applied++\n", "\t\tr.applied++\n\t\tif r.Log[r.applied-r.Base].Value == nil {\n\t\t\tcontinue\n\t\t}\n",
@@ -93,6 +101,8 @@ func TestFigure2(t *testing.T) {
 		{"saves-5ms-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
 		{"saves-just-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
 		{"saves-a-copy-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
+		{"background-saves+skips-the-disk", "persistence", judge.Persistence, "that leader counts this copy"},
+		{"background-saves+skips-the-disk+pipelines+match-is-next", "persistence", judge.Persistence, "that leader counts this copy"},
 		{"keeps-conflicting-entries", "agreement", judge.Acknowledged, "has term 1, not the leader's term 2"},
 		{"snapshot-drops-log", snapshotTest, judge.Acknowledged, "takes or installs a snapshot up to index"},
 		{"keeps-role", "election", judge.VoteMajority, at("raft.go", "r.Term = term")},
@@ -149,7 +159,8 @@ func TestFigure2(t *testing.T) {
 		"", "sticky", "check-quorum", "pre-vote", "pre-vote+sticky+check-quorum", "ignores-ballots+check-quorum",
 		"drops-late-replies", "drops-replies-to-old-requests", "reads-terms-from-a-timer", "refuses-first-request",
 		"acknowledges-its-commit", "refuses-inside-snapshot", "saves-later-and-waits", "saves-later-but-before-use",
-		"saves-just-before-commit",
+		"saves-just-before-commit", "background-saves", "background-saves+pipelines", "background-saves+match-is-next",
+		"background-saves+pipelines+match-is-next", "accepts-eight-entries", "accepts-eight-entries+match-is-next",
 	} {
 		t.Run(cmp.Or(design, "plain")+" passes without a warning", func(t *testing.T) {
 			report := expectReport(t, runnerFor(t, design, 1), 0, allJudged)
@@ -194,6 +205,15 @@ func TestFalsePromisesFailEvenIfTheLogIsUnreadable(t *testing.T) {
 			expect.Contains(t, "the unread fields", fmt.Sprint(report.Unread), "log")
 		})
 	}
+}
+
+func TestAReplyMayAcknowledgeLessEvenIfMatchIndexIsUnreadable(t *testing.T) {
+	_, runnerFor := figure2Lab(t, "r.match", "r.confirmed", "next, match", "next, confirmed")
+
+	report := expectReport(t, runnerFor(t, "background-saves", DefaultSeeds, "persistence", "crashes"), 0)
+
+	expect.Len(t, "warnings", report.Warnings, 0)
+	requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
 }
 
 func TestALateSaveRaftStateFails(t *testing.T) {

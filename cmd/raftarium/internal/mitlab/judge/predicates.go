@@ -69,11 +69,16 @@ func prevEntryConflicts(log *tape.Log, m *tape.Message) bool {
 
 // hasLastEntry reports whether log or its snapshot contains m's last entry. m must have entries.
 func hasLastEntry(log *tape.Log, m *tape.Message) bool {
-	if lastIndex(m) <= log.Base {
+	return hasEntry(log, indexTerm{lastIndex(m), lastEntry(m).Term})
+}
+
+// hasEntry reports whether log or its snapshot contains an entry.
+func hasEntry(log *tape.Log, wanted indexTerm) bool {
+	if wanted.index <= log.Base {
 		return true
 	}
-	entry, exists := log.At(lastIndex(m))
-	return exists && entry.Term == lastEntry(m).Term
+	entry, exists := log.At(wanted.index)
+	return exists && entry.Term == wanted.term
 }
 
 // serverSet is a bitmask of servers, with server 0 as bit 0.

@@ -22,12 +22,25 @@ type restarts struct {
 
 	count       int       // number of restarts checked
 	lostEntries *job.Line // describes the last restart that shortened a log, or nil
-	// lastAcceptance holds each server's last reply that granted a vote or acknowledged entries, or nil.
-	lastAcceptance [tape.MaxServers]*tape.Event
+	// lastAcceptance holds each server's last vote or acknowledgement.
+	lastAcceptance [tape.MaxServers]acceptance
 }
 
-// onAcceptance handles a reply that grants a vote or acknowledges entries.
-func (r *restarts) onAcceptance(reply *tape.Event) { r.lastAcceptance[reply.Server] = reply }
+// acceptance is a reply that depends on its sender's term. At most one field is set.
+type acceptance struct {
+	vote *tape.Event
+	ack  *acknowledgement
+}
+
+// onVote handles a reply that grants a vote.
+func (r *restarts) onVote(vote *tape.Event) { r.lastAcceptance[vote.Server] = acceptance{vote: vote} }
+
+// onAcknowledgement handles a follower's acknowledgement, which may be nil.
+func (r *restarts) onAcknowledgement(ack *acknowledgement) {
+	if ack != nil {
+		r.lastAcceptance[ack.reply.Server] = acceptance{ack: ack}
+	}
+}
 
 // onRestart handles a server's first Change after a restart. It returns each check's result, which may be nil.
 func (r *restarts) onRestart(e *tape.Event) []*job.Finding {
@@ -47,15 +60,21 @@ func (r *restarts) onRestart(e *tape.Event) []*job.Finding {
 // checkTermSaved checks that a server doesn't restart in an earlier term than the last request it accepted.
 func (r *restarts) checkTermSaved(e *tape.Event) *job.Finding {
 	s := &r.cluster.servers[e.Server]
-	reply := r.lastAcceptance[e.Server]
-	if reply == nil || !hasTerm(e.State) {
+	var replyTerm int
+	var replyFact job.Line
+	switch last := r.lastAcceptance[e.Server]; {
+	case last.vote != nil:
+		replyTerm, replyFact = r.cluster.requestOf(last.vote).Term, r.cluster.voteFact(last.vote)
+	case last.ack != nil:
+		replyTerm, replyFact = last.ack.term, last.ack.fact()
+	default:
 		return nil
 	}
-	replyTerm := r.cluster.requestOf(reply).Term
+
 	hadTerm := s.stateBeforeCrash.Term >= replyTerm
-	if hadTerm && e.State.Term < replyTerm {
+	if hadTerm && hasTerm(e.State) && e.State.Term < replyTerm {
 		text := fmt.Sprintf("%s restarted in term %d, but it had already replied in term %d. A server must save currentTerm before it replies, and restore it after a crash.", nameOf(e), e.State.Term, replyTerm)
-		return violation(Persistence, "Figure 2", text, r.acceptanceFact(reply), s.restartFact())
+		return violation(Persistence, "Figure 2", text, replyFact, s.restartFact())
 	}
 	return nil
 }
@@ -86,22 +105,13 @@ func (r *restarts) checkAcknowledgedEntrySaved(e *tape.Event) *job.Finding {
 	if ack == nil || !hasLog(e.State) || s.unobservedRequest {
 		return nil
 	}
-	request := r.cluster.requestOf(ack)
-	if hasLastEntry(&s.logBeforeCrash, request) && !hasLastEntry(&s.log, request) {
-		index := lastIndex(request)
+	if hasEntry(&s.logBeforeCrash, ack.entry) && !hasEntry(&s.log, ack.entry) {
+		index := ack.entry.index
 		text := fmt.Sprintf("%s restarted without entry %d, which it had acknowledged to the leader. "+
 			"A server must save its log before it replies, and restore it after a crash.", nameOf(e), index)
-		return violationAt(index, Persistence, "Figure 2", text, r.acks.fact(ack), s.restartFact())
+		return violationAt(index, Persistence, "Figure 2", text, ack.fact(), s.restartFact())
 	}
 	return nil
-}
-
-// acceptanceFact describes a reply that grants a vote or acknowledges entries.
-func (r *restarts) acceptanceFact(reply *tape.Event) job.Line {
-	if reply.Message.RPC == tape.RequestVote {
-		return r.cluster.voteFact(reply)
-	}
-	return r.acks.fact(reply)
 }
 
 // rulesAfterRestart lists the rules that a server can break by restarting with too little state.

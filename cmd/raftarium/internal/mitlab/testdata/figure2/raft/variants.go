@@ -61,6 +61,12 @@ func (r *Raft) readsReply(kind string, peer, requestTerm int, sent time.Time, a 
 
 // beforeTick runs every 20 ms.
 func (r *Raft) beforeTick() {
+	switch {
+	case uses("skips-the-disk"):
+		r.saved = r.last()
+	case uses("background-saves") && r.saved < r.last():
+		r.save()
+	}
 	if bug == "reads-terms-from-a-timer" && time.Now().UnixMilli()%100 < 20 {
 		r.see(r.pendingTerm)
 	}
@@ -262,7 +268,57 @@ func acknowledged(end int, a Answer) int {
 	if a.Match > 0 {
 		return a.Match
 	}
-	return end
+	return end - a.Behind
+}
+
+// savesBeforeReply reports whether a follower saves a request's entries at once. Otherwise it acknowledges only the
+// entries that it has already saved.
+func (r *Raft) savesBeforeReply(u Update, a *Answer) bool {
+	if !uses("background-saves") {
+		return len(u.Entries) > 0
+	}
+	a.Behind += max(0, u.PrevIndex+len(u.Entries)-r.saved)
+	return false
+}
+
+// firstEntries returns the part of a request that a follower accepts.
+func firstEntries(u Update, a *Answer) Update {
+	if uses("accepts-eight-entries") && len(u.Entries) > 8 {
+		a.Behind = len(u.Entries) - 8
+		u.Entries = u.Entries[:8]
+	}
+	return u
+}
+
+// beforeAppend runs when a leader sends a follower all its remaining entries.
+func (r *Raft) beforeAppend(peer int) {
+	if uses("pipelines") {
+		r.next[peer] = r.last() + 1
+	}
+}
+
+// nextAfter returns a follower's nextIndex once it has acknowledged the entries up to end.
+func (r *Raft) nextAfter(peer, end int) int {
+	if uses("pipelines") {
+		return max(r.next[peer], end+1)
+	}
+	return end + 1
+}
+
+// nextAfterRefusal returns a follower's nextIndex once it has asked for the entries from retry on.
+func (r *Raft) nextAfterRefusal(peer, retry int) int {
+	if uses("pipelines") { // the refusal may be older than an acknowledgement
+		return max(retry, r.match[peer]-matchOffset()+1)
+	}
+	return retry
+}
+
+// matchOffset returns 1 if matchIndex holds the index after the last matching entry.
+func matchOffset() int {
+	if uses("match-is-next") {
+		return 1
+	}
+	return 0
 }
 
 // savesLater reports whether a leader saves a new entry only some time after it has sent it.

@@ -1,0 +1,101 @@
+package judge
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// S3 stores all of S1's entries and replies with success, and S1 counts some of them. S3 then loses a suffix of its log,
+// by a restart or by truncating it.
+func TestAFollowerMustKeepExactlyTheEntriesThatItsLeaderCounts(t *testing.T) {
+	for seed := range uint64(300) {
+		random := rand.New(rand.NewPCG(seed, 1))
+		last := 4 + random.IntN(5)
+		counted := random.IntN(last + 1)
+		kept := 2 + random.IntN(last-1) // S1 has committed two entries
+		offset := random.IntN(2)
+		restarts := random.IntN(2) == 0
+		pipelines := random.IntN(2) == 0
+
+		name := fmt.Sprintf("of %d entries, %d counted and %d kept; offset %d, restart %v, pipelining %v", last, counted, kept, offset, restarts, pipelines)
+		t.Run(name, func(t *testing.T) {
+			r := newPlayedRun()
+			log := slices.Repeat([]int{1}, last)
+			r.terms[0] = log
+			replicate := func(follower, counted int) {
+				request := r.deliver(0, r.appendEntries(0, follower, 0, last))
+				r.follow(follower, 1, log...)
+				r.accept(request)
+				r.update(0, func(s *tape.State) {
+					s.Match = slices.Clone(s.Match)
+					s.Match[follower] = counted
+				})
+				if pipelines {
+					r.post(0, r.appendEntries(0, follower, last, 0))
+				} else {
+					r.post(0, r.appendEntries(0, follower, counted, last-counted))
+				}
+			}
+			r.update(0, func(*tape.State) {})
+			replicate(1, last)
+			replicate(2, counted)
+			r.shiftMatchIndexes(offset)
+
+			want := Acknowledged
+			if restarts {
+				want = Persistence
+				r.add(tape.Event{Kind: tape.Crash, Server: 2})
+				r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
+			}
+			r.follow(2, 1, log[:kept]...)
+
+			if kept >= counted {
+				want = ""
+			}
+			expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), want)
+			expect.Equal(t, "the missteps (empty for none)", r.missteps(), "")
+		})
+	}
+}
+
+// brokenRule returns the rule of the run's failure, or "". It tolerates AppendOnly, because a playedRun rewrites the whole
+// log in every state.
+func (r *playedRun) brokenRule() string {
+	if f := Check(r.events, true, nil, AppendOnly).Failure; f != nil {
+		return f.Finding.Rule
+	}
+	return ""
+}
+
+// shiftMatchIndexes adds offset to every positive matchIndex on the tape so far.
+func (r *playedRun) shiftMatchIndexes(offset int) {
+	for _, e := range r.events {
+		if e.State == nil {
+			continue
+		}
+		e.State.Match = slices.Clone(e.State.Match) // consecutive states may share the slice
+		for follower, match := range e.State.Match {
+			if match > 0 {
+				e.State.Match[follower] += offset
+			}
+		}
+	}
+}
+
+func TestAReplyThatNeverArrivesStillPromisesItsRequest(t *testing.T) {
+	r := newPlayedRun()
+	request := r.deliver(0, r.appendEntries(0, 2, 0, 3))
+	r.follow(2, 1, 1, 1, 1)
+	r.post(2, tape.Message{RPC: tape.AppendEntries, To: 0, Request: request.N, Term: 1, OK: true})
+	r.post(0, r.appendEntries(0, 2, 0, 3))
+	r.add(tape.Event{Kind: tape.Crash, Server: 2})
+	r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
+	r.follow(2, 1, 1, 1)
+
+	expect.Equal(t, "the broken rule", r.brokenRule(), Persistence)
+}
