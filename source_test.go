@@ -62,15 +62,16 @@ func TestSourceHasEveryPackageWithItsEmbeddedFiles(t *testing.T) {
 func TestSourceHasTheWholeManual(t *testing.T) {
 	for _, name := range matching("docs", "*.md", "*/*.md", "*/*.png", "*/*.svg", "*/*.txt", "*/*/*") {
 		if _, err := fs.Stat(Source, name); err != nil {
-			t.Errorf("an installed program lacks %s: add a pattern for it to source.go, or move it out of the source", name)
+			t.Errorf("an installed program lacks %s: name it in source.go, or move it out of the source", name)
 		}
 	}
 }
 
-// The page and a handout contain the embedded files of these folders' packages.
+// The program, the page or a handout contains the embedded files of these folders' packages.
 func TestPublishedPackagesEmbedEachOfTheirFilesByName(t *testing.T) {
 	isPublished := func(folder string) bool {
-		unpublished := []string{"cmd/internal/site/manual", "cmd/raftarium/internal/mitlab", "tests/exercises/reference", "tests/exercises/wrong"}
+		// mitlab embeds only Go packages, and only tests import wrong.
+		unpublished := []string{"cmd/raftarium/internal/mitlab", "tests/exercises/wrong"}
 		isTeachersExercise, _ := path.Match("tests/exercises/[0-9]*/*", folder)
 		return !slices.Contains(unpublished, folder) && !isTeachersExercise
 	}
@@ -112,10 +113,21 @@ func TestSourceLeavesOutATeachersFilesButNotTheirExercise(t *testing.T) {
 		"docs/scenarios/midterm-key.txt", "tests/exercises/hidden.txt", "tests/exercises/ann/node.go",
 		"tests/exercises/01-election.csv", "tests/exercises/01-election.html", "tests/exercises/01-election/.env",
 	}
-	for folder := range packages(t) {
-		if isExercise := strings.HasPrefix(folder, "tests/exercises/") && folder[len("tests/exercises/")] <= '9'; !isExercise {
-			private = append(private, folder+"/grades.csv", folder+"/key.pdf", path.Dir(folder)+"/download/ann.zip")
+	err = fs.WalkDir(Source, ".", func(name string, d fs.DirEntry, err error) error {
+		if isExercise, _ := path.Match("tests/exercises/[0-9]*", name); isExercise {
+			return fs.SkipDir
 		}
+		if err == nil && d.IsDir() {
+			for _, base := range []string{"grades.csv", "key.pdf", "download/ann.zip"} {
+				private = append(private, path.Join(name, base))
+			}
+		} else if extension := path.Ext(name); extension != ".go" { // one like ours, as an editor's copy would be
+			private = append(private, strings.TrimSuffix(name, extension)+"-key"+extension)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatalf("listing the embedded files: %v", err)
 	}
 	for _, name := range private {
 		if isEmbedded(name) {

@@ -15,7 +15,13 @@ import (
 	"raftarium/tests/exercises/syllabus"
 )
 
-//go:embed node/*.go service/*.go
+// sources names each file, because a handout with solutions would also publish a stray one.
+//
+//go:embed node/backup.go node/backup_off.go node/doc.go node/election.go node/inspect.go node/log.go node/membership.go
+//go:embed node/membership_off.go node/node.go node/persistence.go node/persistence_off.go node/reads.go
+//go:embed node/reads_off.go node/replication.go node/replication_off.go node/snapshots.go node/snapshots_off.go
+//go:embed service/client.go service/doc.go service/reads.go service/server.go service/sessions.go
+//go:embed service/sessions_off.go service/store.go
 var sources embed.FS
 
 // Files returns an exercise's reference solution as package pkg, keyed by file name. It includes only the parts in the

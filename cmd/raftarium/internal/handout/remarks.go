@@ -20,9 +20,13 @@ func writeRemarks(w io.Writer, p *plan) {
 			"For new exercises, see \"Hand out one week at a time\" in the manual's page on teaching.\n")
 	}
 	for _, e := range p.last.exercises() {
+		names := filesIn(p.added, e)
 		if isTeacherAdded(e) {
+			names = filesIn(p.shipped, e)
+		}
+		if len(names) > 0 {
 			fmt.Fprintf(w, "note: students get these files from %s unchanged, so keep your solution elsewhere: %s\n",
-				e.Name, strings.Join(filesIn(p.shipped, e), ", "))
+				e.Name, strings.Join(names, ", "))
 		}
 	}
 	if len(p.leftOut) > 0 {

@@ -104,7 +104,8 @@ var (
 	scenarioPath = regexp.MustCompile(`[\pL\pN_./-]+\.raft\b`)
 )
 
-// addNamedFiles ships the images that a README shows or links to, and the scenarios in its folder that it mentions.
+// addNamedFiles ships the images that a README shows or links to, and the scenarios that it mentions by a path from
+// its own folder.
 func (s *selection) addNamedFiles(readme string) {
 	data, _ := fs.ReadFile(os.DirFS(s.root), readme) // copying the README reports the error
 	text := htmlComment.ReplaceAllString(string(data), "")

@@ -77,7 +77,7 @@ func TestExactlyTheAddedAndEditedStudentFilesAreRefused(t *testing.T) {
 
 func TestOtherEditsNeedNoConfirmation(t *testing.T) {
 	source := copyOfSource(t)
-	for _, name := range []string{"plain/more.go", "01-election/exam/more.go", "01-election/main.go", "01-election/try.raft", "03-persistence/node.go"} {
+	for _, name := range []string{"plain/plain.go", "01-election/exam/more.go", "01-election/main.go", "01-election/try.raft", "03-persistence/node.go"} {
 		put(t, source, path.Join(exercisesDir, name), "package main")
 	}
 
