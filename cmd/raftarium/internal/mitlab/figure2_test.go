@@ -101,8 +101,8 @@ func TestFigure2(t *testing.T) {
 		{"saves-5ms-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
 		{"saves-just-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
 		{"saves-a-copy-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
-		{"background-saves+skips-the-disk", "persistence", judge.Persistence, "that leader counts this copy"},
-		{"background-saves+skips-the-disk+pipelines+match-is-next", "persistence", judge.Persistence, "that leader counts this copy"},
+		{"background-saves+skips-the-disk", "persistence", judge.Persistence, "makes that leader count its copy"},
+		{"background-saves+skips-the-disk+pipelines+match-is-next", "persistence", judge.Persistence, "makes that leader count its copy"},
 		{"keeps-conflicting-entries", "agreement", judge.Acknowledged, "has term 1, not the leader's term 2"},
 		{"snapshot-drops-log", snapshotTest, judge.Acknowledged, "takes or installs a snapshot up to index"},
 		{"keeps-role", "election", judge.VoteMajority, at("raft.go", "r.Term = term")},
@@ -175,6 +175,12 @@ func TestFigure2(t *testing.T) {
 		expect.Len(t, "warnings", o.Warnings, 0)
 	})
 
+	t.Run("a follower that never acknowledges doesn't get the leader blamed", func(t *testing.T) {
+		o := requireFailure(t, runnerFor(t, "background-saves+stops-saving", 1, "agreement"), job.Progress)
+
+		expect.Contains(t, "the finding", o.Failure.Finding.Text+fmt.Sprint(o.Failure.Finding.Lines), "your reply's field Behind", "accepts a request with entries")
+	})
+
 	t.Run("going past a skipped empty entry passes", func(t *testing.T) {
 		r := runnerFor(t, "no-op", 1, "agreement", snapshotTest)
 		expect.Contains(t, "the finding", requireFailure(t, r, judge.ApplyOrder).Failure.Finding.Text, "Entry 1 has no command")
@@ -210,9 +216,12 @@ func TestFalsePromisesFailEvenIfTheLogIsUnreadable(t *testing.T) {
 func TestAReplyMayAcknowledgeLessEvenIfMatchIndexIsUnreadable(t *testing.T) {
 	_, runnerFor := figure2Lab(t, "r.match", "r.confirmed", "next, match", "next, confirmed")
 
-	report := expectReport(t, runnerFor(t, "background-saves", DefaultSeeds, "persistence", "crashes"), 0)
+	for _, design := range []string{"background-saves", "background-saves+pipelines"} {
+		report := expectReport(t, runnerFor(t, design, DefaultSeeds, "persistence", "crashes"), 0)
 
-	expect.Len(t, "warnings", report.Warnings, 0)
+		expect.Len(t, "warnings for "+design, report.Warnings, 0)
+		expect.Contains(t, "the skipped checks for "+design, fmt.Sprint(report.Reasons), "The field Behind of your reply", "--field matchIndex=NAME")
+	}
 	requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
 }
 

@@ -192,6 +192,9 @@ const (
 	HandlerRemark = "handler "
 	// ExtraRemark precedes a RequestVote with an extra field, which may mark a pre-vote.
 	ExtraRemark = "extra"
+	// PartialRemark says that the server's successful AppendEntries replies have a field that may name a lower index than
+	// the request's last. The payload is the field's name.
+	PartialRemark = "partial "
 	// OffsetRemark says that a server has a snapshot, and that its log indexes were derived from an offset field or
 	// from its first entry. The payload lists the alternative fields as Mappings.
 	OffsetRemark = "offset "

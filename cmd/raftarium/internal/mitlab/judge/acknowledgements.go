@@ -10,11 +10,9 @@ import (
 // acknowledgements checks that a follower keeps an entry that it has acknowledged, until a later leader replaces it
 // (§5.3). The arrays hold one value per follower, or nil, and survive restarts.
 //
-// A success reply promises what the leader takes from it. Usually that's the whole request, so the promise holds from the
-// moment of the reply. If this Raft's leaders can take less, we learn the promise only when a leader counts it.
+// A success reply promises what the leader takes from it. That's the whole request, unless the Raft has [partialReplies].
 type acknowledgements struct {
 	cluster *cluster
-	use     replyUse
 
 	highest [tape.MaxServers]*acknowledgement // of the highest entry that the follower still has
 	// despiteMismatch is the follower's last success reply to a request whose prevLogTerm didn't match its log. That
@@ -23,58 +21,38 @@ type acknowledgements struct {
 }
 
 // onAppendSuccess handles a successful AppendEntries reply, and returns its acknowledgement or nil. It has one only if
-// the follower's log contains the request's last entry.
+// the follower's log contains the promised entry.
 func (a *acknowledgements) onAppendSuccess(e *tape.Event) *acknowledgement {
+	log := &a.cluster.servers[e.Server].log
 	request := a.cluster.requestOf(e)
-	if e.Message.Fresh && prevEntryConflicts(&a.cluster.servers[e.Server].log, request) {
+	if e.Message.Fresh && prevEntryConflicts(log, request) {
 		a.despiteMismatch[e.Server] = e
 		return nil
 	}
-	if request.Count() == 0 || a.use.takesLess {
-		return nil
-	}
-	return a.add(&acknowledgement{reply: e, term: request.Term, entry: indexTerm{lastIndex(request), lastEntry(request).Term}})
-}
-
-// onCount handles a Change in which a server handles a delivery, which may be nil. It returns the acknowledgement that a
-// leader's higher matchIndex reveals, or nil. before is the previous state.
-//
-// Only an entry of the leader's own term is a promise, because a leader counts no other copies (§5.4.2).
-func (a *acknowledgements) onCount(e, handled *tape.Event, before *tape.State) *acknowledgement {
-	after := e.State
-	if !a.use.takesLess || handled == nil || before.Match == nil || after.Match == nil {
-		return nil
-	}
-	reply := a.cluster.sent[handled.N]
-	follower := reply.Server
-	request := a.cluster.requestOf(reply)
-	isAcceptance := reply.Message.OK && request.RPC == tape.AppendEntries && request.Term == after.Term
-	sameLeader := a.cluster.servers[follower].highestLeaderTerm == after.Term
-	if !isAcceptance || !sameLeader || after.Match[follower] <= before.Match[follower] {
+	entry, promises := a.promisedEntry(e, request)
+	if !promises || !hasEntry(log, entry) {
 		return nil
 	}
 
-	index := after.Match[follower] - a.use.matchOffset
-	entry, _ := a.cluster.servers[e.Server].log.At(index)
-	if entry.Term != after.Term || index > lastIndex(request) {
-		return nil
-	}
-	return a.add(&acknowledgement{reply: reply, term: after.Term, entry: indexTerm{index, entry.Term}, isCounted: true})
-}
-
-// add records ack and returns it, or returns nil if the follower's log lacks the entry.
-func (a *acknowledgements) add(ack *acknowledgement) *acknowledgement {
-	follower := ack.reply.Server
-	log := &a.cluster.servers[follower].log
-	if !hasEntry(log, ack.entry) {
-		return nil
-	}
-	old := a.highest[follower]
+	ack := &acknowledgement{reply: e, term: request.Term, entry: entry, isCounted: a.cluster.partial != nil}
+	old := a.highest[e.Server]
 	oldAckHolds := old != nil && hasEntry(log, old.entry)
-	if !oldAckHolds || ack.entry.index > old.entry.index {
-		a.highest[follower] = ack
+	if !oldAckHolds || entry.index > old.entry.index {
+		a.highest[e.Server] = ack
 	}
 	return ack
+}
+
+// promisedEntry returns the highest entry that a success reply to request promises, if there is one.
+func (a *acknowledgements) promisedEntry(reply *tape.Event, request *tape.Message) (entry indexTerm, ok bool) {
+	if a.cluster.partial != nil {
+		entry, ok = a.cluster.partial.counted[reply]
+		return entry, ok
+	}
+	if request.Count() == 0 {
+		return indexTerm{}, false
+	}
+	return indexTerm{lastIndex(request), lastEntry(request).Term}, true
 }
 
 // onChange discards a server's highest acknowledgement if the entry has left its log, and checks that the removal was
@@ -121,9 +99,9 @@ type acknowledgement struct {
 
 func (ack *acknowledgement) fact() job.Line {
 	reply := ack.reply
-	counted := ""
+	leader := job.Name(reply.Message.To)
 	if ack.isCounted {
-		counted = ", and that leader counts this copy"
+		return serverFact(reply, reply.Site, "replies to %s in term %d, which makes that leader count its copy of entry %d", leader, ack.term, ack.entry.index)
 	}
-	return serverFact(reply, reply.Site, "acknowledges entry %d to %s in term %d%s", ack.entry.index, job.Name(reply.Message.To), ack.term, counted)
+	return serverFact(reply, reply.Site, "acknowledges entry %d to %s in term %d", ack.entry.index, leader, ack.term)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -20,32 +21,32 @@ func TestAFollowerMustKeepExactlyTheEntriesThatItsLeaderCounts(t *testing.T) {
 		kept := 2 + random.IntN(last-1) // S1 has committed two entries
 		offset := random.IntN(2)
 		restarts := random.IntN(2) == 0
-		pipelines := random.IntN(2) == 0
+		countsLate := random.IntN(2) == 0 // only after S3 has lost the entries
 
-		name := fmt.Sprintf("of %d entries, %d counted and %d kept; offset %d, restart %v, pipelining %v", last, counted, kept, offset, restarts, pipelines)
+		name := fmt.Sprintf("of %d entries, %d counted and %d kept; offset %d, restart %v, late %v", last, counted, kept, offset, restarts, countsLate)
 		t.Run(name, func(t *testing.T) {
 			r := newPlayedRun()
 			log := slices.Repeat([]int{1}, last)
 			r.terms[0] = log
-			replicate := func(follower, counted int) {
+			r.update(0, func(*tape.State) {})
+			replicate := func(follower int) {
 				request := r.deliver(0, r.appendEntries(0, follower, 0, last))
 				r.follow(follower, 1, log...)
 				r.accept(request)
+			}
+			count := func(follower, index int) {
 				r.update(0, func(s *tape.State) {
 					s.Match = slices.Clone(s.Match)
-					s.Match[follower] = counted
+					s.Match[follower] = index
 				})
-				if pipelines {
-					r.post(0, r.appendEntries(0, follower, last, 0))
-				} else {
-					r.post(0, r.appendEntries(0, follower, counted, last-counted))
-				}
 			}
-			r.update(0, func(*tape.State) {})
-			replicate(1, last)
-			replicate(2, counted)
-			r.shiftMatchIndexes(offset)
 
+			replicate(1)
+			count(1, last)
+			replicate(2)
+			if !countsLate {
+				count(2, counted)
+			}
 			want := Acknowledged
 			if restarts {
 				want = Persistence
@@ -53,6 +54,9 @@ func TestAFollowerMustKeepExactlyTheEntriesThatItsLeaderCounts(t *testing.T) {
 				r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
 			}
 			r.follow(2, 1, log[:kept]...)
+			count(2, counted)
+			r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: job.PartialRemark + "Saved"})
+			r.shiftMatchIndexes(offset)
 
 			if kept >= counted {
 				want = ""
@@ -87,7 +91,7 @@ func (r *playedRun) shiftMatchIndexes(offset int) {
 	}
 }
 
-func TestAReplyThatNeverArrivesStillPromisesItsRequest(t *testing.T) {
+func TestAnOrdinaryReplyPromisesItsRequestEvenIfItNeverArrives(t *testing.T) {
 	r := newPlayedRun()
 	request := r.deliver(0, r.appendEntries(0, 2, 0, 3))
 	r.follow(2, 1, 1, 1, 1)

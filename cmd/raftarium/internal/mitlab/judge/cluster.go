@@ -22,9 +22,10 @@ type cluster struct {
 	single             bool // the server has no Raft
 	sawUnreadableReply bool // a reply to a known RPC had no readable result
 
-	// These two cover the whole tape, including events not yet checked.
-	sawUnknownRPC  bool // the probe didn't understand some RPC between servers
-	sawRequestVote bool // some request is definitely a RequestVote
+	// These three cover the whole tape, including events not yet checked.
+	sawUnknownRPC  bool            // the probe didn't understand some RPC between servers
+	sawRequestVote bool            // some request is definitely a RequestVote
+	partial        *partialReplies // nil if every success reply acknowledges its whole request
 }
 
 // newCluster returns the initial state for a tape.

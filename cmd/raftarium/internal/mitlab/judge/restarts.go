@@ -109,6 +109,10 @@ func (r *restarts) checkAcknowledgedEntrySaved(e *tape.Event) *job.Finding {
 		index := ack.entry.index
 		text := fmt.Sprintf("%s restarted without entry %d, which it had acknowledged to the leader. "+
 			"A server must save its log before it replies, and restore it after a crash.", nameOf(e), index)
+		if ack.isCounted {
+			text = fmt.Sprintf("%s restarted without entry %d of term %d, but the leader took its earlier reply as an acknowledgement of that entry. "+
+				"A leader may count only the entries that a follower has saved, and the follower must restore them after a crash.", nameOf(e), index, ack.entry.term)
+		}
 		return violationAt(index, Persistence, "Figure 2", text, ack.fact(), s.restartFact())
 	}
 	return nil

@@ -317,6 +317,9 @@ func (c *call) sendReply(from *incarnation, reply reflect.Value, latency time.Du
 		m := readReply(from.globalID, c.request.RPC, c.messageNumber, reply)
 		m.Latency = int(latency.Microseconds())
 		number = recordSend(from, c.sender.id, &m, at.String())
+		if m.OK && m.RPC == tape.AppendEntries {
+			noteSuccessReply(from.globalID, &c.request, reply)
+		}
 		if m.OK && c.net.onAcceptedRequest != nil {
 			c.net.onAcceptedRequest(c, reply.Type().Elem())
 		}

@@ -64,6 +64,7 @@ func (r *Raft) beforeTick() {
 	switch {
 	case uses("skips-the-disk"):
 		r.saved = r.last()
+	case uses("stops-saving") && r.saved > 0:
 	case uses("background-saves") && r.saved < r.last():
 		r.save()
 	}

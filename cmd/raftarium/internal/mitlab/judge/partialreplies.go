@@ -1,0 +1,115 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"sort"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// partialReplies describes a Raft whose successful AppendEntries replies may acknowledge less than the request, for
+// example because a follower saves in the background. Such a reply promises only what the leader takes from it, and we
+// learn that from the leader's matchIndex.
+type partialReplies struct {
+	field string // the reply's field that may name a lower index
+	// counted maps a reply's Send to the highest matchIndex that its leader took from it.
+	counted map[*tape.Event]indexTerm
+	// matchIsNext means that matchIndex seems to hold the index after the last matching entry. counted allows for that.
+	matchIsNext bool
+}
+
+// findPartialReplies returns nil if every success reply on the tape acknowledges its whole request. It looks ahead,
+// because a follower can crash before its leader handles the reply.
+//
+// A leader may queue replies, so a higher matchIndex counts for the latest reply that has arrived from that follower. If
+// it really came from an earlier one, the promise was already in force. Only an entry of the leader's own term is a
+// promise, because a leader counts no other copies (§5.4.2).
+func findPartialReplies(events []tape.Event) *partialReplies {
+	p := &partialReplies{counted: map[*tape.Event]indexTerm{}}
+	for i := range events {
+		if field, ok := strings.CutPrefix(events[i].Text, job.PartialRemark); ok && events[i].Kind == tape.Remark {
+			p.field = field
+			break
+		}
+	}
+	if p.field == "" {
+		return nil
+	}
+
+	rises := findMatchRises(events)
+	for _, r := range rises {
+		p.matchIsNext = p.matchIsNext || (r.match == r.lastIndex+1 && r.lastIndex >= r.firstOwnIndex)
+	}
+	for _, r := range rises {
+		index := r.match
+		if p.matchIsNext {
+			index--
+		}
+		if index >= r.firstOwnIndex && index <= lastIndex(r.request) {
+			p.counted[r.reply] = indexTerm{index, r.request.Term}
+		}
+	}
+	return p
+}
+
+// warnings tells the student if matchIndex is unreadable throughout the tape. p may be nil.
+func (p *partialReplies) warnings(events []tape.Event) []tape.Finding {
+	hasMatch := func(e tape.Event) bool { return e.State != nil && e.State.Match != nil }
+	if p == nil || slices.ContainsFunc(events, hasMatch) {
+		return nil
+	}
+	return []tape.Finding{notJudged(fmt.Sprintf("whether a follower keeps the entries that it has acknowledged. "+
+		"The field %s of your reply may acknowledge only part of a request, so `lab` needs matchIndex to see which entries the leader counts.\n"+
+		"  It can read matchIndex from a slice of integers. If yours has another name, add --field matchIndex=NAME.", p.field))}
+}
+
+// matchRise is a leader raising a follower's matchIndex after that follower has accepted an AppendEntries.
+type matchRise struct {
+	reply   *tape.Event // the latest reply that has arrived from the follower
+	request *tape.Message
+	match   int
+	// The leader's own term covers these indexes of its log. The range may be empty.
+	firstOwnIndex, lastIndex int
+}
+
+func findMatchRises(events []tape.Event) (rises []matchRise) {
+	c := newCluster(events)
+	var latestReply [tape.MaxServers][tape.MaxServers]int // message numbers plus 1, by recipient and then by sender
+	for i := range events {
+		switch e := &events[i]; e.Kind {
+		case tape.Boot:
+			c.onBoot(e)
+		case tape.Send:
+			c.onSend(e)
+		case tape.Deliver:
+			if send := c.sent[e.N]; !isRequest(send.Message) && send.Message.RPC != tape.RequestVote {
+				latestReply[e.Server][send.Server] = max(latestReply[e.Server][send.Server], e.N+1)
+			}
+		case tape.Change:
+			before, _ := c.onChange(e)
+			if before == nil || before.Match == nil || before.Term != e.State.Term || !hasLog(e.State) {
+				continue
+			}
+			for follower, match := range e.State.Match {
+				if number := latestReply[e.Server][follower] - 1; number >= 0 && match > before.Match[follower] {
+					rises = appendRise(rises, c, e, c.sent[number], match)
+				}
+			}
+		}
+	}
+	return rises
+}
+
+// appendRise appends the rise in a leader's Change, if reply accepts an AppendEntries of that leader's term.
+func appendRise(rises []matchRise, c *cluster, change, reply *tape.Event, match int) []matchRise {
+	request := c.requestOf(reply)
+	if !reply.Message.OK || request.RPC != tape.AppendEntries || request.Term != change.State.Term {
+		return rises
+	}
+	log := &c.servers[change.Server].log
+	own := sort.Search(len(log.Entries), func(i int) bool { return log.Entries[i].Term >= request.Term })
+	return append(rises, matchRise{reply: reply, request: request, match: match, firstOwnIndex: log.Base + 1 + own, lastIndex: log.Last()})
+}
