@@ -112,6 +112,7 @@ func TestSourceLeavesOutATeachersFilesButNotTheirExercise(t *testing.T) {
 	private := []string{
 		"docs/scenarios/midterm-key.txt", "tests/exercises/hidden.txt", "tests/exercises/ann/node.go",
 		"tests/exercises/01-election.csv", "tests/exercises/01-election.html", "tests/exercises/01-election/.env",
+		"tests/exercises/2026-grades/grades.csv",
 	}
 	err = fs.WalkDir(Source, ".", func(name string, d fs.DirEntry, err error) error {
 		if isExercise, _ := path.Match("tests/exercises/[0-9]*", name); isExercise {

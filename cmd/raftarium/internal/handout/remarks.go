@@ -30,6 +30,7 @@ func writeRemarks(w io.Writer, p *plan) {
 		}
 	}
 	if len(p.leftOut) > 0 {
-		fmt.Fprintf(w, "note: the handout leaves these files out, because the exercises don't use them:\n  %s\n", strings.Join(p.leftOut, "\n  "))
+		fmt.Fprintf(w, "note: the handout leaves out the files below. If students need one, name it in a //go:embed line of its exercise.\n  %s\n",
+			strings.Join(p.leftOut, "\n  "))
 	}
 }

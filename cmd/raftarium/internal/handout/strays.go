@@ -43,7 +43,7 @@ func checkNoStrays(added []string) error {
 		return nil
 	}
 	return fmt.Errorf("these Go files aren't part of raftarium, so they may be private:\n%s"+
-		"Move them out of raftarium's source folder, and run handout there.\n"+
+		"Move them out of raftarium's source folder, and then run handout in the source folder again.\n"+
 		"If your students need them, add these paths to %s", &list, inventory)
 }
 
