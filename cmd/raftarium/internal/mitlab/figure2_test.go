@@ -220,9 +220,20 @@ func TestAReplyMayAcknowledgeLessEvenIfMatchIndexIsUnreadable(t *testing.T) {
 		report := expectReport(t, runnerFor(t, design, DefaultSeeds, "persistence", "crashes"), 0)
 
 		expect.Len(t, "warnings for "+design, report.Warnings, 0)
-		expect.Contains(t, "the skipped checks for "+design, fmt.Sprint(report.Reasons), "The field Behind of your reply", "--field matchIndex=NAME")
+		expect.Contains(t, "the skipped checks for "+design, fmt.Sprint(report.Reasons), "differ in the field Behind", "--field matchIndex=NAME")
 	}
 	requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
+}
+
+func TestOtherFieldsOfAReplyExcuseNoFollower(t *testing.T) {
+	_, runnerFor := figure2Lab(t, "r.match", "r.confirmed", "next, match", "next, confirmed",
+		"Match, Behind int", "Match, Behind, To, CommitIndex, LogLength, Next int",
+		"a.OK = true // blame: unsaved-log", "a.To, a.CommitIndex, a.LogLength, a.Next = u.From, r.commit, r.last()+1, u.PrevIndex+len(u.Entries)\n\ta.OK = true //")
+
+	o := requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
+
+	expect.Contains(t, "the finding", o.Failure.Finding.Text, "which it had acknowledged to the leader")
+	expect.Len(t, "warnings", o.Warnings, 0)
 }
 
 func TestALateSaveRaftStateFails(t *testing.T) {

@@ -62,8 +62,9 @@ func (p *partialReplies) warnings(events []tape.Event) []tape.Finding {
 		return nil
 	}
 	return []tape.Finding{notJudged(fmt.Sprintf("whether a follower keeps the entries that it has acknowledged. "+
-		"The field %s of your reply may acknowledge only part of a request, so `lab` needs matchIndex to see which entries the leader counts.\n"+
-		"  It can read matchIndex from a slice of integers. If yours has another name, add --field matchIndex=NAME.", p.field))}
+		"Your success replies differ in the field %s, which could mean that they acknowledge only part of a request.\n"+
+		"  `lab` then checks the entries that the leader counts, but it can't read your matchIndex. "+
+		"If that is a slice of integers with another name, add --field matchIndex=NAME.", p.field))}
 }
 
 // matchRise is a leader raising a follower's matchIndex after that follower has accepted an AppendEntries.
