@@ -95,8 +95,9 @@ func findMatchRises(events []tape.Event) (rises []matchRise) {
 				continue
 			}
 			for follower, match := range e.State.Match {
-				if number := latestReply[e.Server][follower] - 1; number >= 0 && match > before.Match[follower] {
-					rises = appendRise(rises, c, e, c.sent[number], match)
+				number := latestReply[e.Server][follower] - 1
+				if number >= 0 && match > before.Match[follower] && acceptsEntriesIn(c, c.sent[number], e.State.Term) {
+					rises = append(rises, newMatchRise(c, c.sent[number], match))
 				}
 			}
 		}
@@ -104,13 +105,15 @@ func findMatchRises(events []tape.Event) (rises []matchRise) {
 	return rises
 }
 
-// appendRise appends the rise in a leader's Change, if reply accepts an AppendEntries of that leader's term.
-func appendRise(rises []matchRise, c *cluster, change, reply *tape.Event, match int) []matchRise {
+// acceptsEntriesIn reports whether reply accepts an AppendEntries of the given term.
+func acceptsEntriesIn(c *cluster, reply *tape.Event, term int) bool {
 	request := c.requestOf(reply)
-	if !reply.Message.OK || request.RPC != tape.AppendEntries || request.Term != change.State.Term {
-		return rises
-	}
-	log := &c.servers[change.Server].log
+	return reply.Message.OK && request.RPC == tape.AppendEntries && request.Term == term
+}
+
+func newMatchRise(c *cluster, reply *tape.Event, match int) matchRise {
+	request := c.requestOf(reply)
+	log := &c.servers[reply.Message.To].log
 	own := sort.Search(len(log.Entries), func(i int) bool { return log.Entries[i].Term >= request.Term })
-	return append(rises, matchRise{reply: reply, request: request, match: match, firstOwnIndex: log.Base + 1 + own, lastIndex: log.Last()})
+	return matchRise{reply: reply, request: request, match: match, firstOwnIndex: log.Base + 1 + own, lastIndex: log.Last()}
 }
