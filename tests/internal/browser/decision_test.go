@@ -18,7 +18,10 @@ func TestAReplayWithTheRuleShowsItsDecisionAndSurvivesAReload(t *testing.T) {
 	r.saying("pair/decision/A", "although it wasn't committed")
 
 	harm := r.paused()
-	r.until("the address names the harm's position", func() bool { return r.address().Events == uint64(harm.Events) })
+	r.until("the address names the harm's position, and is paused", func() bool {
+		address := r.address()
+		return address.Events == uint64(harm.Events) && !address.Play
+	})
 	r.ok(r.Reload())
 	r.saying("pair/decision/A", "although it wasn't committed")
 	r.saying("tip/text", "That is why Raft has the rule")
