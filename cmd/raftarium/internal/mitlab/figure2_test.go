@@ -204,7 +204,9 @@ func TestFigure2(t *testing.T) {
 func TestFalsePromisesFailEvenIfTheLogIsUnreadable(t *testing.T) {
 	_, runnerFor := figure2Lab(t, "Log", "Diary", "[]Item\n}", "[]Item; spare []Item\n}")
 
-	for _, c := range []struct{ bug, run string }{{"blind-ack", "early-snapshot"}, {"saves-later", "commit-crash"}} {
+	for _, c := range []struct{ bug, run string }{
+		{"blind-ack", "early-snapshot"}, {"saves-later", "commit-crash"}, {"background-saves+claims-one-more", "commit-crash"},
+	} {
 		t.Run(c.bug, func(t *testing.T) {
 			report := expectReport(t, runnerFor(t, c.bug, DefaultSeeds, c.run), cli.StatusUnsafe)
 
@@ -223,6 +225,9 @@ func TestAReplyMayAcknowledgeLessEvenIfMatchIndexIsUnreadable(t *testing.T) {
 		expect.Contains(t, "the skipped checks for "+design, fmt.Sprint(report.Reasons), "differ in the field Behind", "--field matchIndex=NAME")
 	}
 	requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
+
+	o := requireFailure(t, runnerFor(t, "background-saves+claims-one-more", DefaultSeeds, "commit-crash"), judge.Persistence)
+	expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), "makes that leader count its copy")
 }
 
 func TestOtherFieldsOfAReplyExcuseNoFollower(t *testing.T) {

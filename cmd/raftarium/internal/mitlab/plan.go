@@ -93,8 +93,8 @@ func (p *plan) awaitCommit() *plan { return p.add(job.Step{Op: job.Agree, Option
 // awaitApply waits, at most a second, for the instant at which a command is first applied on any server.
 func (p *plan) awaitApply() *plan { return p.do(job.AtApply) }
 
-// awaitApplyBeforeSave is like awaitApply, but meanwhile it stalls any leader goroutine that is about to save.
-func (p *plan) awaitApplyBeforeSave() *plan { return p.on(job.AtApply, leader) }
+// awaitApplyBeforeSave is like awaitApply, but meanwhile it stalls the servers' goroutines that are about to save.
+func (p *plan) awaitApplyBeforeSave(servers int) *plan { return p.on(job.AtApply, servers) }
 
 // These steps take no time. cutOff partitions the given servers from the rest until heal.
 

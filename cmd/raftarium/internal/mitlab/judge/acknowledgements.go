@@ -94,7 +94,7 @@ type acknowledgement struct {
 	reply     *tape.Event // the follower's success reply
 	term      int         // the leader's term
 	entry     indexTerm
-	isCounted bool // the entry is known from the leader's matchIndex, rather than from the request
+	isCounted bool // the entry is known from the leader's state, rather than from the request
 }
 
 func (ack *acknowledgement) fact() job.Line {

@@ -67,6 +67,53 @@ func TestAFollowerMustKeepExactlyTheEntriesThatItsLeaderCounts(t *testing.T) {
 	}
 }
 
+// Both followers get some of S1's entries and reply with success. S3 loses a suffix of its log, by a restart or by
+// truncating it, and only then does S1 commit.
+func TestWithoutMatchIndexAFollowerMustKeepTheEntriesThatACommitNeeds(t *testing.T) {
+	for seed := range uint64(300) {
+		random := rand.New(rand.NewPCG(seed, 2))
+		last := 4 + random.IntN(5)
+		onS2 := 3 + random.IntN(last-2) // S2 starts with three entries
+		committed := 3 + random.IntN(last-2)
+		kept := 2 + random.IntN(last-1)
+		restarts := random.IntN(2) == 0
+		s2StoresLate := random.IntN(2) == 0 // only after its reply
+
+		name := fmt.Sprintf("of %d entries, %d on S2, %d committed and %d kept; restart %v, late %v", last, onS2, committed, kept, restarts, s2StoresLate)
+		t.Run(name, func(t *testing.T) {
+			r := newPlayedRun()
+			log := slices.Repeat([]int{1}, last)
+			r.lead(0, 1, log...)
+
+			request := r.deliver(0, r.appendEntries(0, 1, 0, onS2))
+			if !s2StoresLate {
+				r.follow(1, 1, log[:onS2]...)
+			}
+			r.accept(request)
+			r.follow(1, 1, log[:onS2]...)
+
+			request = r.deliver(0, r.appendEntries(0, 2, 0, last))
+			r.follow(2, 1, log...)
+			r.accept(request)
+			want := Acknowledged
+			if restarts {
+				want = Persistence
+				r.add(tape.Event{Kind: tape.Crash, Server: 2})
+				r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
+			}
+			r.follow(2, 1, log[:kept]...)
+
+			r.update(0, func(s *tape.State) { s.Commit = committed })
+			r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: job.PartialRemark + "Saved"})
+
+			if kept >= committed || onS2 >= committed {
+				want = ""
+			}
+			expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), want)
+		})
+	}
+}
+
 // brokenRule returns the rule of the run's failure, or "". It tolerates AppendOnly, because a playedRun rewrites the whole
 // log in every state.
 func (r *playedRun) brokenRule() string {

@@ -3,7 +3,6 @@ package judge
 import (
 	"fmt"
 	"slices"
-	"sort"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -12,7 +11,7 @@ import (
 
 // partialReplies describes a Raft whose successful AppendEntries replies may acknowledge less than the request, for
 // example because a follower saves in the background. Such a reply promises only what the leader takes from it, and we
-// learn that from the leader's matchIndex.
+// learn that from the leader's state; see [matchRise].
 type partialReplies struct {
 	field string // the reply's field that may name a lower index
 	// counted maps a reply's Send to the highest matchIndex that its leader took from it.
@@ -61,59 +60,8 @@ func (p *partialReplies) warnings(events []tape.Event) []tape.Finding {
 	if p == nil || slices.ContainsFunc(events, hasMatch) {
 		return nil
 	}
-	return []tape.Finding{notJudged(fmt.Sprintf("whether a follower keeps the entries that it has acknowledged. "+
+	return []tape.Finding{notJudged(fmt.Sprintf("whether a follower keeps an acknowledged entry if no commit depends on its copy. "+
 		"Your success replies differ in the field %s, which could mean that they acknowledge only part of a request.\n"+
-		"  `lab` then checks the entries that the leader counts, but it can't read your matchIndex. "+
+		"  To see what else the leader counts, `lab` needs your matchIndex. "+
 		"If that is a slice of integers with another name, add --field matchIndex=NAME.", p.field))}
-}
-
-// matchRise is a leader raising a follower's matchIndex after that follower has accepted an AppendEntries.
-type matchRise struct {
-	reply   *tape.Event // the latest reply that has arrived from the follower
-	request *tape.Message
-	match   int
-	// The leader's own term covers these indexes of its log. The range may be empty.
-	firstOwnIndex, lastIndex int
-}
-
-func findMatchRises(events []tape.Event) (rises []matchRise) {
-	c := newCluster(events)
-	var latestReply [tape.MaxServers][tape.MaxServers]int // message numbers plus 1, by recipient and then by sender
-	for i := range events {
-		switch e := &events[i]; e.Kind {
-		case tape.Boot:
-			c.onBoot(e)
-		case tape.Send:
-			c.onSend(e)
-		case tape.Deliver:
-			if send := c.sent[e.N]; !isRequest(send.Message) && send.Message.RPC != tape.RequestVote {
-				latestReply[e.Server][send.Server] = max(latestReply[e.Server][send.Server], e.N+1)
-			}
-		case tape.Change:
-			before, _ := c.onChange(e)
-			if before == nil || before.Match == nil || before.Term != e.State.Term || !hasLog(e.State) {
-				continue
-			}
-			for follower, match := range e.State.Match {
-				number := latestReply[e.Server][follower] - 1
-				if number >= 0 && match > before.Match[follower] && acceptsEntriesIn(c, c.sent[number], e.State.Term) {
-					rises = append(rises, newMatchRise(c, c.sent[number], match))
-				}
-			}
-		}
-	}
-	return rises
-}
-
-// acceptsEntriesIn reports whether reply accepts an AppendEntries of the given term.
-func acceptsEntriesIn(c *cluster, reply *tape.Event, term int) bool {
-	request := c.requestOf(reply)
-	return reply.Message.OK && request.RPC == tape.AppendEntries && request.Term == term
-}
-
-func newMatchRise(c *cluster, reply *tape.Event, match int) matchRise {
-	request := c.requestOf(reply)
-	log := &c.servers[reply.Message.To].log
-	own := sort.Search(len(log.Entries), func(i int) bool { return log.Entries[i].Term >= request.Term })
-	return matchRise{reply: reply, request: request, match: match, firstOwnIndex: log.Base + 1 + own, lastIndex: log.Last()}
 }

@@ -278,7 +278,11 @@ func (r *Raft) savesBeforeReply(u Update, a *Answer) bool {
 	if !uses("background-saves") {
 		return len(u.Entries) > 0
 	}
-	a.Behind += max(0, u.PrevIndex+len(u.Entries)-r.saved)
+	claimed := r.saved
+	if uses("claims-one-more") {
+		claimed++
+	}
+	a.Behind += max(0, u.PrevIndex+len(u.Entries)-claimed)
 	return false
 }
 
