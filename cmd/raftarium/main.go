@@ -29,7 +29,11 @@ func main() {
 		Package:  "./cmd/raftarium",
 		Window:   command.Window(command.Program{Code: code}),
 		Pictures: command.Pictures(),
-		Bundle:   cli.Bundle{Source: raftarium.Source, Manual: cli.Manual{Files: manualFiles, Sections: manualSections}},
+		Bundle: cli.Bundle{
+			Source:    raftarium.Source,
+			Manual:    cli.Manual{Files: manualFiles, Sections: manualSections},
+			CheckSite: handout.CheckSite,
+		},
 	}
 	bare.Main(program, ownCommands()...)
 }

@@ -42,6 +42,8 @@ func (p *Program) Example(header, line string) string {
 type Bundle struct {
 	Source fs.FS // has go.mod at its root
 	Manual Manual
+	// CheckSite, if not nil, returns an error if a private file could be published along with a site.
+	CheckSite func() error
 }
 
 // Manual holds callbacks that generate the manual. Importing the generator instead would link a Markdown parser into

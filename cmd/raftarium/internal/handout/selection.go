@@ -1,12 +1,9 @@
 package handout
 
 import (
-	"go/build"
 	"io/fs"
 	"net/url"
-	"os"
 	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,15 +14,15 @@ import (
 // .raft scenario that this README names, or embedded by a shipped package. Paths are relative to the source folder, and
 // use slashes.
 type selection struct {
-	root string
+	source fs.FS
 	// isShipped maps each file that was considered to the decision. A skipped folder's path ends in a slash.
 	isShipped map[string]bool
 }
 
 // selectFiles returns the sorted paths of the files to copy from folders, and of those to tell the teacher about
 // because they're left out. Folders are searched recursively unless they end in "/*".
-func selectFiles(root string, folders []string) (shipped, leftOut []string, err error) {
-	s := selection{root: root, isShipped: map[string]bool{}}
+func selectFiles(source fs.FS, folders []string) (shipped, leftOut []string, err error) {
+	s := selection{source: source, isShipped: map[string]bool{}}
 	for _, pattern := range folders {
 		folder, shallow := strings.CutSuffix(pattern, "/*")
 		if err := s.addTree(folder, shallow); err != nil {
@@ -42,7 +39,11 @@ func selectFiles(root string, folders []string) (shipped, leftOut []string, err 
 		}
 	}
 	for folder := range packages {
-		s.addEmbedded(folder)
+		for _, file := range embeddedFiles(source, folder) {
+			if !isGenerated(file.embedder) { // such as the answer key, which students don't get
+				s.isShipped[file.name] = true
+			}
+		}
 	}
 	return s.list(true), s.list(false), nil
 }
@@ -60,7 +61,7 @@ func (s *selection) list(shipped bool) (names []string) {
 // addTree considers the files in folder. It passes over tests without a word, because every source folder has them, and
 // they need packages that aren't handed out.
 func (s *selection) addTree(folder string, shallow bool) error {
-	return fs.WalkDir(os.DirFS(s.root), folder, func(name string, d fs.DirEntry, err error) error {
+	return fs.WalkDir(s.source, folder, func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil || name == folder:
 			return err
@@ -107,7 +108,7 @@ var (
 // addNamedFiles ships the images that a README shows or links to, and the scenarios that it mentions by a path from
 // its own folder.
 func (s *selection) addNamedFiles(readme string) {
-	data, _ := fs.ReadFile(os.DirFS(s.root), readme) // copying the README reports the error
+	data, _ := fs.ReadFile(s.source, readme) // copying the README reports the error
 	text := htmlComment.ReplaceAllString(string(data), "")
 	folder := path.Dir(readme)
 
@@ -130,37 +131,7 @@ func (s *selection) addNamedFiles(readme string) {
 }
 
 func (s *selection) addIfRegular(name string) {
-	if info, err := fs.Lstat(os.DirFS(s.root), name); err == nil && info.Mode().IsRegular() {
+	if info, err := fs.Lstat(s.source, name); err == nil && info.Mode().IsRegular() {
 		s.isShipped[name] = true
-	}
-}
-
-// addEmbedded ships the files that the package in folder embeds, by the go command's rules. It ignores errors, which
-// the compiler explains better.
-func (s *selection) addEmbedded(folder string) {
-	source := os.DirFS(s.root)
-	pkg, _ := build.ImportDir(filepath.Join(s.root, filepath.FromSlash(folder)), 0)
-	for _, pattern := range pkg.EmbedPatterns {
-		embedder := path.Join(folder, filepath.Base(pkg.EmbedPatternPos[pattern][0].Filename))
-		if isGenerated(embedder) { // such as the answer key, which students don't get
-			continue
-		}
-		pattern, includesHidden := strings.CutPrefix(pattern, "all:")
-		matches, _ := fs.Glob(source, path.Join(folder, pattern))
-		for _, match := range matches {
-			_ = fs.WalkDir(source, match, func(name string, d fs.DirEntry, err error) error {
-				if err != nil {
-					return err
-				}
-				isSkipped := name != match && !includesHidden && isIgnoredByGo(d.Name())
-				if isSkipped && d.IsDir() {
-					return fs.SkipDir
-				}
-				if !isSkipped && d.Type().IsRegular() {
-					s.isShipped[name] = true
-				}
-				return nil
-			})
-		}
 	}
 }

@@ -116,7 +116,7 @@ func TestAFileIsShippedOnlyForAReason(t *testing.T) {
 			put(t, source, e+"/e.go", "package e\nimport \"embed\"\n//go:embed e.go "+c.embed+"\nvar files embed.FS\n")
 			put(t, source, c.file, "")
 
-			shipped, _, err := selectFiles(source, []string{e})
+			shipped, _, err := selectFiles(os.DirFS(source), []string{e})
 
 			expect.Equal(t, "the error", err, nil)
 			expect.Equal(t, c.file+" is shipped", slices.Contains(shipped, c.file), c.want)
@@ -130,7 +130,7 @@ func TestAFileThatOnlyTheAnswerKeyEmbedsIsLeftOut(t *testing.T) {
 	put(t, source, path.Join(folder, judgeFile), "package judge\nimport _ \"embed\"\n//go:embed key.txt\nvar key string\n")
 	put(t, source, folder+"/judge/key.txt", "private")
 
-	_, leftOut, err := selectFiles(source, []string{folder})
+	_, leftOut, err := selectFiles(os.DirFS(source), []string{folder})
 
 	expect.Equal(t, "the error", err, nil)
 	expect.DeepEqual(t, "the files that are left out", leftOut, []string{folder + "/judge/key.txt"})

@@ -5,50 +5,123 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"slices"
 	"strings"
+
+	"raftarium"
+	"raftarium/web"
 )
 
-// inventory is the file that lists raftarium's own Go files in a full handout, one path per line. Nothing else tells a
-// teacher's solution from our code: it may compile in any of our packages, and it may be committed to Git.
-const inventory = "cmd/raftarium/internal/handout/inventory.txt"
+// A stray file belongs neither to raftarium nor to an exercise, so it may be private. Most strays simply stay out of a
+// handout, a site and the program. This file finds those that can't, and refuses to publish anything until they're gone.
 
-// addedGoFiles returns the Go files among shipped that the inventory of the source folder at root doesn't list.
-func addedGoFiles(root string, shipped []string) (added []string, err error) {
-	text, err := fs.ReadFile(os.DirFS(root), inventory)
-	if err != nil {
-		return nil, fmt.Errorf("the source folder %s doesn't belong to this version of raftarium: %w", root, err)
+// CheckSite returns an error if a stray file is in this program, or could be compiled into the page of a site.
+func CheckSite() error {
+	if err := checkBuiltIn(raftarium.Source); err != nil {
+		return err
 	}
-	isOurs := map[string]bool{}
-	for line := range strings.Lines(string(text)) {
-		isOurs[strings.TrimSpace(line)] = true
+	if root := web.FindCheckout(); root != "" {
+		return checkPackages(os.DirFS(root))
 	}
-	for _, name := range shipped {
-		if path.Ext(name) == ".go" && !isOurs[name] {
-			added = append(added, name)
-		}
-	}
-	return added, nil
+	return nil
 }
 
-// checkNoStrays returns an error if any of the added Go files is outside the exercises' folders, which teachers may
-// extend. Leaving such a file out isn't safe, because the handout might not compile without it.
-func checkNoStrays(added []string) error {
-	var list strings.Builder
-	for _, name := range added {
-		if !isInExercise(name) {
-			fmt.Fprintf(&list, "  %s\n", name)
+// checkBuiltIn checks the source that a program has embedded, because teachers pass the program on to other graders.
+// No go:embed pattern can tell an exercise's images and data from a table of grades beside them.
+func checkBuiltIn(source fs.FS) error {
+	listed, err := readInventory(source)
+	if err != nil {
+		return err
+	}
+	isUsed, err := exerciseFiles(source)
+	if err != nil {
+		return err
+	}
+
+	var strays []string
+	err = fs.WalkDir(source, ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() {
+			return err
+		}
+		isStray := listed.lacks(name) && !isTeachersSolution(name)
+		if isInExercise(name) {
+			isTest := strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/")
+			isStray = !isUsed[name] && !isTest
+		}
+		if isStray {
+			strays = append(strays, name)
+		}
+		return nil
+	})
+	if err != nil || len(strays) == 0 {
+		return err
+	}
+	return strayError("this program contains files that belong neither to raftarium nor to an exercise", strays,
+		"Then build raftarium again there, and don't pass this copy on:\n  go install ./cmd/raftarium")
+}
+
+// exerciseFiles returns the set of files that students get from the exercises in source, or that their Go code embeds.
+func exerciseFiles(source fs.FS) (isUsed map[string]bool, err error) {
+	var folders []string
+	exams, _ := fs.Glob(source, exercisesDir+"/[0-9]*/exam") // the pattern is valid
+	for _, exam := range exams {
+		folders = append(folders, path.Dir(exam))
+	}
+	shipped, _, err := selectFiles(source, folders)
+
+	isUsed = map[string]bool{}
+	for _, name := range shipped {
+		isUsed[name] = true
+		if isGenerated(name) {
+			for _, file := range embeddedFiles(source, path.Dir(name)) {
+				isUsed[file.name] = true
+			}
 		}
 	}
-	if list.Len() == 0 {
+	return isUsed, err
+}
+
+// checkPackages checks the packages of a source folder, apart from the exercises, which the page doesn't import.
+func checkPackages(source fs.FS) error {
+	listed, err := readInventory(source)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, folder := range listed.folders() {
+		if !strings.HasPrefix(folder, exercisesDir+"/") {
+			inFolder, _ := fs.Glob(source, path.Join(folder, "[^._]*.go")) // an invalid pattern matches nothing
+			names = append(names, inFolder...)
+		}
+	}
+	return checkAddedCode(listed.added(names))
+}
+
+// checkAddedCode returns an error if any of the added Go files is outside the exercises' folders, which teachers may
+// extend. Leaving such a file out isn't safe, because the rest might not compile without it.
+func checkAddedCode(added []string) error {
+	strays := slices.DeleteFunc(slices.Clone(added), isInExercise)
+	if len(strays) == 0 {
 		return nil
 	}
-	return fmt.Errorf("these Go files aren't part of raftarium, so they may be private:\n%s"+
-		"Move them out of raftarium's source folder, and then run handout in the source folder again.\n"+
-		"If your students need them, add these paths to %s", &list, inventory)
+	return strayError("these Go files aren't part of raftarium", strays, "Then run this command again.")
+}
+
+func strayError(problem string, strays []string, nextStep string) error {
+	advice := "They may be private, so move them out of raftarium's source folder."
+	if slices.ContainsFunc(strays, isProgramCode) {
+		advice += "\nTo publish a Go file instead, add its path to " + inventoryFile + "."
+	}
+	return fmt.Errorf("%s:\n  %s\n%s\n%s", problem, strings.Join(strays, "\n  "), advice, nextStep)
 }
 
 // isInExercise reports whether a path is in a numbered exercise's folder.
-func isInExercise(name string) bool {
-	rest, ok := strings.CutPrefix(name, exercisesDir+"/")
+func isInExercise(name string) bool { return isInNumberedFolder(exercisesDir, name) }
+
+// isTeachersSolution reports whether a path is part of the solution to a teacher's own exercise.
+func isTeachersSolution(name string) bool { return isInNumberedFolder(referenceDir, name) }
+
+func isInNumberedFolder(parent, name string) bool {
+	rest, ok := strings.CutPrefix(name, parent+"/")
 	return ok && '0' <= rest[0] && rest[0] <= '9'
 }

@@ -1,8 +1,8 @@
 package handout
 
 import (
-	"flag"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
 	"os"
 	"path"
@@ -11,41 +11,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium"
 	"raftarium/internal/testutil/expect"
 	"raftarium/tests/exercises/syllabus"
 )
-
-var update = flag.Bool("update", false, "rewrite inventory.txt from the source folder")
-
-func TestInventory(t *testing.T) {
-	ours := slices.DeleteFunc(syllabus.All(), isTeacherAdded)
-	shipped, _, err := selectFiles(root, handoutFolders(ours, true))
-	if err != nil {
-		t.Fatalf("selecting the files: %v", err)
-	}
-	want := slices.DeleteFunc(shipped, func(name string) bool { return path.Ext(name) != ".go" || isGenerated(name) })
-	file := filepath.Join(root, inventory)
-	if *update {
-		put(t, root, inventory, strings.Join(want, "\n")+"\n")
-	}
-
-	text, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatalf("reading the inventory: %v", err)
-	}
-	listed := strings.Fields(string(text))
-	const advice = "run `go test ./cmd/raftarium/internal/handout -run TestInventory -update`"
-	for _, name := range want {
-		if !slices.Contains(listed, name) {
-			t.Errorf("inventory.txt lacks %s: if students may read that file, %s", name, advice)
-		}
-	}
-	for _, name := range listed {
-		if !slices.Contains(want, name) {
-			t.Errorf("inventory.txt lists %s, which a handout doesn't have: %s", name, advice)
-		}
-	}
-}
 
 func TestAGoFileInAnyFolderIsLeftOutOrNamed(t *testing.T) {
 	source := copyOfSource(t)
@@ -100,13 +69,96 @@ func TestAGoFileIsShippedOnceTheTeacherListsIt(t *testing.T) {
 	const helper = "tests/exercises/lab/my helper.go"
 	source := copyOfSource(t)
 	put(t, source, helper, "package lab")
-	text, err := os.ReadFile(filepath.Join(source, inventory))
+	text, err := os.ReadFile(filepath.Join(source, inventoryFile))
 	if err != nil {
 		t.Fatalf("reading the inventory: %v", err)
 	}
-	put(t, source, inventory, string(text)+"  "+helper+"\r\n")
+	put(t, source, inventoryFile, string(text)+"  "+helper+"\r\n")
 
 	shipped := mustPlan(t, source, options{last: wholeCourse}).shipped
 
 	expect.Equal(t, helper+" is shipped", slices.Contains(shipped, helper), true)
+}
+
+// namedFiles returns the files that a refusal lists. err may be nil.
+func namedFiles(err error) (names []string) {
+	list, _, _ := strings.Cut(fmt.Sprint(err), "They may be private")
+	for line := range strings.Lines(list) {
+		if name, ok := strings.CutPrefix(line, "  "); ok {
+			names = append(names, strings.TrimSpace(name))
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// sourceFolders returns the folders of the embedded source, apart from its root.
+func sourceFolders(t *testing.T) (folders []string) {
+	t.Helper()
+	err := fs.WalkDir(raftarium.Source, ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && d.IsDir() && name != "." {
+			folders = append(folders, name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatalf("listing the embedded source: %v", err)
+	}
+	return folders
+}
+
+func TestAProgramNamesExactlyItsStrayFiles(t *testing.T) {
+	const own = exercisesDir + "/11-quorum/"
+	source := copyOfSource(t)
+	put(t, source, own+"README.md", "![a](a.png) ![b](img/b.JPG) Open `demo.raft`.")
+	put(t, source, own+"main.go", "package main\nimport _ \"embed\"\n//go:embed table.csv\nvar table string\n")
+	put(t, source, own+"exam/exam.go", "package exam\nimport \"embed\"\n//go:embed cases\nvar cases embed.FS\n")
+	put(t, source, own+judgeFile, "package judge\nimport _ \"embed\"\n//go:embed key.txt\nvar key string\n")
+	for _, name := range []string{
+		"a.png", "img/b.JPG", "demo.raft", "table.csv", "exam/cases/a.txt", "exam/helper/helper.go", "judge/key.txt",
+		"own_test.go", "testdata/a.txt", "../reference/11-quorum/node.go", "../01-election/exam/more.go",
+	} {
+		put(t, source, path.Join(own, name), "")
+	}
+	expect.Equal(t, "the error for a teacher's own exercise", checkBuiltIn(os.DirFS(source)), nil)
+
+	names := []string{"grades.csv", "SOLUTION.md", "seeds", "node.go.old", "scan.png", "midterm.raft", "downloads/ann.zip"}
+	random := rand.New(rand.NewPCG(1, 2))
+	strays := []string{own + "grades.csv", own + "exam/seeds.txt", own + "judge/notes.txt", exercisesDir + "/01-submissions/ann/node.go"}
+	for _, folder := range sourceFolders(t) {
+		name := "mine.go" // the patterns take nothing else from the other folders
+		if isInExercise(folder) {
+			name = names[random.IntN(len(names))]
+		}
+		strays = append(strays, path.Join(folder, name))
+	}
+	for _, name := range strays {
+		put(t, source, name, "")
+	}
+
+	slices.Sort(strays)
+	expect.DeepEqual(t, "the named files", namedFiles(checkBuiltIn(os.DirFS(source))), strays)
+}
+
+func TestASiteNamesAGoFileInAnyOfOurPackages(t *testing.T) {
+	source := copyOfSource(t)
+	for _, name := range []string{
+		"viz/app/mine_test.go", "viz/app/_old.go", "viz/app/notes.txt", "cmd/myraft/main.go", "my/raft/raft.go",
+		exercisesDir + "/01-election/helper.go", finaleDir + "/node.go",
+	} {
+		put(t, source, name, "")
+	}
+	expect.Equal(t, "the error for files that the page can't contain", checkPackages(os.DirFS(source)), nil)
+
+	var strays []string
+	for _, folder := range sourceFolders(t) {
+		code, _ := fs.Glob(raftarium.Source, folder+"/*.go")
+		if slices.ContainsFunc(code, isProgramCode) && !strings.HasPrefix(folder, exercisesDir) {
+			strays = append(strays, folder+"/debug_js.go")
+			put(t, source, folder+"/debug_js.go", "")
+		}
+	}
+
+	slices.Sort(strays)
+	expect.DeepEqual(t, "the named files", namedFiles(checkPackages(os.DirFS(source))), strays)
 }

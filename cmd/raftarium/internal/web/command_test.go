@@ -57,6 +57,17 @@ func TestForeignDirectoryIsRefusedBeforeTheBuild(t *testing.T) {
 	}
 }
 
+func TestAStrayFileStopsASiteBeforeTheBuild(t *testing.T) {
+	p := clitest.Program()
+	p.Package = "raftarium/nowhere"
+	p.Bundle.CheckSite = func() error { return errors.New("found mine.go") }
+
+	r := clitest.InvokeWith(t.Context(), t, p, "", "web", "--out", filepath.Join(t.TempDir(), "site"))
+
+	r.WantStatus(cli.StatusMisuse)
+	r.WantInStderr("found mine.go")
+}
+
 func TestThePosterShowsTheStartAndIsOptional(t *testing.T) {
 	plain := &web.Site{Build: "one", Files: []*web.File{{Name: "index.html", Data: []byte(`<picture id="poster"></picture>`)}}}
 	for name, failure := range map[string]error{"drawing succeeds": nil, "drawing fails": errors.New("my bug")} {
