@@ -101,8 +101,8 @@ func TestFigure2(t *testing.T) {
 		{"saves-5ms-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
 		{"saves-just-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
 		{"saves-a-copy-after-commit", "persistence", judge.Persistence, at("replication.go", "r.commit = index")},
-		{"background-saves+skips-the-disk", "persistence", judge.Persistence, "makes that leader count its copy"},
-		{"background-saves+skips-the-disk+pipelines+match-is-next", "persistence", judge.Persistence, "makes that leader count its copy"},
+		{"background-saves+skips-the-disk", "persistence", judge.Persistence, "then counts"},
+		{"background-saves+skips-the-disk+pipelines+match-is-next", "persistence", judge.Persistence, "then counts"},
 		{"keeps-conflicting-entries", "agreement", judge.Acknowledged, "has term 1, not the leader's term 2"},
 		{"snapshot-drops-log", snapshotTest, judge.Acknowledged, "takes or installs a snapshot up to index"},
 		{"keeps-role", "election", judge.VoteMajority, at("raft.go", "r.Term = term")},
@@ -222,12 +222,33 @@ func TestAReplyMayAcknowledgeLessEvenIfMatchIndexIsUnreadable(t *testing.T) {
 		report := expectReport(t, runnerFor(t, design, DefaultSeeds, "persistence", "crashes"), 0)
 
 		expect.Len(t, "warnings for "+design, report.Warnings, 0)
-		expect.Contains(t, "the skipped checks for "+design, fmt.Sprint(report.Reasons), "differ in the field Behind", "--field matchIndex=NAME")
+		expect.DeepEqual(t, "the properties that aren't judged for "+design, report.NotJudged, []string{judge.Persistence})
+		expect.Contains(t, "the skipped checks for "+design, fmt.Sprint(report.Reasons), "the field Behind in your successful replies", "--field matchIndex=NAME")
 	}
 	requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
 
 	o := requireFailure(t, runnerFor(t, "background-saves+claims-one-more", DefaultSeeds, "commit-crash"), judge.Persistence)
-	expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), "makes that leader count its copy")
+	expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), "then counts")
+}
+
+func TestMatchIndexIsReadFromAMapOrFromAStructPerPeer(t *testing.T) {
+	const declaration, reset = "next, match                  []int", "), make([]int, len(r.ends))"
+	structs := []string{"r.match[peer]", "r.peers[peer].Match", "range r.match", "range r.peers", "m >= index", "m.Match >= index", "r.match =", "r.peers ="}
+	for form, edits := range map[string][]string{
+		"map": {declaration, "next []int; match map[int]int", reset, "), map[int]int{}"},
+		"structs": append(structs,
+			declaration, "next []int; peers []struct{ Next, Match int }; queue []Answer", reset, "), make([]struct{ Next, Match int }, len(r.ends))"),
+	} {
+		t.Run(form, func(t *testing.T) {
+			_, runnerFor := figure2Lab(t, edits...)
+
+			report := expectReport(t, runnerFor(t, "background-saves+pipelines", 1), 0, allJudged)
+
+			expect.Len(t, "warnings", report.Warnings, 0)
+			expect.Len(t, "skipped checks", report.Reasons, 0)
+			requireFailure(t, runnerFor(t, "stores-one-entry", DefaultSeeds, "agreement"), judge.Acknowledged)
+		})
+	}
 }
 
 func TestOtherFieldsOfAReplyExcuseNoFollower(t *testing.T) {

@@ -55,6 +55,14 @@ func (a *acknowledgements) promisedEntry(reply *tape.Event, request *tape.Messag
 	return indexTerm{lastIndex(request), lastEntry(request).Term}, true
 }
 
+// keepsPartialPromise reports whether a server's replies have a field for a lower index, and its log still has all the
+// entries that it has acknowledged. It may then drop later entries, even committed ones, because no leader has counted
+// those copies. Call it before onChange.
+func (a *acknowledgements) keepsPartialPromise(server int) bool {
+	ack := a.highest[server]
+	return a.cluster.partial.hasField() && (ack == nil || hasEntry(&a.cluster.servers[server].log, ack.entry))
+}
+
 // onChange discards a server's highest acknowledgement if the entry has left its log, and checks that the removal was
 // legal. before is the previous state, or nil.
 func (a *acknowledgements) onChange(e *tape.Event, before *tape.State) *job.Finding {
@@ -101,7 +109,7 @@ func (ack *acknowledgement) fact() job.Line {
 	reply := ack.reply
 	leader := job.Name(reply.Message.To)
 	if ack.isCounted {
-		return serverFact(reply, reply.Site, "replies to %s in term %d, which makes that leader count its copy of entry %d", leader, ack.term, ack.entry.index)
+		return serverFact(reply, reply.Site, "replies to %s in term %d, and %s then counts %s's copy of entry %d", leader, ack.term, leader, nameOf(reply), ack.entry.index)
 	}
 	return serverFact(reply, reply.Site, "acknowledges entry %d to %s in term %d", ack.entry.index, leader, ack.term)
 }

@@ -114,6 +114,51 @@ func TestWithoutMatchIndexAFollowerMustKeepTheEntriesThatACommitNeeds(t *testing
 	}
 }
 
+// S3 accepts four entries and loses two in a restart. S1 has counted only the first two, once another message arrived.
+func TestAReplyWithoutAFieldPromisesItsRequestOnlyIfLeadersTakeIt(t *testing.T) {
+	for _, c := range []struct {
+		name       string
+		takesWhole bool // S1 counts S2's entries as soon as S2's reply arrives
+		counted    int
+		want       string
+	}{
+		{"an ordinary leader", true, 2, Persistence},
+		{"a leader that waits for another message", false, 2, ""},
+		{"such a leader that is told too much", false, 3, Persistence},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			r := newPlayedRun()
+			if !c.takesWhole {
+				r.shiftMatchIndexes(-3) // S1 has never counted S2's three entries
+			}
+			r.lead(0, 1, 1, 1, 1, 1)
+			r.update(0, func(s *tape.State) { s.Match = []int{0, 0, 0} })
+			request := r.deliver(0, r.appendEntries(0, 2, 0, 4))
+			r.follow(2, 1, 1, 1, 1, 1)
+			r.accept(request)
+			r.accept(r.deliver(0, r.appendEntries(0, 2, 4, 0)))
+			r.update(0, func(s *tape.State) { s.Match = []int{0, 0, c.counted} })
+			r.add(tape.Event{Kind: tape.Crash, Server: 2})
+			r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
+			r.follow(2, 1, 1, 1)
+
+			expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), c.want)
+		})
+	}
+}
+
+func TestAFollowerMayDropACommittedEntryThatItHasNotAcknowledged(t *testing.T) {
+	for remark, want := range map[string]string{job.PartialRemark + "Saved": "", "": RemovedCommit} {
+		r := newPlayedRun()
+		r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: remark})
+		r.deliver(0, r.appendEntries(0, 2, 0, 3))
+		r.follow(2, 1, 1, 1, 1)
+		r.follow(2, 1, 1)
+
+		expect.Equal(t, fmt.Sprintf("the broken rule after the remark %q", remark), r.brokenRule(), want)
+	}
+}
+
 // brokenRule returns the rule of the run's failure, or "". It tolerates AppendOnly, because a playedRun rewrites the whole
 // log in every state.
 func (r *playedRun) brokenRule() string {

@@ -1,78 +1,101 @@
 package judge
 
 import (
+	"iter"
+	"slices"
 	"sort"
 
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// matchRise is a leader raising a follower's matchIndex after that follower has accepted an AppendEntries. If matchIndex
-// is unreadable, a commit by a bare majority reveals the rise instead.
+// matchRise is a leader raising a follower's matchIndex to an entry of the leader's own term, or just past one. If
+// matchIndex is unreadable, a commit by a bare majority reveals the rise instead.
 type matchRise struct {
-	reply   *tape.Event // the latest reply that has arrived from the follower
+	// reply is the last message that has arrived from the follower, if it accepts an AppendEntries of this term, and request
+	// is that AppendEntries. Otherwise both are nil.
+	reply   *tape.Event
 	request *tape.Message
 	match   int
 	// The leader's own term covers these indexes of its log. The range may be empty.
 	firstOwnIndex, lastIndex int
+	// takesWholeRequest means that the leader counted all of request's entries at the instant that reply arrived.
+	takesWholeRequest bool
 }
 
-// riseFinder reads a tape ahead of the checks, and collects its rises.
+// riseFinder reads a tape ahead of the checks.
 type riseFinder struct {
-	cluster     *cluster
-	latestReply [tape.MaxServers][tape.MaxServers]int // message numbers plus 1, by recipient and then by sender
+	cluster *cluster
+	// latest holds the Deliver event of the last message to be sent, among those that have arrived. It's indexed by
+	// recipient and then by sender.
+	latest [tape.MaxServers][tape.MaxServers]*tape.Event
 	// received holds the highest index in any request that has reached a server, by the request's term. Unlike
 	// cluster.receiversOf, it counts a request whose entries the server stores only after its reply.
 	received map[serverTerm]int
-	rises    []matchRise
 }
 
-func findMatchRises(events []tape.Event) []matchRise {
-	f := &riseFinder{cluster: newCluster(events), received: map[serverTerm]int{}}
-	for i := range events {
-		switch e := &events[i]; e.Kind {
-		case tape.Boot:
-			f.cluster.onBoot(e)
-		case tape.Send:
-			f.cluster.onSend(e)
-		case tape.Deliver:
-			f.onDeliver(e)
-		case tape.Change:
-			f.onChange(e)
+// matchRises yields a tape's rises in order.
+func matchRises(events []tape.Event) iter.Seq[matchRise] {
+	return func(yield func(matchRise) bool) {
+		f := &riseFinder{cluster: newCluster(events), received: map[serverTerm]int{}}
+		for i := range events {
+			for _, rise := range f.onEvent(&events[i]) {
+				if !yield(rise) {
+					return
+				}
+			}
 		}
 	}
-	return f.rises
+}
+
+func (f *riseFinder) onEvent(e *tape.Event) []matchRise {
+	switch e.Kind {
+	case tape.Boot:
+		f.cluster.onBoot(e)
+	case tape.Send:
+		f.cluster.onSend(e)
+	case tape.Deliver:
+		f.onDeliver(e)
+	case tape.Change:
+		return f.onChange(e)
+	}
+	return nil
 }
 
 func (f *riseFinder) onDeliver(e *tape.Event) {
 	send := f.cluster.sent[e.N]
-	switch m := send.Message; {
-	case m.RPC == tape.RequestVote:
-	case isRequest(m):
+	m := send.Message
+	if m.RPC == tape.RequestVote {
+		return
+	}
+	if isRequest(m) {
 		key := serverTerm{e.Server, m.Term}
 		f.received[key] = max(f.received[key], lastIndex(m))
-	default:
-		f.latestReply[e.Server][send.Server] = max(f.latestReply[e.Server][send.Server], e.N+1)
+	}
+	if latest := &f.latest[e.Server][send.Server]; *latest == nil || e.N >= (*latest).N {
+		*latest = e
 	}
 }
 
-func (f *riseFinder) onChange(e *tape.Event) {
+func (f *riseFinder) onChange(e *tape.Event) (rises []matchRise) {
 	before, _ := f.cluster.onChange(e)
 	after := e.State
 	staysLeader := inTerm(before, after.Term) && before.Role == tape.Leader && after.Role == tape.Leader
 	if !staysLeader || !hasLog(after) {
-		return
+		return nil
 	}
 
 	for follower := range min(f.cluster.size, tape.MaxServers) {
 		switch {
+		case follower == e.Server:
 		case before.Match != nil && after.Match != nil:
 			if after.Match[follower] > before.Match[follower] {
-				f.add(e, follower, after.Match[follower])
+				rises = append(rises, f.rise(e, follower, after.Match[follower]))
 			}
 		case after.Commit > before.Commit && f.commitNeeds(e, follower):
-			f.add(e, follower, after.Commit)
+			rises = append(rises, f.rise(e, follower, after.Commit))
 		}
 	}
+	return slices.DeleteFunc(rises, func(r matchRise) bool { return r.match < r.firstOwnIndex })
 }
 
 // commitNeeds reports whether the commit in a leader's Change has a majority only with follower's copy.
@@ -86,19 +109,21 @@ func (f *riseFinder) commitNeeds(e *tape.Event, follower int) bool {
 	return f.cluster.isMajority(holders) && !f.cluster.isMajority(holders.without(follower))
 }
 
-// add records a rise in a leader's Change, if follower's latest reply accepts an AppendEntries of that leader's term.
-func (f *riseFinder) add(e *tape.Event, follower, match int) {
-	number := f.latestReply[e.Server][follower] - 1
-	if number < 0 {
-		return
-	}
-	reply := f.cluster.sent[number]
-	request := f.cluster.requestOf(reply)
-	if !reply.Message.OK || request.RPC != tape.AppendEntries || request.Term != e.State.Term {
-		return
-	}
-
+// rise describes how a leader's Change raises follower's matchIndex to match.
+func (f *riseFinder) rise(e *tape.Event, follower, match int) matchRise {
+	term := e.State.Term
 	log := &f.cluster.servers[e.Server].log
-	own := sort.Search(len(log.Entries), func(i int) bool { return log.Entries[i].Term >= request.Term })
-	f.rises = append(f.rises, matchRise{reply: reply, request: request, match: match, firstOwnIndex: log.Base + 1 + own, lastIndex: log.Last()})
+	own := sort.Search(len(log.Entries), func(i int) bool { return log.Entries[i].Term >= term })
+	r := matchRise{match: match, firstOwnIndex: log.Base + 1 + own, lastIndex: log.Last()}
+
+	delivery := f.latest[e.Server][follower]
+	if delivery == nil {
+		return r
+	}
+	reply := f.cluster.sent[delivery.N]
+	if request := f.cluster.requestOf(reply); reply.Message.OK && request.RPC == tape.AppendEntries && request.Term == term {
+		r.reply, r.request = reply, request
+		r.takesWholeRequest = delivery.At == e.At && request.Count() > 0 && match >= lastIndex(request)
+	}
+	return r
 }

@@ -13,7 +13,7 @@ import (
 // example because a follower saves in the background. Such a reply promises only what the leader takes from it, and we
 // learn that from the leader's state; see [matchRise].
 type partialReplies struct {
-	field string // the reply's field that may name a lower index
+	field string // the reply's field that may name a lower index, or "" if only the leader's behaviour suggests one
 	// counted maps a reply's Send to the highest matchIndex that its leader took from it.
 	counted map[*tape.Event]indexTerm
 	// matchIsNext means that matchIndex seems to hold the index after the last matching entry. counted allows for that.
@@ -27,41 +27,69 @@ type partialReplies struct {
 // it really came from an earlier one, the promise was already in force. Only an entry of the leader's own term is a
 // promise, because a leader counts no other copies (§5.4.2).
 func findPartialReplies(events []tape.Event) *partialReplies {
-	p := &partialReplies{counted: map[*tape.Event]indexTerm{}}
-	for i := range events {
-		if field, ok := strings.CutPrefix(events[i].Text, job.PartialRemark); ok && events[i].Kind == tape.Remark {
-			p.field = field
-			break
-		}
-	}
-	if p.field == "" {
+	p := &partialReplies{field: partialField(events), counted: map[*tape.Event]indexTerm{}}
+	if p.field == "" && !leadersTakeLess(events) {
 		return nil
 	}
 
-	rises := findMatchRises(events)
-	for _, r := range rises {
-		p.matchIsNext = p.matchIsNext || (r.match == r.lastIndex+1 && r.lastIndex >= r.firstOwnIndex)
-	}
+	rises := slices.Collect(matchRises(events))
+	p.matchIsNext = slices.ContainsFunc(rises, func(r matchRise) bool {
+		return r.match == r.lastIndex+1 && r.lastIndex >= r.firstOwnIndex
+	})
 	for _, r := range rises {
 		index := r.match
 		if p.matchIsNext {
 			index--
 		}
-		if index >= r.firstOwnIndex && index <= lastIndex(r.request) {
+		if r.reply != nil && index >= r.firstOwnIndex && index <= lastIndex(r.request) {
 			p.counted[r.reply] = indexTerm{index, r.request.Term}
 		}
 	}
 	return p
 }
 
-// warnings tells the student if matchIndex is unreadable throughout the tape. p may be nil.
-func (p *partialReplies) warnings(events []tape.Event) []tape.Finding {
-	hasMatch := func(e tape.Event) bool { return e.State != nil && e.State.Match != nil }
-	if p == nil || slices.ContainsFunc(events, hasMatch) {
-		return nil
+// partialField returns the first field of a success reply that may name a lower index, or "".
+func partialField(events []tape.Event) string {
+	for i := range events {
+		if field, ok := strings.CutPrefix(events[i].Text, job.PartialRemark); ok && events[i].Kind == tape.Remark {
+			return field
+		}
 	}
-	return []tape.Finding{notJudged(fmt.Sprintf("whether a follower keeps an acknowledged entry if no commit depends on its copy. "+
-		"Your success replies differ in the field %s, which could mean that they acknowledge only part of a request.\n"+
-		"  To see what else the leader counts, `lab` needs your matchIndex. "+
-		"If that is a slice of integers with another name, add --field matchIndex=NAME.", p.field))}
+	return ""
+}
+
+// leadersTakeLess reports whether leaders count followers' copies, but never a whole request when its reply arrives. They
+// may wait for the next reply, or for another message that says that the entries are saved. Only matchIndex can show
+// that, because many ordinary leaders commit some time after a reply.
+func leadersTakeLess(events []tape.Event) bool {
+	if !hasMatchIndex(events) {
+		return false
+	}
+	counts := false
+	for r := range matchRises(events) {
+		if r.takesWholeRequest {
+			return false
+		}
+		counts = true
+	}
+	return counts
+}
+
+func hasMatchIndex(events []tape.Event) bool {
+	return slices.ContainsFunc(events, func(e tape.Event) bool { return e.State != nil && e.State.Match != nil })
+}
+
+// hasField reports whether a field of the replies may name a lower index. p may be nil.
+func (p *partialReplies) hasField() bool { return p != nil && p.field != "" }
+
+// needsMatchIndex reports whether replies have such a field, and matchIndex is unreadable throughout the tape. p may be nil.
+func (p *partialReplies) needsMatchIndex(events []tape.Event) bool {
+	return p.hasField() && !hasMatchIndex(events)
+}
+
+// matchIndexAdvice tells the student what can't be checked without matchIndex.
+func (p *partialReplies) matchIndexAdvice() tape.Finding {
+	return notJudged(fmt.Sprintf("whether followers keep every entry that they acknowledge. `lab` checked only the copies that a commit needed, "+
+		"because the field %s in your successful replies may mean that they acknowledge only part of a request.\n"+
+		"  To check the other copies, `lab` needs your matchIndex. If it has another name, add --field matchIndex=NAME.", p.field))
 }

@@ -14,6 +14,7 @@ import (
 // structGuesses holds what the probe has learned about the student's types.
 type structGuesses struct {
 	layouts      map[reflect.Type]*layout // cache for layoutOf
+	matchFields  map[reflect.Type][]int   // cache for readIndex
 	roleNames    map[string]int           // cache for readRole
 	reported     map[missingField]bool    // missing fields that require has already warned about
 	offsetRemark string                   // cache for recordOtherOffsets
@@ -26,6 +27,7 @@ type structGuesses struct {
 // structs is guarded by mu.
 var structs = structGuesses{
 	layouts:      map[reflect.Type]*layout{},
+	matchFields:  map[reflect.Type][]int{},
 	roleNames:    map[string]int{},
 	reported:     map[missingField]bool{},
 	dummyEntries: tape.Unknown,
@@ -65,6 +67,9 @@ func locate(t reflect.Type, f job.Field) []int {
 	if f == job.Log && t.Name() == "Raft" { // a Raft's only slice of entries is its log, whatever the name
 		anyName := func(string) bool { return true }
 		return findField(t, byName(f, anyName))
+	}
+	if f == job.Match && t.Name() == "Raft" {
+		return findField(t, holdsPeerStructs)
 	}
 	return nil
 }
@@ -180,8 +185,10 @@ func typeFits(f job.Field, t reflect.Type) bool {
 		entry := pointee(t.Elem())
 		isPeer := entry == reflect.TypeFor[ClientEnd]() // don't mistake one of the probe's own fields for a term
 		return !isPeer && layoutOf(entry).has(job.EntryTerm)
-	case job.Next, job.Match:
+	case job.Next:
 		return t.Kind() == reflect.Slice && isInteger(t.Elem())
+	case job.Match:
+		return holdsMatchIndexes(t)
 	case job.OK, job.PreVote:
 		return t.Kind() == reflect.Bool
 	case job.Role:

@@ -58,13 +58,13 @@ func (writes *peerWrites) recordSite(r *stateReader, leader, peer int) {
 	if raceDetectorOn || !r.raft.IsValid() {
 		return
 	}
-	elements := layoutOf(pointee(r.raft.Type())).get(r.raft, writes.field)
-	if !elements.IsValid() || elements.Len() != r.servers {
+	elements := perServer(layoutOf(pointee(r.raft.Type())).get(r.raft, writes.field), r.servers)
+	if elements == nil {
 		return
 	}
 
 	last := &writes.last[peer]
-	value := readInt(elements.Index(peer))
+	value := elements[peer]
 	if value != last.value && !last.isNew { // changed without a hook, perhaps through a pointer
 		last.at = site{}
 	}
