@@ -111,7 +111,7 @@ func TestSourceLeavesOutATeachersFilesButNotTheirExercise(t *testing.T) {
 
 	private := []string{
 		"docs/scenarios/midterm-key.txt", "tests/exercises/hidden.txt", "tests/exercises/ann/node.go",
-		"tests/exercises/01-election.csv", "tests/exercises/01-election.html", "tests/exercises/01-election/.env",
+		"tests/exercises/01-election.csv", "tests/exercises/01-election.html", "tests/exercises/01-submissions/ann/node.go",
 		"tests/exercises/2026-grades/grades.csv",
 	}
 	err = fs.WalkDir(Source, ".", func(name string, d fs.DirEntry, err error) error {

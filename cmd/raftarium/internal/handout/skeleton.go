@@ -40,6 +40,21 @@ func checkSkeletons(root string, shipped []string) error {
 		"If your students should start from these files, add --own-skeletons", &list)
 }
 
+// checkNotStarted returns an error if `start` has run in a teacher's own exercise. We don't know that exercise's skeleton,
+// but `start` keeps a backup of it, which is among the files that the handout leaves out.
+func checkNotStarted(exercises []syllabus.Entry, leftOut []string) error {
+	for _, e := range exercises {
+		for _, name := range filesIn(leftOut, e) {
+			if isTeacherAdded(e) && strings.HasSuffix(name, ".go.old") {
+				return fmt.Errorf("`start` has replaced your skeleton in %s, so that folder may hold a solution.\n"+
+					"Restore the skeleton from %s, and remove that backup and the files that `start` added.\n"+
+					"If your students should start from these files, remove only the backup", path.Join(exercisesDir, e.Name), name)
+			}
+		}
+	}
+	return nil
+}
+
 // isTeacherAdded reports whether e is a coding exercise that a teacher added. raftarium knows neither its skeleton nor
 // its solution, so it can't tell which of them is in the folder.
 func isTeacherAdded(e syllabus.Entry) bool {

@@ -97,3 +97,14 @@ func TestTheSolutionToATeachersExerciseIsTheirOwn(t *testing.T) {
 	expect.Equal(t, "the error with a solution", err, nil)
 	expect.DeepEqual(t, "the solution", files, map[string][]byte{"node.go": []byte("package reference\n")})
 }
+
+func TestAStartedExerciseOfATeacherStopsAHandout(t *testing.T) {
+	own := []syllabus.Entry{{Name: "11-quorum", Kind: syllabus.Raft, Continues: "01-election"}}
+	for name, wantsStop := range map[string]bool{
+		"11-quorum/node.go.old": true, "11-quorum/notes.old": false, "12-other/node.go.old": false,
+	} {
+		err := checkNotStarted(own, []string{path.Join(exercisesDir, name)})
+
+		expect.Equal(t, name+" stops the handout", err != nil, wantsStop)
+	}
+}

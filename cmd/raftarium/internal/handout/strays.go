@@ -56,8 +56,8 @@ func checkBuiltIn(source fs.FS) error {
 	if err != nil || len(strays) == 0 {
 		return err
 	}
-	return strayError("this program contains files that belong neither to raftarium nor to an exercise", strays,
-		"Then build raftarium again there, and don't pass this copy on:\n  go install ./cmd/raftarium")
+	return strayError("this program contains files that raftarium and the exercises don't use, so don't share it", strays,
+		"Then run this command in the source folder:\n  go install ./cmd/raftarium")
 }
 
 // exerciseFiles returns the set of files that students get from the exercises in source, or that their Go code embeds.
@@ -104,13 +104,16 @@ func checkAddedCode(added []string) error {
 	if len(strays) == 0 {
 		return nil
 	}
-	return strayError("these Go files aren't part of raftarium", strays, "Then run this command again.")
+	return strayError("these Go files aren't part of raftarium", strays, "Then try again.")
 }
 
 func strayError(problem string, strays []string, nextStep string) error {
 	advice := "They may be private, so move them out of raftarium's source folder."
 	if slices.ContainsFunc(strays, isProgramCode) {
-		advice += "\nTo publish a Go file instead, add its path to " + inventoryFile + "."
+		advice += "\nIf a Go file is meant to be public, add its path to " + inventoryFile + "."
+	}
+	if slices.ContainsFunc(strays, func(name string) bool { return !isProgramCode(name) }) {
+		advice += "\nIf students need one of an exercise's files, see \"What students get\" in docs/own-exercises.md."
 	}
 	return fmt.Errorf("%s:\n  %s\n%s\n%s", problem, strings.Join(strays, "\n  "), advice, nextStep)
 }

@@ -124,7 +124,7 @@ func TestAProgramNamesExactlyItsStrayFiles(t *testing.T) {
 
 	names := []string{"grades.csv", "SOLUTION.md", "seeds", "node.go.old", "scan.png", "midterm.raft", "downloads/ann.zip"}
 	random := rand.New(rand.NewPCG(1, 2))
-	strays := []string{own + "grades.csv", own + "exam/seeds.txt", own + "judge/notes.txt", exercisesDir + "/01-submissions/ann/node.go"}
+	strays := []string{own + "grades.csv", own + "exam/seeds.txt", own + "judge/notes.txt", exercisesDir + "/11-submissions/ann/node.go", exercisesDir + "/11-quorum.csv"}
 	for _, folder := range sourceFolders(t) {
 		name := "mine.go" // the patterns take nothing else from the other folders
 		if isInExercise(folder) {

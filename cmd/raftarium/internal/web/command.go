@@ -148,16 +148,16 @@ func writeSite(ctx context.Context, p cli.Program, o webOptions, contents siteCo
 		}
 		manual.URL = published.String()
 	}
+	if check := p.Bundle.CheckSite; check != nil {
+		if err := check(); err != nil {
+			return cli.Misusef("%w", err)
+		}
+	}
 	if err := web.CheckOut(o.out); err != nil {
 		return err
 	}
 	if err := outfile.CheckFolder(o.out); err != nil {
 		return fmt.Errorf("--out: %w", err)
-	}
-	if check := p.Bundle.CheckSite; check != nil {
-		if err := check(); err != nil {
-			return cli.Misusef("%w", err)
-		}
 	}
 
 	site, err := makeSite(ctx, p, contents, web.Thorough, s)
