@@ -29,30 +29,38 @@ func (a *acknowledgements) onAppendSuccess(e *tape.Event) *acknowledgement {
 		a.despiteMismatch[e.Server] = e
 		return nil
 	}
-	entry, promises := a.promisedEntry(e, request)
-	if !promises || !hasEntry(log, entry) {
+	return a.onMessage(e)
+}
+
+// onMessage handles a successful AppendEntries reply, or any message of an unknown RPC, in which a follower may say how
+// much it has saved. It returns the message's acknowledgement, or nil.
+func (a *acknowledgements) onMessage(e *tape.Event) *acknowledgement {
+	log := &a.cluster.servers[e.Server].log
+	ack := a.promiseOf(e)
+	if ack == nil || !hasEntry(log, ack.entry) {
 		return nil
 	}
 
-	ack := &acknowledgement{reply: e, term: request.Term, entry: entry, isCounted: a.cluster.partial != nil}
 	old := a.highest[e.Server]
 	oldAckHolds := old != nil && hasEntry(log, old.entry)
-	if !oldAckHolds || entry.index > old.entry.index {
+	if !oldAckHolds || ack.entry.index > old.entry.index {
 		a.highest[e.Server] = ack
 	}
 	return ack
 }
 
-// promisedEntry returns the highest entry that a success reply to request promises, if there is one.
-func (a *acknowledgements) promisedEntry(reply *tape.Event, request *tape.Message) (entry indexTerm, ok bool) {
-	if a.cluster.partial != nil {
-		entry, ok = a.cluster.partial.counted[reply]
-		return entry, ok
+// promiseOf returns the acknowledgement of the highest entry that a message promises, or nil.
+func (a *acknowledgements) promiseOf(send *tape.Event) *acknowledgement {
+	if partial := a.cluster.partial; partial != nil {
+		if entry, ok := partial.counted[send]; ok {
+			return &acknowledgement{reply: send, term: entry.term, entry: entry, isCounted: true}
+		}
+		return nil
 	}
-	if request.Count() == 0 {
-		return indexTerm{}, false
+	if request := a.cluster.requestOf(send); send.Message.RPC == tape.AppendEntries && request.Count() > 0 {
+		return &acknowledgement{reply: send, term: request.Term, entry: indexTerm{lastIndex(request), lastEntry(request).Term}}
 	}
-	return indexTerm{lastIndex(request), lastEntry(request).Term}, true
+	return nil
 }
 
 // keepsPartialPromise reports whether a server's replies have a field for a lower index, and its log still has all the
@@ -99,7 +107,7 @@ func (a *acknowledgements) checkRemoval(e *tape.Event, before *tape.State, ack *
 
 // acknowledgement is a follower's promise to keep an entry.
 type acknowledgement struct {
-	reply     *tape.Event // the follower's success reply
+	reply     *tape.Event // the follower's success reply, or its message of an unknown RPC
 	term      int         // the leader's term
 	entry     indexTerm
 	isCounted bool // the entry is known from the leader's state, rather than from the request
@@ -109,7 +117,7 @@ func (ack *acknowledgement) fact() job.Line {
 	reply := ack.reply
 	leader := job.Name(reply.Message.To)
 	if ack.isCounted {
-		return serverFact(reply, reply.Site, "replies to %s in term %d, and %s then counts %s's copy of entry %d", leader, ack.term, leader, nameOf(reply), ack.entry.index)
+		return serverFact(reply, reply.Site, "sends %s a message in term %d, and %s then counts %s's copy of entry %d", leader, ack.term, leader, nameOf(reply), ack.entry.index)
 	}
 	return serverFact(reply, reply.Site, "acknowledges entry %d to %s in term %d", ack.entry.index, leader, ack.term)
 }

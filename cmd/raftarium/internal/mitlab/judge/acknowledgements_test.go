@@ -114,17 +114,21 @@ func TestWithoutMatchIndexAFollowerMustKeepTheEntriesThatACommitNeeds(t *testing
 	}
 }
 
-// S3 accepts four entries and loses two in a restart. S1 has counted only the first two, once another message arrived.
+// S3 accepts four entries and loses two in a restart. S1 counts only some of them, once another message has arrived.
 func TestAReplyWithoutAFieldPromisesItsRequestOnlyIfLeadersTakeIt(t *testing.T) {
 	for _, c := range []struct {
 		name       string
 		takesWhole bool // S1 counts S2's entries as soon as S2's reply arrives
+		ownRPC     bool // the other message isn't the reply to a heartbeat
 		counted    int
 		want       string
 	}{
-		{"an ordinary leader", true, 2, Persistence},
-		{"a leader that waits for another message", false, 2, ""},
-		{"such a leader that is told too much", false, 3, Persistence},
+		{"an ordinary leader", true, false, 2, Persistence},
+		{"the run ends before the leader counts anything", false, false, 0, ""},
+		{"the next reply counts", false, false, 2, ""},
+		{"the next reply counts for too much", false, false, 3, Persistence},
+		{"another RPC counts", false, true, 2, ""},
+		{"another RPC counts for too much", false, true, 3, Persistence},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := newPlayedRun()
@@ -136,7 +140,11 @@ func TestAReplyWithoutAFieldPromisesItsRequestOnlyIfLeadersTakeIt(t *testing.T) 
 			request := r.deliver(0, r.appendEntries(0, 2, 0, 4))
 			r.follow(2, 1, 1, 1, 1, 1)
 			r.accept(request)
-			r.accept(r.deliver(0, r.appendEntries(0, 2, 4, 0)))
+			if c.ownRPC {
+				r.deliver(2, tape.Message{RPC: tape.Other, To: 0, Request: tape.None, Term: 1})
+			} else {
+				r.accept(r.deliver(0, r.appendEntries(0, 2, 4, 0)))
+			}
 			r.update(0, func(s *tape.State) { s.Match = []int{0, 0, c.counted} })
 			r.add(tape.Event{Kind: tape.Crash, Server: 2})
 			r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})

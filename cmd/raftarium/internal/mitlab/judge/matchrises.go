@@ -11,14 +11,14 @@ import (
 // matchRise is a leader raising a follower's matchIndex to an entry of the leader's own term, or just past one. If
 // matchIndex is unreadable, a commit by a bare majority reveals the rise instead.
 type matchRise struct {
-	// reply is the last message that has arrived from the follower, if it accepts an AppendEntries of this term, and request
-	// is that AppendEntries. Otherwise both are nil.
-	reply   *tape.Event
-	request *tape.Message
-	match   int
+	// promise is the Send of the last message that has arrived from the follower, if that accepts an AppendEntries of this
+	// term or belongs to an RPC of the student's own. Otherwise it's nil.
+	promise     *tape.Event
+	request     *tape.Message // the accepted AppendEntries, or nil
+	match, term int
 	// The leader's own term covers these indexes of its log. The range may be empty.
 	firstOwnIndex, lastIndex int
-	// takesWholeRequest means that the leader counted all of request's entries at the instant that reply arrived.
+	// takesWholeRequest means that the leader counted all of request's entries at the instant that its reply arrived.
 	takesWholeRequest bool
 }
 
@@ -114,15 +114,18 @@ func (f *riseFinder) rise(e *tape.Event, follower, match int) matchRise {
 	term := e.State.Term
 	log := &f.cluster.servers[e.Server].log
 	own := sort.Search(len(log.Entries), func(i int) bool { return log.Entries[i].Term >= term })
-	r := matchRise{match: match, firstOwnIndex: log.Base + 1 + own, lastIndex: log.Last()}
+	r := matchRise{match: match, term: term, firstOwnIndex: log.Base + 1 + own, lastIndex: log.Last()}
 
 	delivery := f.latest[e.Server][follower]
 	if delivery == nil {
 		return r
 	}
-	reply := f.cluster.sent[delivery.N]
-	if request := f.cluster.requestOf(reply); reply.Message.OK && request.RPC == tape.AppendEntries && request.Term == term {
-		r.reply, r.request = reply, request
+	send := f.cluster.sent[delivery.N]
+	switch request := f.cluster.requestOf(send); {
+	case request.RPC == tape.Other:
+		r.promise = send
+	case send.Message.OK && request.RPC == tape.AppendEntries && request.Term == term:
+		r.promise, r.request = send, request
 		r.takesWholeRequest = delivery.At == e.At && request.Count() > 0 && match >= lastIndex(request)
 	}
 	return r

@@ -14,7 +14,7 @@ import (
 // learn that from the leader's state; see [matchRise].
 type partialReplies struct {
 	field string // the reply's field that may name a lower index, or "" if only the leader's behaviour suggests one
-	// counted maps a reply's Send to the highest matchIndex that its leader took from it.
+	// counted maps a follower's Send to the highest matchIndex that its leader took from that message.
 	counted map[*tape.Event]indexTerm
 	// matchIsNext means that matchIndex seems to hold the index after the last matching entry. counted allows for that.
 	matchIsNext bool
@@ -23,12 +23,12 @@ type partialReplies struct {
 // findPartialReplies returns nil if every success reply on the tape acknowledges its whole request. It looks ahead,
 // because a follower can crash before its leader handles the reply.
 //
-// A leader may queue replies, so a higher matchIndex counts for the latest reply that has arrived from that follower. If
+// A leader may queue replies, so a higher matchIndex counts for the latest message that has arrived from that follower. If
 // it really came from an earlier one, the promise was already in force. Only an entry of the leader's own term is a
 // promise, because a leader counts no other copies (§5.4.2).
 func findPartialReplies(events []tape.Event) *partialReplies {
 	p := &partialReplies{field: partialField(events), counted: map[*tape.Event]indexTerm{}}
-	if p.field == "" && !leadersTakeLess(events) {
+	if p.field == "" && !leadersMayTakeLess(events) {
 		return nil
 	}
 
@@ -41,8 +41,9 @@ func findPartialReplies(events []tape.Event) *partialReplies {
 		if p.matchIsNext {
 			index--
 		}
-		if r.reply != nil && index >= r.firstOwnIndex && index <= lastIndex(r.request) {
-			p.counted[r.reply] = indexTerm{index, r.request.Term}
+		exceedsRequest := r.request != nil && index > lastIndex(r.request)
+		if r.promise != nil && index >= r.firstOwnIndex && !exceedsRequest {
+			p.counted[r.promise] = indexTerm{index, r.term}
 		}
 	}
 	return p
@@ -58,21 +59,19 @@ func partialField(events []tape.Event) string {
 	return ""
 }
 
-// leadersTakeLess reports whether leaders count followers' copies, but never a whole request when its reply arrives. They
-// may wait for the next reply, or for another message that says that the entries are saved. Only matchIndex can show
-// that, because many ordinary leaders commit some time after a reply.
-func leadersTakeLess(events []tape.Event) bool {
+// leadersMayTakeLess reports whether no leader ever counts a whole request when its reply arrives. Leaders may wait for
+// the next reply, or for another message that says that the entries are saved. Only matchIndex can show that, because many
+// ordinary leaders commit some time after a reply.
+func leadersMayTakeLess(events []tape.Event) bool {
 	if !hasMatchIndex(events) {
 		return false
 	}
-	counts := false
 	for r := range matchRises(events) {
 		if r.takesWholeRequest {
 			return false
 		}
-		counts = true
 	}
-	return counts
+	return true
 }
 
 func hasMatchIndex(events []tape.Event) bool {

@@ -110,7 +110,7 @@ func (r *restarts) checkAcknowledgedEntrySaved(e *tape.Event) *job.Finding {
 		text := fmt.Sprintf("%s restarted without entry %d, which it had acknowledged to the leader. "+
 			"A server must save its log before it replies, and restore it after a crash.", nameOf(e), index)
 		if ack.isCounted {
-			text = fmt.Sprintf("%[1]s restarted without entry %[2]d of term %[3]d, but the leader had taken a reply from %[1]s as an acknowledgement of that entry. "+
+			text = fmt.Sprintf("%[1]s restarted without entry %[2]d of term %[3]d, but the leader had taken a message from %[1]s as an acknowledgement of that entry. "+
 				"A leader may count only the entries that a follower has saved, and the follower must restore them after a crash.", nameOf(e), index, ack.entry.term)
 		}
 		return violationAt(index, Persistence, "Figure 2", text, ack.fact(), s.restartFact())
