@@ -47,8 +47,8 @@ func checkNotStarted(exercises []syllabus.Entry, leftOut []string) error {
 		for _, name := range filesIn(leftOut, e) {
 			if isTeacherAdded(e) && strings.HasSuffix(name, ".go.old") {
 				return fmt.Errorf("`start` has replaced your skeleton in %s, so that folder may hold a solution.\n"+
-					"Restore the skeleton from %s, and remove that backup and the files that `start` added.\n"+
-					"If your students should start from these files, remove only the backup", path.Join(exercisesDir, e.Name), name)
+					"Restore the skeleton from %s, remove that backup and the files that `start` added, and rebuild raftarium.\n"+
+					"If your students should start from these files, remove only the backup before you rebuild", path.Join(exercisesDir, e.Name), name)
 			}
 		}
 	}

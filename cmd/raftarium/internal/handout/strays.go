@@ -108,7 +108,7 @@ func checkAddedCode(added []string) error {
 }
 
 func strayError(problem string, strays []string, nextStep string) error {
-	advice := "They may be private, so move them out of raftarium's source folder."
+	advice := "They may be private, so move them out of raftarium's source folder, if you haven't yet."
 	if slices.ContainsFunc(strays, isProgramCode) {
 		advice += "\nIf a Go file is meant to be public, add its path to " + inventoryFile + "."
 	}
