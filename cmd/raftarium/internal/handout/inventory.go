@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// inventoryFile lists raftarium's own Go files, apart from tests, one path per line. Nothing else tells a teacher's
-// solution from our code: it may compile in any of our packages, and it may be committed to Git.
+// inventoryFile lists raftarium's own Go files and the other files of its exercises, one path per line, apart from tests.
+// Nothing else tells a teacher's solution from our code: it may compile in any of our packages, and it may be committed to Git.
 const inventoryFile = "cmd/raftarium/internal/handout/inventory.txt"
 
 // inventory is the set of paths in an inventoryFile.

@@ -22,7 +22,7 @@ func TestInventory(t *testing.T) {
 		if e := syllabus.Named(path.Base(name)); e.Name == path.Base(name) && isTeacherAdded(e) {
 			return fs.SkipDir
 		}
-		if isProgramCode(name) {
+		if isProgramCode(name) || isInExercise(name) && !d.IsDir() && path.Ext(name) != ".go" {
 			want = append(want, name)
 		}
 		return err
@@ -40,8 +40,10 @@ func TestInventory(t *testing.T) {
 		t.Fatalf("reading the inventory: %v", err)
 	}
 	const advice = "run `go test ./cmd/raftarium/internal/handout -run TestInventory -update`"
-	for _, name := range listed.added(want) {
-		t.Errorf("inventory.txt lacks %s: if that file is part of raftarium, %s", name, advice)
+	for _, name := range want {
+		if !listed[name] {
+			t.Errorf("inventory.txt lacks %s: if that file is part of raftarium, %s", name, advice)
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(listed)) {
 		if !slices.Contains(want, name) {

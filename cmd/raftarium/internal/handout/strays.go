@@ -13,17 +13,14 @@ import (
 )
 
 // A stray file belongs neither to raftarium nor to an exercise, so it may be private. Most strays simply stay out of a
-// handout, a site and the program. This file finds those that can't, and refuses to publish anything until they're gone.
+// handout, a site and the program. This file finds those that can't, so that the commands can stop and name them.
 
-// CheckSite returns an error if a stray file is in this program, or could be compiled into the page of a site.
+// CheckSite returns an error if a stray file could be compiled into the page of a site.
 func CheckSite() error {
-	if err := checkBuiltIn(raftarium.Source); err != nil {
-		return err
-	}
 	if root := web.FindCheckout(); root != "" {
 		return checkPackages(os.DirFS(root))
 	}
-	return nil
+	return checkPackages(raftarium.Source)
 }
 
 // checkBuiltIn checks the source that a program has embedded, because teachers pass the program on to other graders.
@@ -46,7 +43,7 @@ func checkBuiltIn(source fs.FS) error {
 		isStray := listed.lacks(name) && !isTeachersSolution(name)
 		if isInExercise(name) {
 			isTest := strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/")
-			isStray = !isUsed[name] && !isTest
+			isStray = !listed[name] && !isUsed[name] && !isTest
 		}
 		if isStray {
 			strays = append(strays, name)
@@ -104,7 +101,7 @@ func checkAddedCode(added []string) error {
 	if len(strays) == 0 {
 		return nil
 	}
-	return strayError("these Go files aren't part of raftarium", strays, "Then try again.")
+	return strayError("these Go files aren't part of raftarium", strays, "Then run this command again in the source folder.")
 }
 
 func strayError(problem string, strays []string, nextStep string) error {

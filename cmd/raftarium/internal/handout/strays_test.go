@@ -110,6 +110,7 @@ func sourceFolders(t *testing.T) (folders []string) {
 func TestAProgramNamesExactlyItsStrayFiles(t *testing.T) {
 	const own = exercisesDir + "/11-quorum/"
 	source := copyOfSource(t)
+	put(t, source, exercisesDir+"/00-hello/README.md", "This text doesn't mention our scenario.")
 	put(t, source, own+"README.md", "![a](a.png) ![b](img/b.JPG) Open `demo.raft`.")
 	put(t, source, own+"main.go", "package main\nimport _ \"embed\"\n//go:embed table.csv\nvar table string\n")
 	put(t, source, own+"exam/exam.go", "package exam\nimport \"embed\"\n//go:embed cases\nvar cases embed.FS\n")
