@@ -12,7 +12,8 @@ import (
 
 // holdsMatchIndexes reports whether t is a slice or a map of either integers or peer structs. The caller holds mu.
 func holdsMatchIndexes(t reflect.Type) bool {
-	isPerServer := t.Kind() == reflect.Slice || t.Kind() == reflect.Map && isInteger(t.Key())
+	isMapByID := t.Kind() == reflect.Map && isInteger(t.Key())
+	isPerServer := t.Kind() == reflect.Slice || isMapByID
 	return isPerServer && (isInteger(t.Elem()) || matchField(t.Elem()) != nil)
 }
 
@@ -42,7 +43,8 @@ func matchField(t reflect.Type) (path []int) {
 // perServer reads nextIndex or matchIndex. It returns nil unless v is a slice with one element for each server, or a map
 // whose keys are server IDs. The caller holds mu.
 func perServer(v reflect.Value, servers int) []int {
-	if !v.IsValid() || v.Kind() == reflect.Slice && v.Len() != servers {
+	hasWrongLength := v.Kind() == reflect.Slice && v.Len() != servers
+	if !v.IsValid() || hasWrongLength {
 		return nil
 	}
 	list := make([]int, servers)
