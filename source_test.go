@@ -52,7 +52,7 @@ func matching(folder string, patterns ...string) (names []string) {
 func TestSourceHasEveryPackageWithItsEmbeddedFiles(t *testing.T) {
 	for folder, pkg := range packages(t) {
 		for _, name := range matching(folder, slices.Concat(pkg.GoFiles, pkg.IgnoredGoFiles, pkg.EmbedPatterns)...) {
-			if _, err := fs.Stat(Source, name); err != nil {
+			if _, err := fs.Stat(Source, name); err != nil && !strings.HasSuffix(name, "_test.go") {
 				t.Errorf("an installed program lacks %s: add a pattern for it to source.go", name)
 			}
 		}
@@ -119,6 +119,9 @@ func TestSourceLeavesOutATeachersFilesButNotTheirExercise(t *testing.T) {
 			return fs.SkipDir
 		}
 		if err == nil && d.IsDir() {
+			if !strings.HasPrefix(name, "tests/exercises/") { // where a teacher's files can have any name, `handout` checks them
+				private = append(private, path.Join(name, "debug_test.go"))
+			}
 			for _, base := range []string{"grades.csv", "key.pdf", "download/ann.zip"} {
 				private = append(private, path.Join(name, base))
 			}
@@ -135,7 +138,10 @@ func TestSourceLeavesOutATeachersFilesButNotTheirExercise(t *testing.T) {
 			t.Errorf("the program would contain %s, want it left out", name)
 		}
 	}
-	for _, name := range []string{"11-kv/README.md", "11-quorum/img/a.jpg", "11-quorum/exam/cases/a.txt", "reference/11-quorum/node.go"} {
+	for _, name := range []string{
+		"11-kv/README.md", "11-quorum/img/a.jpg", "11-quorum/exam/cases/a.txt", "reference/11-quorum/request.go",
+		"lab/mylist.go", "syllabus/list.go", "catalog/latest.go",
+	} {
 		if !isEmbedded("tests/exercises/" + name) {
 			t.Errorf("the program would lack the teacher's %s, want it embedded", name)
 		}

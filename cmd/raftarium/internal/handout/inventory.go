@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// inventoryFile lists raftarium's own Go files and the other files of its exercises, one path per line, apart from tests.
+// inventoryFile lists our Go files that the program embeds, and our exercises' files apart from tests, one path per line.
 // Nothing else tells a teacher's solution from our code: it may compile in any of our packages, and it may be committed to Git.
 const inventoryFile = "cmd/raftarium/internal/handout/inventory.txt"
 
@@ -44,6 +44,4 @@ func (v inventory) folders() (folders []string) {
 	return slices.Compact(folders)
 }
 
-func isProgramCode(name string) bool {
-	return path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go")
-}
+func isProgramCode(name string) bool { return isGoFile(name) && !strings.HasSuffix(name, "_test.go") }

@@ -22,7 +22,11 @@ func TestInventory(t *testing.T) {
 		if e := syllabus.Named(path.Base(name)); e.Name == path.Base(name) && isTeacherAdded(e) {
 			return fs.SkipDir
 		}
-		if isProgramCode(name) || isInExercise(name) && !d.IsDir() && path.Ext(name) != ".go" {
+		needsListing := isGoFile(name)
+		if isInExercise(name) {
+			needsListing = !d.IsDir() && !strings.HasSuffix(name, "_test.go")
+		}
+		if needsListing {
 			want = append(want, name)
 		}
 		return err

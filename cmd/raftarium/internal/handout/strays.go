@@ -1,6 +1,7 @@
 package handout
 
 import (
+	"bytes"
 	"fmt"
 	"io/fs"
 	"os"
@@ -40,12 +41,11 @@ func checkBuiltIn(source fs.FS) error {
 		if err != nil || d.IsDir() {
 			return err
 		}
-		isStray := listed.lacks(name) && !isTeachersSolution(name)
+		isExplained := !isGoFile(name) || isTeachersSolution(name) // source.go names the other files
 		if isInExercise(name) {
-			isTest := strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/")
-			isStray = !listed[name] && !isUsed[name] && !isTest
+			isExplained = isUsed[name] || belongsToTests(source, name)
 		}
-		if isStray {
+		if !listed[name] && !isExplained {
 			strays = append(strays, name)
 		}
 		return nil
@@ -78,6 +78,19 @@ func exerciseFiles(source fs.FS) (isUsed map[string]bool, err error) {
 	return isUsed, err
 }
 
+// belongsToTests reports whether a file is a Go test, or is in a testdata folder that a test beside it refers to.
+func belongsToTests(source fs.FS, name string) bool {
+	folder, _, isData := strings.Cut(name, "/testdata/")
+	if !isData {
+		return strings.HasSuffix(name, "_test.go")
+	}
+	tests, _ := fs.Glob(source, folder+"/*_test.go") // an invalid pattern matches nothing
+	return slices.ContainsFunc(tests, func(test string) bool {
+		code, _ := fs.ReadFile(source, test) // an unreadable test refers to nothing
+		return bytes.Contains(code, []byte("testdata"))
+	})
+}
+
 // checkPackages checks the packages of a source folder, apart from the exercises, which the page doesn't import.
 func checkPackages(source fs.FS) error {
 	listed, err := readInventory(source)
@@ -106,14 +119,16 @@ func checkAddedCode(added []string) error {
 
 func strayError(problem string, strays []string, nextStep string) error {
 	advice := "They may be private, so move them out of raftarium's source folder, if you haven't yet."
-	if slices.ContainsFunc(strays, isProgramCode) {
+	if slices.ContainsFunc(strays, isGoFile) {
 		advice += "\nIf a Go file is meant to be public, add its path to " + inventoryFile + "."
 	}
-	if slices.ContainsFunc(strays, func(name string) bool { return !isProgramCode(name) }) {
+	if slices.ContainsFunc(strays, func(name string) bool { return !isGoFile(name) }) {
 		advice += "\nIf students need one of an exercise's files, see \"What students get\" in docs/own-exercises.md."
 	}
 	return fmt.Errorf("%s:\n  %s\n%s\n%s", problem, strings.Join(strays, "\n  "), advice, nextStep)
 }
+
+func isGoFile(name string) bool { return path.Ext(name) == ".go" }
 
 // isInExercise reports whether a path is in a numbered exercise's folder.
 func isInExercise(name string) bool { return isInNumberedFolder(exercisesDir, name) }

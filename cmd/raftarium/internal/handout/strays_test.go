@@ -115,17 +115,23 @@ func TestAProgramNamesExactlyItsStrayFiles(t *testing.T) {
 	put(t, source, own+"main.go", "package main\nimport _ \"embed\"\n//go:embed table.csv\nvar table string\n")
 	put(t, source, own+"exam/exam.go", "package exam\nimport \"embed\"\n//go:embed cases\nvar cases embed.FS\n")
 	put(t, source, own+judgeFile, "package judge\nimport _ \"embed\"\n//go:embed key.txt\nvar key string\n")
+	put(t, source, own+"own_test.go", "package main\nconst input = \"testdata/a.txt\"\n")
 	for _, name := range []string{
 		"a.png", "img/b.JPG", "demo.raft", "table.csv", "exam/cases/a.txt", "exam/helper/helper.go", "judge/key.txt",
-		"own_test.go", "testdata/a.txt", "../reference/11-quorum/node.go", "../01-election/exam/more.go",
+		"exam/exam_test.go", "testdata/a.txt", "../reference/11-quorum/node.go", "../reference/11-quorum/node_test.go",
+		"../01-election/exam/more.go",
 	} {
 		put(t, source, path.Join(own, name), "")
 	}
 	expect.Equal(t, "the error for a teacher's own exercise", checkBuiltIn(os.DirFS(source)), nil)
 
-	names := []string{"grades.csv", "SOLUTION.md", "seeds", "node.go.old", "scan.png", "midterm.raft", "downloads/ann.zip"}
+	names := []string{"grades.csv", "SOLUTION.md", "seeds", "node.go.old", "scan.png", "midterm.raft", "downloads/ann.zip", "testdata/key.txt"}
 	random := rand.New(rand.NewPCG(1, 2))
-	strays := []string{own + "grades.csv", own + "exam/seeds.txt", own + "judge/notes.txt", exercisesDir + "/11-submissions/ann/node.go", exercisesDir + "/11-quorum.csv"}
+	strays := []string{
+		own + "grades.csv", own + "exam/seeds.txt", own + "judge/notes.txt", own + "exam/testdata/grades.csv",
+		exercisesDir + "/11-submissions/ann/node.go", exercisesDir + "/11-quorum.csv", referenceDir + "/node/debug_test.go",
+		exercisesDir + "/lab/debug_test.go",
+	}
 	for _, folder := range sourceFolders(t) {
 		name := "mine.go" // the patterns take nothing else from the other folders
 		if isInExercise(folder) {
