@@ -231,6 +231,25 @@ func TestAReplyMayAcknowledgeLessEvenIfMatchIndexIsUnreadable(t *testing.T) {
 	expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), "then counts")
 }
 
+func TestABackgroundSavePassesWhateverTheNamesAre(t *testing.T) {
+	renamedMatch := []string{"r.match", "r.confirmed", "next, match", "next, confirmed"}
+	for name, edits := range map[string][]string{
+		"a field that sounds like a commit index": {"Behind", "NotCommittedToDisk"},
+		"that field, and a renamed matchIndex":    append([]string{"Behind", "NotCommittedToDisk"}, renamedMatch...),
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, runnerFor := figure2Lab(t, edits...)
+
+			for _, design := range []string{"background-saves", "background-saves+pipelines"} {
+				report := expectReport(t, runnerFor(t, design, DefaultSeeds, "persistence", "crashes", "commit-crash"), 0)
+
+				expect.Len(t, "warnings for "+design, report.Warnings, 0)
+			}
+			requireFailure(t, runnerFor(t, "background-saves+claims-one-more", DefaultSeeds, "commit-crash"), judge.Persistence)
+		})
+	}
+}
+
 func TestMatchIndexIsReadFromAMapOrFromAStructPerPeer(t *testing.T) {
 	const declaration, reset = "next, match                  []int", "), make([]int, len(r.ends))"
 	structs := []string{"r.match[peer]", "r.peers[peer].Match", "range r.match", "range r.peers", "m >= index", "m.Match >= index", "r.match =", "r.peers ="}

@@ -63,12 +63,12 @@ func (a *acknowledgements) promiseOf(send *tape.Event) *acknowledgement {
 	return nil
 }
 
-// keepsPartialPromise reports whether a server's replies have a field for a lower index, and its log still has all the
+// keepsPartialPromise reports whether a server's replies are evidently partial, and its log still has all the
 // entries that it has acknowledged. It may then drop later entries, even committed ones, because no leader has counted
 // those copies. Call it before onChange.
 func (a *acknowledgements) keepsPartialPromise(server int) bool {
 	ack := a.highest[server]
-	return a.cluster.partial.hasField() && (ack == nil || hasEntry(&a.cluster.servers[server].log, ack.entry))
+	return a.cluster.partial.areEvident() && (ack == nil || hasEntry(&a.cluster.servers[server].log, ack.entry))
 }
 
 // onChange discards a server's highest acknowledgement if the entry has left its log, and checks that the removal was

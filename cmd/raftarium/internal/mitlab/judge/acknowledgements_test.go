@@ -114,45 +114,75 @@ func TestWithoutMatchIndexAFollowerMustKeepTheEntriesThatACommitNeeds(t *testing
 	}
 }
 
-// S3 accepts four entries and loses two in a restart. S1 counts only some of them, once another message has arrived.
-func TestAReplyWithoutAFieldPromisesItsRequestOnlyIfLeadersTakeIt(t *testing.T) {
-	for _, c := range []struct {
-		name       string
-		takesWhole bool // S1 counts S2's entries as soon as S2's reply arrives
-		ownRPC     bool // the other message isn't the reply to a heartbeat
-		counted    int
-		want       string
-	}{
-		{"an ordinary leader", true, false, 2, Persistence},
-		{"the run ends before the leader counts anything", false, false, 0, ""},
-		{"the next reply counts", false, false, 2, ""},
-		{"the next reply counts for too much", false, false, 3, Persistence},
-		{"another RPC counts", false, true, 2, ""},
-		{"another RPC counts for too much", false, true, 3, Persistence},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			r := newPlayedRun()
-			if !c.takesWhole {
-				r.shiftMatchIndexes(-3) // S1 has never counted S2's three entries
+// S3 accepts all of S1's entries and loses a suffix in a restart. S1 counts some of them, once another message has arrived.
+// Earlier, S1 counted S2's entries, either at their first reply or only after such a message.
+func TestAReplyPromisesItsRequestOnlyIfLeadersTrustFirstReplies(t *testing.T) {
+	for seed := range uint64(600) {
+		random := rand.New(rand.NewPCG(seed, 3))
+		last := 4 + random.IntN(5)
+		counted := 3 + random.IntN(last-2) // S2 has three entries, so those need no copy on S3
+		kept := 3 + random.IntN(last-2)
+		waits := random.IntN(2) == 0
+		ownRPC := random.IntN(2) == 0 // the other message isn't the reply to a heartbeat
+		readsMatchIndex := random.IntN(2) == 0
+		field := []string{"", "CommittedToDisk", "LastID"}[random.IntN(3)]
+
+		name := fmt.Sprintf("of %d entries, %d counted and %d kept; waits %v, own RPC %v, matchIndex %v, field %q", last, counted, kept, waits, ownRPC, readsMatchIndex, field)
+		t.Run(name, func(t *testing.T) {
+			sendAgain := func(r *playedRun, follower int) {
+				if ownRPC {
+					r.deliver(follower, tape.Message{RPC: tape.Other, To: 0, Request: tape.None, Term: 1})
+				} else {
+					r.accept(r.deliver(0, r.appendEntries(0, follower, len(r.terms[follower]), 0)))
+				}
 			}
-			r.lead(0, 1, 1, 1, 1, 1)
-			r.update(0, func(s *tape.State) { s.Match = []int{0, 0, 0} })
-			request := r.deliver(0, r.appendEntries(0, 2, 0, 4))
-			r.follow(2, 1, 1, 1, 1, 1)
+			r := newPlayedRunWith(func(r *playedRun) {
+				if waits {
+					sendAgain(r, 1)
+				}
+			})
+			log := slices.Repeat([]int{1}, last)
+			r.terms[0] = log
+			r.update(0, func(*tape.State) {})
+			request := r.deliver(0, r.appendEntries(0, 2, 0, last))
+			r.follow(2, 1, log...)
 			r.accept(request)
-			if c.ownRPC {
-				r.deliver(2, tape.Message{RPC: tape.Other, To: 0, Request: tape.None, Term: 1})
-			} else {
-				r.accept(r.deliver(0, r.appendEntries(0, 2, 4, 0)))
-			}
-			r.update(0, func(s *tape.State) { s.Match = []int{0, 0, c.counted} })
+			sendAgain(r, 2)
+			r.update(0, func(s *tape.State) { s.Match, s.Commit = []int{0, 3, counted}, counted })
 			r.add(tape.Event{Kind: tape.Crash, Server: 2})
 			r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
-			r.follow(2, 1, 1, 1)
+			r.follow(2, 1, log[:kept]...)
+			if field != "" {
+				r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: job.PartialRemark + field})
+			}
+			if !readsMatchIndex {
+				r.hideMatchIndexes()
+			}
 
-			expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), c.want)
+			promised := last
+			if waits || field != "" {
+				promised = counted
+			}
+			want := ""
+			if kept < promised {
+				want = Persistence
+			}
+			expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), want)
 		})
 	}
+}
+
+func TestAReplyPromisesNothingIfTheRunEndsBeforeALeaderCountsAnything(t *testing.T) {
+	r := newPlayedRunWith(func(r *playedRun) {
+		r.add(tape.Event{Kind: tape.Crash, Server: 1})
+		r.add(tape.Event{Kind: tape.Boot, Server: 1, N: 3})
+		r.follow(1, 1)
+		r.post(0, r.appendEntries(0, 1, 0, 3))
+
+		expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), "")
+	})
+
+	expect.Equal(t, "the broken rule once S1 counts the lost entries", r.brokenRule(), Persistence)
 }
 
 func TestAFollowerMayDropACommittedEntryThatItHasNotAcknowledged(t *testing.T) {
@@ -191,8 +221,18 @@ func (r *playedRun) shiftMatchIndexes(offset int) {
 	}
 }
 
+// hideMatchIndexes makes matchIndex unreadable on the tape so far.
+func (r *playedRun) hideMatchIndexes() {
+	for _, e := range r.events {
+		if e.State != nil {
+			e.State.Match = nil
+		}
+	}
+}
+
 func TestAnOrdinaryReplyPromisesItsRequestEvenIfItNeverArrives(t *testing.T) {
 	r := newPlayedRun()
+	r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: job.PartialRemark + "CommitIndex"})
 	request := r.deliver(0, r.appendEntries(0, 2, 0, 3))
 	r.follow(2, 1, 1, 1, 1)
 	r.post(2, tape.Message{RPC: tape.AppendEntries, To: 0, Request: request.N, Term: 1, OK: true})

@@ -81,6 +81,7 @@ func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 			stalls := random.IntN(2) == 0
 
 			r := newTimedRun()
+			r.change(0, tape.State{Term: 1, Role: tape.Leader, Keep: 9, Match: []int{0, 0, 0}})
 			var shorter, longer int
 			if shortLeavesFirst {
 				shorter = r.post(0, entriesUpTo(1, short))
@@ -106,6 +107,7 @@ func TestOrderOfSendingDecidesWhetherARequestWasOvertaken(t *testing.T) {
 				r.arrive(shorter)
 			}
 			r.change(1, tape.State{Term: 1, Keep: short})
+			r.change(0, tape.State{Term: 1, Role: tape.Leader, Keep: 9, Match: []int{0, long, 0}})
 
 			want := fmt.Sprintf("A request up to index %d was sent before this one", long)
 			switch {

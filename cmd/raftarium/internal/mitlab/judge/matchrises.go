@@ -18,8 +18,6 @@ type matchRise struct {
 	match, term int
 	// The leader's own term covers these indexes of its log. The range may be empty.
 	firstOwnIndex, lastIndex int
-	// takesWholeRequest means that the leader counted all of request's entries at the instant that its reply arrived.
-	takesWholeRequest bool
 }
 
 // riseFinder reads a tape ahead of the checks.
@@ -126,7 +124,6 @@ func (f *riseFinder) rise(e *tape.Event, follower, match int) matchRise {
 		r.promise = send
 	case send.Message.OK && request.RPC == tape.AppendEntries && request.Term == term:
 		r.promise, r.request = send, request
-		r.takesWholeRequest = delivery.At == e.At && request.Count() > 0 && match >= lastIndex(request)
 	}
 	return r
 }

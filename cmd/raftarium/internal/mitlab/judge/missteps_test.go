@@ -22,7 +22,10 @@ type playedRun struct {
 // newPlayedRun returns a run in which S1 leads term 1. S1 and S2 have three entries, of which S1 has committed two. S3
 // has no entries. No vote is on the tape, so the checks don't count a leader's votes. The requests confirm S1's
 // commitIndex, log and matchIndex.
-func newPlayedRun() *playedRun {
+func newPlayedRun() *playedRun { return newPlayedRunWith(func(*playedRun) {}) }
+
+// newPlayedRunWith is like newPlayedRun, but calls beforeCount between S2's reply and the moment when S1 counts it.
+func newPlayedRunWith(beforeCount func(*playedRun)) *playedRun {
 	r := &playedRun{timedRun: &timedRun{run: newRun()}}
 	r.add(tape.Event{Kind: tape.Send, Message: &tape.Message{RPC: tape.Other, Request: tape.None}})
 	r.messages++
@@ -33,6 +36,7 @@ func newPlayedRun() *playedRun {
 	request := r.deliver(0, r.appendEntries(0, 1, 0, 3))
 	r.follow(1, 1, 1, 1, 1)
 	r.accept(request)
+	beforeCount(r)
 	r.update(0, func(s *tape.State) { s.Match = []int{0, 3, 0} })
 	r.update(0, func(s *tape.State) { s.Commit = 2 })
 	r.post(0, r.appendEntries(0, 1, 3, 0))

@@ -114,6 +114,14 @@ type serverTerm struct{ server, term int }
 // indexTerm identifies an entry.
 type indexTerm struct{ index, term int }
 
+// isBefore orders entries by term, and then by index.
+func (a indexTerm) isBefore(b indexTerm) bool {
+	if a.term != b.term {
+		return a.term < b.term
+	}
+	return a.index < b.index
+}
+
 // carriesEntries reports whether a message is an AppendEntries request with entries. m may be nil.
 func carriesEntries(m *tape.Message) bool {
 	return m != nil && m.RPC == tape.AppendEntries && isRequest(m) && m.Count() > 0
