@@ -172,6 +172,20 @@ func TestAReplyPromisesItsRequestOnlyIfLeadersTrustFirstReplies(t *testing.T) {
 	}
 }
 
+// S3 usually saves before it replies. Its only partial reply is the last message before the crash.
+func TestAFieldWithAMisleadingNameCountsIfACrashFollowsItsFirstUse(t *testing.T) {
+	r := newPlayedRun()
+	request := r.deliver(0, r.appendEntries(0, 2, 0, 3))
+	r.follow(2, 1, 1, 1, 1)
+	r.accept(request)
+	r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: job.PartialRemark + "CommittedToDisk"})
+	r.add(tape.Event{Kind: tape.Crash, Server: 2})
+	r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
+	r.follow(2, 1)
+
+	expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), "")
+}
+
 func TestAReplyPromisesNothingIfTheRunEndsBeforeALeaderCountsAnything(t *testing.T) {
 	r := newPlayedRunWith(func(r *playedRun) {
 		r.add(tape.Event{Kind: tape.Crash, Server: 1})

@@ -9,7 +9,7 @@ type countingHabits struct {
 	// trustsFirstReply means that some leader counted a copy when all it knew of it was the reply to the request that
 	// brought the entry. Such a leader doesn't wait to hear that the entry is saved.
 	trustsFirstReply bool
-	// holdsBack means that some leader hadn't counted an accepted request by the time the follower's next message arrived.
+	// holdsBack means that some leader hadn't counted an accepted request by the follower's next message or crash.
 	holdsBack bool
 }
 
@@ -41,6 +41,10 @@ func findCountingHabits(events []tape.Event, matchOffset int) countingHabits {
 		case tape.Boot:
 			f.cluster.onBoot(e)
 			f.ledTerm[e.Server] = 0
+		case tape.Crash:
+			for leader := range min(f.cluster.size, tape.MaxServers) {
+				f.habits.holdsBack = f.habits.holdsBack || f.isHoldingBack(leader, e.Server)
+			}
 		case tape.Send:
 			f.onSend(e)
 		case tape.Deliver:
