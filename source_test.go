@@ -119,7 +119,7 @@ func TestSourceLeavesOutATeachersFilesButNotTheirExercise(t *testing.T) {
 			return fs.SkipDir
 		}
 		if err == nil && d.IsDir() {
-			if !strings.HasPrefix(name, "tests/exercises/") { // where a teacher's files can have any name, `handout` checks them
+			if !strings.HasPrefix(name, "tests/exercises/") && name != "tests/bugs/catalog" { // where a teacher's files can have any name, `handout` checks them
 				private = append(private, path.Join(name, "debug_test.go"))
 			}
 			for _, base := range []string{"grades.csv", "key.pdf", "download/ann.zip"} {

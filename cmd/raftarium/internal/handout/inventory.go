@@ -44,4 +44,4 @@ func (v inventory) folders() (folders []string) {
 	return slices.Compact(folders)
 }
 
-func isProgramCode(name string) bool { return isGoFile(name) && !strings.HasSuffix(name, "_test.go") }
+func isProgramCode(name string) bool { return isGoFile(name) && !isTest(name) }

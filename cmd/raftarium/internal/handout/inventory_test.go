@@ -24,7 +24,7 @@ func TestInventory(t *testing.T) {
 		}
 		needsListing := isGoFile(name)
 		if isInExercise(name) {
-			needsListing = !d.IsDir() && !strings.HasSuffix(name, "_test.go")
+			needsListing = !d.IsDir() && !isTest(name)
 		}
 		if needsListing {
 			want = append(want, name)

@@ -70,7 +70,7 @@ func (s *selection) addTree(folder string, shallow bool) error {
 		case d.IsDir() && isIgnoredByGo(d.Name()):
 			s.isShipped[name+"/"] = false
 			return fs.SkipDir
-		case !d.IsDir() && !strings.HasSuffix(name, "_test.go") && d.Name() != ".gitignore":
+		case !d.IsDir() && !isTest(name) && d.Name() != ".gitignore":
 			s.isShipped[name] = d.Type().IsRegular() && isCourseFile(name)
 		}
 		return nil

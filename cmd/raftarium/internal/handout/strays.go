@@ -1,11 +1,11 @@
 package handout
 
 import (
-	"bytes"
 	"fmt"
 	"io/fs"
 	"os"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -41,7 +41,7 @@ func checkBuiltIn(source fs.FS) error {
 		if err != nil || d.IsDir() {
 			return err
 		}
-		isExplained := !isGoFile(name) || isTeachersSolution(name) // source.go names the other files
+		isExplained := !isGoFile(name) || isTeachersSolution(source, name) // source.go names the other files
 		if isInExercise(name) {
 			isExplained = isUsed[name] || belongsToTests(source, name)
 		}
@@ -78,25 +78,36 @@ func exerciseFiles(source fs.FS) (isUsed map[string]bool, err error) {
 	return isUsed, err
 }
 
-// belongsToTests reports whether a file is a Go test, or is in a testdata folder that a test beside it refers to.
-func belongsToTests(source fs.FS, name string) bool {
-	folder, _, isData := strings.Cut(name, "/testdata/")
-	if !isData {
-		return strings.HasSuffix(name, "_test.go")
+// belongsToTests reports whether a file in an exercise's folder is a Go test, or test data that one of the exercise's Go
+// tests mentions by name.
+func belongsToTests(source fs.FS, name string) (belongs bool) {
+	if !strings.Contains(name, "/testdata/") {
+		return isTest(name)
 	}
-	tests, _ := fs.Glob(source, folder+"/*_test.go") // an invalid pattern matches nothing
-	return slices.ContainsFunc(tests, func(test string) bool {
-		code, _ := fs.ReadFile(source, test) // an unreadable test refers to nothing
-		return bytes.Contains(code, []byte("testdata"))
+	mention := regexp.MustCompile("[\"`/]" + regexp.QuoteMeta(path.Base(name)) + "[\"`]")
+	folder := path.Join(exercisesDir, numberedFolder(exercisesDir, name))
+	_ = fs.WalkDir(source, folder, func(test string, _ fs.DirEntry, _ error) error { // an unreadable test mentions nothing
+		if isTest(test) {
+			code, _ := fs.ReadFile(source, test)
+			belongs = belongs || mention.Match(code)
+		}
+		return nil
 	})
+	return belongs
 }
 
-// checkPackages checks the packages of a source folder, apart from the exercises, which the page doesn't import.
+// checkPackages checks the packages of a source folder.
 func checkPackages(source fs.FS) error {
 	listed, err := readInventory(source)
 	if err != nil {
 		return err
 	}
+	return checkAddedCode(addedToPackages(source, listed))
+}
+
+// addedToPackages returns the Go files that someone has added to our packages. It skips the exercises, which the page
+// doesn't import.
+func addedToPackages(source fs.FS, listed inventory) []string {
 	var names []string
 	for _, folder := range listed.folders() {
 		if !strings.HasPrefix(folder, exercisesDir+"/") {
@@ -104,13 +115,13 @@ func checkPackages(source fs.FS) error {
 			names = append(names, inFolder...)
 		}
 	}
-	return checkAddedCode(listed.added(names))
+	return listed.added(names)
 }
 
 // checkAddedCode returns an error if any of the added Go files is outside the exercises' folders, which teachers may
 // extend. Leaving such a file out isn't safe, because the rest might not compile without it.
 func checkAddedCode(added []string) error {
-	strays := slices.DeleteFunc(slices.Clone(added), isInExercise)
+	strays := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(added))), isInExercise)
 	if len(strays) == 0 {
 		return nil
 	}
@@ -118,25 +129,37 @@ func checkAddedCode(added []string) error {
 }
 
 func strayError(problem string, strays []string, nextStep string) error {
-	advice := "They may be private, so move them out of raftarium's source folder, if you haven't yet."
+	advice := "They may be private, so move them out of raftarium's source folder, if you haven't yet.\n" +
+		"Delete any folder that this leaves empty."
 	if slices.ContainsFunc(strays, isGoFile) {
 		advice += "\nIf a Go file is meant to be public, add its path to " + inventoryFile + "."
 	}
 	if slices.ContainsFunc(strays, func(name string) bool { return !isGoFile(name) }) {
-		advice += "\nIf students need one of an exercise's files, see \"What students get\" in docs/own-exercises.md."
+		advice += "\nIf students or your own tests need such a file, see \"What students get\" in docs/own-exercises.md."
 	}
 	return fmt.Errorf("%s:\n  %s\n%s\n%s", problem, strings.Join(strays, "\n  "), advice, nextStep)
 }
 
 func isGoFile(name string) bool { return path.Ext(name) == ".go" }
 
+func isTest(name string) bool { return strings.HasSuffix(name, "_test.go") }
+
 // isInExercise reports whether a path is in a numbered exercise's folder.
-func isInExercise(name string) bool { return isInNumberedFolder(exercisesDir, name) }
+func isInExercise(name string) bool { return numberedFolder(exercisesDir, name) != "" }
 
-// isTeachersSolution reports whether a path is part of the solution to a teacher's own exercise.
-func isTeachersSolution(name string) bool { return isInNumberedFolder(referenceDir, name) }
+// isTeachersSolution reports whether a path is part of the solution to an exercise that source contains.
+func isTeachersSolution(source fs.FS, name string) bool {
+	exercise := numberedFolder(referenceDir, name)
+	_, err := fs.Stat(source, path.Join(exercisesDir, exercise, "exam"))
+	return exercise != "" && err == nil
+}
 
-func isInNumberedFolder(parent, name string) bool {
+// numberedFolder returns the element of a path that follows parent, if it starts with a digit. Otherwise it returns "".
+func numberedFolder(parent, name string) string {
 	rest, ok := strings.CutPrefix(name, parent+"/")
-	return ok && '0' <= rest[0] && rest[0] <= '9'
+	if !ok || rest[0] < '0' || rest[0] > '9' {
+		return ""
+	}
+	folder, _, _ := strings.Cut(rest, "/")
+	return folder
 }

@@ -65,6 +65,19 @@ func TestAGoFileInAnyFolderIsLeftOutOrNamed(t *testing.T) {
 	}
 }
 
+// The patterns in source.go skip some names, but the compiler doesn't.
+func TestAHandoutNamesAGoFileThatOnlyTheProgramContains(t *testing.T) {
+	source := copyOfSource(t)
+	strays := []string{"cmd/raftarium/internal/grade/classlist.go", "raft/core/classlist.go", "scratch.go"}
+	for _, name := range strays {
+		put(t, source, name, "")
+	}
+
+	_, err := newPlan(source, options{last: wholeCourse})
+
+	expect.DeepEqual(t, "the named files", namedFiles(err), strays)
+}
+
 func TestAGoFileIsShippedOnceTheTeacherListsIt(t *testing.T) {
 	const helper = "tests/exercises/lab/my helper.go"
 	source := copyOfSource(t)
@@ -116,9 +129,10 @@ func TestAProgramNamesExactlyItsStrayFiles(t *testing.T) {
 	put(t, source, own+"exam/exam.go", "package exam\nimport \"embed\"\n//go:embed cases\nvar cases embed.FS\n")
 	put(t, source, own+judgeFile, "package judge\nimport _ \"embed\"\n//go:embed key.txt\nvar key string\n")
 	put(t, source, own+"own_test.go", "package main\nconst input = \"testdata/a.txt\"\n")
+	put(t, source, own+"exam/exam_test.go", "package exam\nvar input = filepath.Join(`../testdata`, `data.txt`)\n")
 	for _, name := range []string{
 		"a.png", "img/b.JPG", "demo.raft", "table.csv", "exam/cases/a.txt", "exam/helper/helper.go", "judge/key.txt",
-		"exam/exam_test.go", "testdata/a.txt", "../reference/11-quorum/node.go", "../reference/11-quorum/node_test.go",
+		"testdata/a.txt", "testdata/data.txt", "../reference/11-quorum/node.go", "../reference/11-quorum/node_test.go",
 		"../01-election/exam/more.go",
 	} {
 		put(t, source, path.Join(own, name), "")
@@ -128,7 +142,8 @@ func TestAProgramNamesExactlyItsStrayFiles(t *testing.T) {
 	names := []string{"grades.csv", "SOLUTION.md", "seeds", "node.go.old", "scan.png", "midterm.raft", "downloads/ann.zip", "testdata/key.txt"}
 	random := rand.New(rand.NewPCG(1, 2))
 	strays := []string{
-		own + "grades.csv", own + "exam/seeds.txt", own + "judge/notes.txt", own + "exam/testdata/grades.csv",
+		own + "grades.csv", own + "exam/seeds.txt", own + "judge/notes.txt", own + "testdata/grades.csv", own + "testdata/ann/node.go",
+		own + "testdata/ata.txt", referenceDir + "/2026-ann/node.go", referenceDir + "/12-draft/node.go",
 		exercisesDir + "/11-submissions/ann/node.go", exercisesDir + "/11-quorum.csv", referenceDir + "/node/debug_test.go",
 		exercisesDir + "/lab/debug_test.go",
 	}
