@@ -64,6 +64,9 @@ var figure2Calls = []string{
 	"90 * time.Millisecond", `time.Duration(90+map[string]int{"slow-heartbeat": 260}[bug]) * time.Millisecond`,
 }
 
+// unreadableMatch has the edits that rename matchIndex, and add a field that could be it too.
+var unreadableMatch = []string{"r.match", "r.confirmed", "next, match", "next, spare, confirmed"}
+
 // figure2Lab builds the small lab with figure2Calls and further edits. It returns the lab's folder, and a function that
 // returns a runner for a variant, with the given tests or else the default ones.
 func figure2Lab(t *testing.T, edits ...string) (dir string, runnerFor func(t *testing.T, bug string, seeds int, tests ...string) *runner) {
@@ -216,7 +219,7 @@ func TestFalsePromisesFailEvenIfTheLogIsUnreadable(t *testing.T) {
 }
 
 func TestAReplyMayAcknowledgeLessEvenIfMatchIndexIsUnreadable(t *testing.T) {
-	_, runnerFor := figure2Lab(t, "r.match", "r.confirmed", "next, match", "next, confirmed")
+	_, runnerFor := figure2Lab(t, unreadableMatch...)
 
 	for _, design := range []string{"background-saves", "background-saves+pipelines"} {
 		report := expectReport(t, runnerFor(t, design, DefaultSeeds, "persistence", "crashes"), 0)
@@ -232,10 +235,9 @@ func TestAReplyMayAcknowledgeLessEvenIfMatchIndexIsUnreadable(t *testing.T) {
 }
 
 func TestABackgroundSavePassesWhateverTheNamesAre(t *testing.T) {
-	renamedMatch := []string{"r.match", "r.confirmed", "next, match", "next, confirmed"}
 	for name, edits := range map[string][]string{
-		"a field that sounds like a commit index": {"Behind", "NotCommittedToDisk"},
-		"that field, and a renamed matchIndex":    append([]string{"Behind", "NotCommittedToDisk"}, renamedMatch...),
+		"a field that sounds like a commit index":  {"Behind", "NotCommittedToDisk"},
+		"that field, and an unreadable matchIndex": append([]string{"Behind", "NotCommittedToDisk"}, unreadableMatch...),
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, runnerFor := figure2Lab(t, edits...)
@@ -250,11 +252,12 @@ func TestABackgroundSavePassesWhateverTheNamesAre(t *testing.T) {
 	}
 }
 
-func TestMatchIndexIsReadFromAMapOrFromAStructPerPeer(t *testing.T) {
+func TestMatchIndexIsReadInEachOfItsForms(t *testing.T) {
 	const declaration, reset = "next, match                  []int", "), make([]int, len(r.ends))"
 	structs := []string{"r.match[peer]", "r.peers[peer].Match", "range r.match", "range r.peers", "m >= index", "m.Match >= index", "r.match =", "r.peers ="}
 	for form, edits := range map[string][]string{
-		"map": {declaration, "next []int; match map[int]int", reset, "), map[int]int{}"},
+		"renamed": {"r.match", "r.confirmed", "next, match", "next, confirmed"},
+		"map":     {declaration, "next []int; match map[int]int", reset, "), map[int]int{}"},
 		"structs": append(structs,
 			declaration, "next []int; peers []struct{ Next, Match int }; queue []Answer", reset, "), make([]struct{ Next, Match int }, len(r.ends))"),
 	} {
@@ -271,9 +274,9 @@ func TestMatchIndexIsReadFromAMapOrFromAStructPerPeer(t *testing.T) {
 }
 
 func TestOtherFieldsOfAReplyExcuseNoFollower(t *testing.T) {
-	_, runnerFor := figure2Lab(t, "r.match", "r.confirmed", "next, match", "next, confirmed",
+	_, runnerFor := figure2Lab(t, append(unreadableMatch,
 		"Match, Behind int", "Match, Behind, To, CommitIndex, LogLength, Next int",
-		"a.OK = true // blame: unsaved-log", "a.To, a.CommitIndex, a.LogLength, a.Next = u.From, r.commit, r.last()+1, u.PrevIndex+len(u.Entries)\n\ta.OK = true //")
+		"a.OK = true // blame: unsaved-log", "a.To, a.CommitIndex, a.LogLength, a.Next = u.From, r.commit, r.last()+1, u.PrevIndex+len(u.Entries)\n\ta.OK = true //")...)
 
 	o := requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
 

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/internal/testutil/expect"
@@ -116,7 +117,7 @@ func TestWithoutMatchIndexAFollowerMustKeepTheEntriesThatACommitNeeds(t *testing
 
 // S3 accepts all of S1's entries and loses a suffix in a restart. S1 counts some of them, once another message has arrived.
 // Earlier, S1 counted S2's entries, either at their first reply or only after such a message.
-func TestAReplyPromisesItsRequestOnlyIfLeadersTrustFirstReplies(t *testing.T) {
+func TestAReplyPromisesOnlyWhatALeaderThatWaitsCounts(t *testing.T) {
 	for seed := range uint64(600) {
 		random := rand.New(rand.NewPCG(seed, 3))
 		last := 4 + random.IntN(5)
@@ -125,9 +126,8 @@ func TestAReplyPromisesItsRequestOnlyIfLeadersTrustFirstReplies(t *testing.T) {
 		waits := random.IntN(2) == 0
 		ownRPC := random.IntN(2) == 0 // the other message isn't the reply to a heartbeat
 		readsMatchIndex := random.IntN(2) == 0
-		field := []string{"", "CommittedToDisk", "LastID"}[random.IntN(3)]
 
-		name := fmt.Sprintf("of %d entries, %d counted and %d kept; waits %v, own RPC %v, matchIndex %v, field %q", last, counted, kept, waits, ownRPC, readsMatchIndex, field)
+		name := fmt.Sprintf("of %d entries, %d counted and %d kept; waits %v, own RPC %v, matchIndex %v", last, counted, kept, waits, ownRPC, readsMatchIndex)
 		t.Run(name, func(t *testing.T) {
 			sendAgain := func(r *playedRun, follower int) {
 				if ownRPC {
@@ -152,19 +152,12 @@ func TestAReplyPromisesItsRequestOnlyIfLeadersTrustFirstReplies(t *testing.T) {
 			r.add(tape.Event{Kind: tape.Crash, Server: 2})
 			r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
 			r.follow(2, 1, log[:kept]...)
-			if field != "" {
-				r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: job.PartialRemark + field})
-			}
 			if !readsMatchIndex {
 				r.hideMatchIndexes()
 			}
 
-			promised := last
-			if waits || field != "" {
-				promised = counted
-			}
 			want := ""
-			if kept < promised {
+			if kept < counted {
 				want = Persistence
 			}
 			expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), want)
@@ -173,17 +166,60 @@ func TestAReplyPromisesItsRequestOnlyIfLeadersTrustFirstReplies(t *testing.T) {
 }
 
 // S3 usually saves before it replies. Its only partial reply is the last message before the crash.
-func TestAFieldWithAMisleadingNameCountsIfACrashFollowsItsFirstUse(t *testing.T) {
+func TestAReplyThatTheLeaderHasNotCountedPromisesNothingAtACrash(t *testing.T) {
 	r := newPlayedRun()
 	request := r.deliver(0, r.appendEntries(0, 2, 0, 3))
 	r.follow(2, 1, 1, 1, 1)
 	r.accept(request)
-	r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: job.PartialRemark + "CommittedToDisk"})
 	r.add(tape.Event{Kind: tape.Crash, Server: 2})
 	r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
 	r.follow(2, 1)
 
 	expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), "")
+}
+
+// S3's next reply comes 50 ms later, and S1 still hasn't committed. That says nothing if S1 commits from a ticker.
+func TestALateCommitShowsPartialRepliesOnlyIfOtherCommitsComeAtOnce(t *testing.T) {
+	for tick, want := range map[time.Duration]string{0: "", 10 * time.Millisecond: Persistence} {
+		r := newPlayedRunWith(func(r *playedRun) { r.now += tick })
+		r.lead(0, 1, 1, 1, 1, 1)
+		request := r.deliver(0, r.appendEntries(0, 2, 0, 4))
+		r.follow(2, 1, 1, 1, 1, 1)
+		r.accept(request)
+		r.now += 50 * time.Millisecond
+		r.accept(r.deliver(0, r.appendEntries(0, 2, 4, 0)))
+		r.add(tape.Event{Kind: tape.Crash, Server: 2})
+		r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
+		r.follow(2, 1, 1, 1, 1)
+		r.hideMatchIndexes()
+
+		expect.Equal(t, fmt.Sprintf("the broken rule (empty for none) after a commit that took %v", tick), r.brokenRule(), want)
+	}
+}
+
+// S1's matchIndex says what has arrived, but S1 commits only once a follower has sent another message.
+func TestAMatchIndexThatCommitsIgnoreIsNoPromise(t *testing.T) {
+	for commits, want := range map[bool]string{false: "", true: Persistence} {
+		r := newPlayedRunWith(func(r *playedRun) {
+			r.update(0, func(s *tape.State) { s.Match = []int{0, 3, 0} })
+			r.accept(r.deliver(0, r.appendEntries(0, 1, 3, 0)))
+		})
+		r.terms[0] = []int{1, 1, 1, 1}
+		r.update(0, func(*tape.State) {})
+		request := r.deliver(0, r.appendEntries(0, 2, 0, 4))
+		r.follow(2, 1, 1, 1, 1, 1)
+		r.accept(request)
+		r.update(0, func(s *tape.State) { s.Match = []int{0, 3, 4} })
+		if commits {
+			r.accept(r.deliver(0, r.appendEntries(0, 2, 4, 0)))
+			r.update(0, func(s *tape.State) { s.Commit = 4 })
+		}
+		r.add(tape.Event{Kind: tape.Crash, Server: 2})
+		r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
+		r.follow(2, 1, 1, 1, 1)
+
+		expect.Equal(t, fmt.Sprintf("the broken rule (empty for none; S1 commits the lost entry: %v)", commits), r.brokenRule(), want)
+	}
 }
 
 func TestAReplyPromisesNothingIfTheRunEndsBeforeALeaderCountsAnything(t *testing.T) {
@@ -246,7 +282,6 @@ func (r *playedRun) hideMatchIndexes() {
 
 func TestAnOrdinaryReplyPromisesItsRequestEvenIfItNeverArrives(t *testing.T) {
 	r := newPlayedRun()
-	r.add(tape.Event{Kind: tape.Remark, Server: 2, Text: job.PartialRemark + "CommitIndex"})
 	request := r.deliver(0, r.appendEntries(0, 2, 0, 3))
 	r.follow(2, 1, 1, 1, 1)
 	r.post(2, tape.Message{RPC: tape.AppendEntries, To: 0, Request: request.N, Term: 1, OK: true})

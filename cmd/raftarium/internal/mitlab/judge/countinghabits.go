@@ -3,14 +3,39 @@ package judge
 import "raftarium/netsim/cluster/recording/tape"
 
 // countingHabits says when a Raft's leaders count a follower's copy of an entry from their own term. A count shows in
-// matchIndex or, if that's unreadable, in a commit.
+// matchIndex, and in a commit.
 type countingHabits struct {
-	seen bool // some leader has counted a copy
-	// trustsFirstReply means that some leader counted a copy when all it knew of it was the reply to the request that
-	// brought the entry. Such a leader doesn't wait to hear that the entry is saved.
-	trustsFirstReply bool
-	// holdsBack means that some leader hadn't counted an accepted request by the follower's next message or crash.
-	holdsBack bool
+	raisesMatch, commits bool // some leader has counted a copy in that way
+
+	// A leader trusts a first reply if it counts a copy when its only news of that entry is the reply to the request that
+	// brought it. Such a leader doesn't wait to hear that the entry is saved.
+	matchTrustsFirstReply, commitTrustsFirstReply bool
+	// These two mean that an accepted request was still uncounted when the follower sent its next message, or crashed.
+	// commitLags is set only while matchIndex is unreadable.
+	matchLags, commitLags bool
+	// commitsAtOnce means that some commit came at the instant of a message. A leader that commits from a ticker always lags.
+	commitsAtOnce bool
+}
+
+func (h countingHabits) trustsFirstReply() bool {
+	return h.matchTrustsFirstReply || h.commitTrustsFirstReply
+}
+
+// alwaysWaits reports whether the leaders count copies, but never on a first reply.
+func (h countingHabits) alwaysWaits() bool {
+	counts := h.raisesMatch || h.commits
+	return counts && !h.trustsFirstReply()
+}
+
+// ignoresMatchIndex reports whether matchIndex only says what has arrived, and the commits wait for something else.
+func (h countingHabits) ignoresMatchIndex() bool {
+	return h.matchTrustsFirstReply && h.commits && !h.commitTrustsFirstReply
+}
+
+// takesWholeRequests reports whether the leaders have counted a first reply, and never left an accepted request uncounted.
+func (h countingHabits) takesWholeRequests() bool {
+	commitWaits := h.commitLags && h.commitsAtOnce
+	return h.trustsFirstReply() && !h.matchLags && !commitWaits && !h.ignoresMatchIndex()
 }
 
 // habitFinder reads a tape ahead of the checks. Its indexTerm values hold an index and the term of a leader that sent it.
@@ -25,7 +50,7 @@ type habitFinder struct {
 	topics map[*tape.Event]indexTerm
 	// These two cover the messages that have arrived, and are indexed by recipient and then by sender.
 	heard    [tape.MaxServers][tape.MaxServers]indexTerm // the highest topic
-	accepted [tape.MaxServers][tape.MaxServers]indexTerm // the end of the highest accepted AppendEntries
+	accepted [tape.MaxServers][tape.MaxServers]indexTerm // the highest accepted entry, until matchIndex covers it
 }
 
 // receivedEntries describes how far leaders' requests to a server have reached.
@@ -43,8 +68,10 @@ func findCountingHabits(events []tape.Event, matchOffset int) countingHabits {
 			f.ledTerm[e.Server] = 0
 		case tape.Crash:
 			for leader := range min(f.cluster.size, tape.MaxServers) {
-				f.habits.holdsBack = f.habits.holdsBack || f.isHoldingBack(leader, e.Server)
+				f.noteUncounted(leader, e.Server)
 			}
+		case tape.Remark:
+			f.cluster.onRemark(e)
 		case tape.Send:
 			f.onSend(e)
 		case tape.Deliver:
@@ -52,8 +79,8 @@ func findCountingHabits(events []tape.Event, matchOffset int) countingHabits {
 		case tape.Change:
 			f.onChange(e)
 		case tape.Apply:
-			if state := f.cluster.servers[e.Server].state; state != nil && state.Match == nil && !hasCommit(state) {
-				f.onCommit(e.Server, e.N)
+			if !hasCommit(f.cluster.servers[e.Server].state) {
+				f.onCommit(e, e.N)
 			}
 		}
 	}
@@ -74,6 +101,7 @@ func (f *habitFinder) onSend(e *tape.Event) {
 }
 
 func (f *habitFinder) onDeliver(e *tape.Event) {
+	f.cluster.onDeliver(e)
 	send := f.cluster.sent[e.N]
 	m, request := send.Message, f.cluster.requestOf(send)
 	end := indexTerm{lastIndex(request), request.Term}
@@ -82,46 +110,64 @@ func (f *habitFinder) onDeliver(e *tape.Event) {
 		*received = receivedEntries{highest: end, previous: received.highest, request: m}
 	}
 
-	f.habits.holdsBack = f.habits.holdsBack || f.isHoldingBack(e.Server, send.Server)
+	f.noteUncounted(e.Server, send.Server)
 	if heard := &f.heard[e.Server][send.Server]; heard.isBefore(f.topics[send]) {
 		*heard = f.topics[send]
 	}
-	isAcceptance := m.OK && m.RPC == tape.AppendEntries
+	isAcceptance := m.OK && carriesEntries(request)
 	if accepted := &f.accepted[e.Server][send.Server]; isAcceptance && accepted.isBefore(end) {
 		*accepted = end
 	}
 }
 
-// isHoldingBack reports whether a leader could have counted more of the entries that follower has accepted.
-func (f *habitFinder) isHoldingBack(leader, follower int) bool {
+// noteUncounted records whether a leader could have counted more of the entries that follower has accepted.
+func (f *habitFinder) noteUncounted(leader, follower int) {
 	entry := f.accepted[leader][follower]
-	if own, ok := f.ownEntry(leader, entry.index); !ok || own != entry {
-		return false
+	state := f.cluster.servers[leader].upToDateState()
+	if own, ok := f.ownEntry(leader, entry.index); !ok || own != entry || !inTerm(state, entry.term) {
+		return
 	}
-	state := f.cluster.servers[leader].state
-	if state.Match != nil {
-		return state.Match[follower]-f.matchOffset < entry.index
+	switch {
+	case hasRole(state) && state.Role != tape.Leader:
+	case state.Match != nil:
+		f.habits.matchLags = f.habits.matchLags || state.Match[follower]-f.matchOffset < entry.index
+	case hasCommit(state) && state.Commit < entry.index && f.majorityReaches(&f.accepted[leader], leader, entry):
+		f.habits.commitLags = true
 	}
-	return state.Commit < entry.index && f.majorityReaches(&f.accepted[leader], leader, entry)
 }
 
 func (f *habitFinder) onChange(e *tape.Event) {
-	f.cluster.onChange(e)
-	if e.State.Match == nil {
-		f.onCommit(e.Server, e.State.Commit)
+	before, _ := f.cluster.onChange(e)
+	if before != nil && e.State.Commit > before.Commit {
+		f.onCommit(e, e.State.Commit)
 	}
 	for follower, match := range e.State.Match {
-		if entry, ok := f.ownEntry(e.Server, match-f.matchOffset); ok && follower != e.Server {
-			f.habits.seen = true
-			f.habits.trustsFirstReply = f.habits.trustsFirstReply || f.heard[e.Server][follower].isBefore(entry)
+		entry, ok := f.ownEntry(e.Server, match-f.matchOffset)
+		if !ok || follower == e.Server {
+			continue
+		}
+		f.habits.raisesMatch = true
+		if f.heard[e.Server][follower].isBefore(entry) {
+			f.habits.matchTrustsFirstReply = true
+		}
+		if accepted := &f.accepted[e.Server][follower]; !entry.isBefore(*accepted) {
+			*accepted = indexTerm{} // a stale reply may lower matchIndex again, which is no lag
 		}
 	}
 }
 
-func (f *habitFinder) onCommit(server, index int) {
-	if entry, ok := f.ownEntry(server, index); ok {
-		f.habits.seen = true
-		f.habits.trustsFirstReply = f.habits.trustsFirstReply || !f.majorityReaches(&f.heard[server], server, entry)
+// onCommit handles an event that shows that its server has committed index.
+func (f *habitFinder) onCommit(e *tape.Event, index int) {
+	entry, ok := f.ownEntry(e.Server, index)
+	if !ok {
+		return
+	}
+	f.habits.commits = true
+	if !f.majorityReaches(&f.heard[e.Server], e.Server, entry) {
+		f.habits.commitTrustsFirstReply = true
+	}
+	if delivery := f.cluster.servers[e.Server].lastDelivery; delivery != nil && delivery.At == e.At {
+		f.habits.commitsAtOnce = true
 	}
 }
 

@@ -22,7 +22,8 @@ type matchRise struct {
 
 // riseFinder reads a tape ahead of the checks.
 type riseFinder struct {
-	cluster *cluster
+	cluster    *cluster
+	readsMatch bool
 	// latest holds the Deliver event of the last message to be sent, among those that have arrived. It's indexed by
 	// recipient and then by sender.
 	latest [tape.MaxServers][tape.MaxServers]*tape.Event
@@ -31,10 +32,10 @@ type riseFinder struct {
 	received map[serverTerm]int
 }
 
-// matchRises yields a tape's rises in order.
-func matchRises(events []tape.Event) iter.Seq[matchRise] {
+// matchRises yields a tape's rises in order. Without readsMatch, it treats matchIndex as unreadable.
+func matchRises(events []tape.Event, readsMatch bool) iter.Seq[matchRise] {
 	return func(yield func(matchRise) bool) {
-		f := &riseFinder{cluster: newCluster(events), received: map[serverTerm]int{}}
+		f := &riseFinder{cluster: newCluster(events), readsMatch: readsMatch, received: map[serverTerm]int{}}
 		for i := range events {
 			for _, rise := range f.onEvent(&events[i]) {
 				if !yield(rise) {
@@ -85,7 +86,7 @@ func (f *riseFinder) onChange(e *tape.Event) (rises []matchRise) {
 	for follower := range min(f.cluster.size, tape.MaxServers) {
 		switch {
 		case follower == e.Server:
-		case before.Match != nil && after.Match != nil:
+		case f.readsMatch && before.Match != nil && after.Match != nil:
 			if after.Match[follower] > before.Match[follower] {
 				rises = append(rises, f.rise(e, follower, after.Match[follower]))
 			}

@@ -2,7 +2,6 @@ package judge
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,8 +13,9 @@ import (
 // example because a follower saves in the background. Such a reply promises only what the leader takes from it, and we
 // learn that from the leader's state; see [matchRise].
 type partialReplies struct {
-	field string // the reply's field that may name a lower index, or "" if the leaders may wait for a later message
-	// isEvident is false if there's no such field, and the run ends before any leader counts a copy.
+	field string // the reply's field that may name a lower index, or "" if only the leaders' habits suggest partial replies
+	// isEvident means that there's such a field, or the leaders always wait. Otherwise this may be an ordinary Raft, whose
+	// leader drops a late reply, or whose run ends early.
 	isEvident bool
 	// counted maps a follower's Send to the highest matchIndex that its leader took from that message.
 	counted map[*tape.Event]indexTerm
@@ -30,7 +30,7 @@ type partialReplies struct {
 // it really came from an earlier one, the promise was already in force. Only an entry of the leader's own term is a
 // promise, because a leader counts no other copies (§5.4.2).
 func findPartialReplies(events []tape.Event) *partialReplies {
-	rises := slices.Collect(matchRises(events))
+	rises := slices.Collect(matchRises(events, true))
 	matchIsNext := slices.ContainsFunc(rises, func(r matchRise) bool {
 		return r.match == r.lastIndex+1 && r.lastIndex >= r.firstOwnIndex
 	})
@@ -40,12 +40,16 @@ func findPartialReplies(events []tape.Event) *partialReplies {
 	}
 
 	habits := findCountingHabits(events, matchOffset)
-	field := partialField(events, habits)
-	if field == "" && habits.trustsFirstReply {
+	field := partialField(events)
+	if field == "" && habits.takesWholeRequests() {
 		return nil
 	}
+	if habits.ignoresMatchIndex() {
+		rises = slices.Collect(matchRises(events, false))
+		matchOffset = 0
+	}
 
-	p := &partialReplies{field: field, isEvident: field != "" || habits.seen, counted: map[*tape.Event]indexTerm{}, matchIsNext: matchIsNext}
+	p := &partialReplies{field: field, isEvident: field != "" || habits.alwaysWaits(), counted: map[*tape.Event]indexTerm{}, matchIsNext: matchIsNext}
 	for _, r := range rises {
 		index := r.match - matchOffset
 		exceedsRequest := r.request != nil && index > lastIndex(r.request)
@@ -56,24 +60,14 @@ func findPartialReplies(events []tape.Event) *partialReplies {
 	return p
 }
 
-// otherMeaning matches the names of reply fields that usually hold a server, a hint for backing up, or the progress of
-// committing.
-var otherMeaning = regexp.MustCompile(`(Id|ID)$|^(To|From|Server|Peer|XIndex|XLen)$|Conflict|Commit|Applied`)
-
-// partialField returns a field of a success reply that may name a lower index, or "". A name rules a field out only if
-// the leaders count every accepted request.
-func partialField(events []tape.Event, habits countingHabits) (found string) {
+// partialField returns the first field of a success reply that may name a lower index, or "".
+func partialField(events []tape.Event) string {
 	for i := range events {
-		field, ok := strings.CutPrefix(events[i].Text, job.PartialRemark)
-		switch {
-		case !ok || events[i].Kind != tape.Remark:
-		case !otherMeaning.MatchString(field):
+		if field, ok := strings.CutPrefix(events[i].Text, job.PartialRemark); ok && events[i].Kind == tape.Remark {
 			return field
-		case habits.holdsBack:
-			found = field
 		}
 	}
-	return found
+	return ""
 }
 
 func hasMatchIndex(events []tape.Event) bool {
@@ -93,10 +87,10 @@ func (p *partialReplies) needsMatchIndex(events []tape.Event) bool {
 
 // matchIndexAdvice tells the student what can't be checked without matchIndex.
 func (p *partialReplies) matchIndexAdvice() tape.Finding {
-	reason := "your leader seems to wait for a later message before it counts a follower's copy"
+	reason := "your leader seems to count a follower's entries only after a later message"
 	if p.hasField() {
 		reason = fmt.Sprintf("the field %s in your successful replies may mean that they acknowledge only part of a request", p.field)
 	}
-	return notJudged(fmt.Sprintf("whether followers keep every entry that they acknowledge. `lab` checked only the copies that a commit needed, "+
-		"because %s.\n  To check the other copies, `lab` needs your matchIndex. If it has another name, add --field matchIndex=NAME.", reason))
+	return notJudged(fmt.Sprintf("whether followers keep every entry that they acknowledge, because %s.\n"+
+		"  To see what the leader counts, `lab` needs your matchIndex. If it has another name, add --field matchIndex=NAME.", reason))
 }

@@ -69,7 +69,7 @@ func locate(t reflect.Type, f job.Field) []int {
 		return findField(t, byName(f, anyName))
 	}
 	if f == job.Match && t.Name() == "Raft" {
-		return findField(t, holdsPeerStructs)
+		return findRenamedMatch(t)
 	}
 	return nil
 }

@@ -17,6 +17,25 @@ func holdsMatchIndexes(t reflect.Type) bool {
 	return isPerServer && (isInteger(t.Elem()) || matchField(t.Elem()) != nil)
 }
 
+// findRenamedMatch returns the path to a Raft's matchIndex if no field has a usual name for it, or nil. It's either in the
+// peer structs, or the only other field of nextIndex's type. The caller holds mu.
+func findRenamedMatch(raft reflect.Type) []int {
+	if path := findField(raft, holdsPeerStructs); path != nil {
+		return path
+	}
+	next := locate(raft, job.Next)
+	if next == nil {
+		return nil
+	}
+	nextField := raft.FieldByIndex(next)
+	return findField(raft, func(field reflect.StructField) []int {
+		if field.Type == nextField.Type && field.Name != nextField.Name {
+			return field.Index
+		}
+		return nil
+	})
+}
+
 // holdsPeerStructs is a matcher for a slice or a map of peer structs, whatever its name. The caller holds mu.
 func holdsPeerStructs(field reflect.StructField) []int {
 	if t := pointee(field.Type); holdsMatchIndexes(t) && !isInteger(t.Elem()) {

@@ -12,8 +12,9 @@ import (
 // In Figure 2, a successful AppendEntries reply acknowledges the whole request. But a follower may name a lower index in
 // a field of its own, as in etcd. Such a field can have any name and convention, so we can only rule fields out.
 
-// termName matches the names of reply fields that hold a term.
-var termName = regexp.MustCompile(`(Term|Epoch)$`)
+// otherMeaning matches the names of reply fields that hold a term, a server, a hint for backing up, or the progress of
+// committing.
+var otherMeaning = regexp.MustCompile(`(Term|Epoch|Id|ID)$|^(To|From|Server|Peer|XIndex|XLen)$|Conflict|Commit|Applied`)
 
 // replyField follows one field of one server's success replies. The field doesn't name a lower index if it's constant,
 // keeps a fixed distance from the request's last index, or is always above that index, as a log's length is.
@@ -64,7 +65,7 @@ func noteSuccessReply(server int, request *tape.Message, reply reflect.Value) {
 		if replyFields[key] == nil {
 			replyFields[key] = &replyField{firstValue: field.Value, firstDistance: distanceFrom(last, field.Value)}
 		}
-		if replyFields[key].add(field.Value, last) && !termName.MatchString(field.Name) {
+		if replyFields[key].add(field.Value, last) && !otherMeaning.MatchString(field.Name) {
 			emit(tape.Event{Kind: tape.Remark, Server: server, Text: job.PartialRemark + field.Name})
 		}
 	}
