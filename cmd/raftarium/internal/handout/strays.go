@@ -78,13 +78,14 @@ func exerciseFiles(source fs.FS) (isUsed map[string]bool, err error) {
 	return isUsed, err
 }
 
-// belongsToTests reports whether a file in an exercise's folder is a Go test, or test data that one of the exercise's Go
-// tests mentions by name.
+// belongsToTests reports whether a file in an exercise's folder is a Go test, or test data whose path within testdata one
+// of the exercise's Go tests mentions.
 func belongsToTests(source fs.FS, name string) (belongs bool) {
-	if !strings.Contains(name, "/testdata/") {
+	_, dataPath, isData := strings.Cut(name, "/testdata/")
+	if !isData {
 		return isTest(name)
 	}
-	mention := regexp.MustCompile("[\"`/]" + regexp.QuoteMeta(path.Base(name)) + "[\"`]")
+	mention := regexp.MustCompile("[\"`/]" + regexp.QuoteMeta(dataPath) + "[\"`]")
 	folder := path.Join(exercisesDir, numberedFolder(exercisesDir, name))
 	_ = fs.WalkDir(source, folder, func(test string, _ fs.DirEntry, _ error) error { // an unreadable test mentions nothing
 		if isTest(test) {

@@ -143,7 +143,7 @@ func TestAProgramNamesExactlyItsStrayFiles(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	strays := []string{
 		own + "grades.csv", own + "exam/seeds.txt", own + "judge/notes.txt", own + "testdata/grades.csv", own + "testdata/ann/node.go",
-		own + "testdata/ata.txt", referenceDir + "/2026-ann/node.go", referenceDir + "/12-draft/node.go",
+		own + "testdata/ata.txt", own + "testdata/ann/a.txt", referenceDir + "/2026-ann/node.go", referenceDir + "/12-draft/node.go",
 		exercisesDir + "/11-submissions/ann/node.go", exercisesDir + "/11-quorum.csv", referenceDir + "/node/debug_test.go",
 		exercisesDir + "/lab/debug_test.go",
 	}

@@ -273,6 +273,16 @@ func TestMatchIndexIsReadInEachOfItsForms(t *testing.T) {
 	}
 }
 
+func TestAFieldThatOnlyHasTheTypeOfMatchIndexIsIgnored(t *testing.T) {
+	_, runnerFor := figure2Lab(t, "r.match", "r.confirmed", "next, match                  []int", "next, sends []int; confirmed map[int]int",
+		"), make([]int, len(r.ends))", "), map[int]int{}; r.sends = make([]int, len(r.ends))",
+		"r.beforeAppend(peer)", "r.beforeAppend(peer); r.sends[peer]++")
+
+	expect.Len(t, "warnings", expectReport(t, runnerFor(t, "", 1), 0, allJudged).Warnings, 0)
+	requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
+	expectReport(t, runnerFor(t, "always-truncate", DefaultSeeds, "agreement"), cli.StatusUnsafe)
+}
+
 func TestOtherFieldsOfAReplyExcuseNoFollower(t *testing.T) {
 	_, runnerFor := figure2Lab(t, append(unreadableMatch,
 		"Match, Behind int", "Match, Behind, To, CommitIndex, LogLength, Next int",

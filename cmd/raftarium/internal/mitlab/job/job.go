@@ -195,6 +195,8 @@ const (
 	// PartialRemark says that the server's successful AppendEntries replies have a field that may name a lower index than
 	// the request's last. The payload is the field's name.
 	PartialRemark = "partial "
+	// GuessedMatchRemark says that the probe found the server's matchIndex by its type, and not by its name.
+	GuessedMatchRemark = "guessed matchIndex"
 	// OffsetRemark says that a server has a snapshot, and that its log indexes were derived from an offset field or
 	// from its first entry. The payload lists the alternative fields as Mappings.
 	OffsetRemark = "offset "

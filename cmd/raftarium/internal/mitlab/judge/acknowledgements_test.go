@@ -178,6 +178,19 @@ func TestAReplyThatTheLeaderHasNotCountedPromisesNothingAtACrash(t *testing.T) {
 	expect.Equal(t, "the broken rule (empty for none)", r.brokenRule(), "")
 }
 
+func TestAReplyThatTheTestDelaysAtTheLeaderStillPromisesItsRequest(t *testing.T) {
+	r := newPlayedRun()
+	request := r.deliver(0, r.appendEntries(0, 2, 0, 3))
+	r.follow(2, 1, 1, 1, 1)
+	r.accept(request)
+	r.add(tape.Event{Kind: tape.Stall, Server: 0, Text: "Lock"})
+	r.add(tape.Event{Kind: tape.Crash, Server: 2})
+	r.add(tape.Event{Kind: tape.Boot, Server: 2, N: 3})
+	r.follow(2, 1)
+
+	expect.Equal(t, "the broken rule", r.brokenRule(), Persistence)
+}
+
 // S3's next reply comes 50 ms later, and S1 still hasn't committed. That says nothing if S1 commits from a ticker.
 func TestALateCommitShowsPartialRepliesOnlyIfOtherCommitsComeAtOnce(t *testing.T) {
 	for tick, want := range map[time.Duration]string{0: "", 10 * time.Millisecond: Persistence} {

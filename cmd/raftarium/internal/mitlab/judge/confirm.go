@@ -25,7 +25,7 @@ import (
 //	votedFor      a granted vote's recipient          if any differs, or if it never records a vote
 //	role          sending an AppendEntries            if most messages differ
 //	nextIndex     prevLogIndex                        if most messages differ
-//	matchIndex    nothing; it's only for evidence     together with nextIndex
+//	matchIndex    the requests, if it's only a guess  if that guess is wrong, or together with nextIndex
 //
 // A field can agree with the messages and still be misread, so commitIsAhead and offset.go also compare commitIndex and
 // the log with applyCh. currentTerm is also erased if a restarted server replies with a term that the field has lost,
@@ -255,6 +255,7 @@ type erasure struct {
 
 // eraseDoubtfulFields sets the doubtful fields in the tape's states to Unknown, following the table above.
 func eraseDoubtfulFields(events []tape.Event) erasure {
+	eraseWrongGuessOfMatch(events)
 	misplaced, warnings := findDoubtfulOffsets(events)
 	f := compareWithMessages(events, misplaced)
 	if commitIsAhead(events) {

@@ -72,6 +72,8 @@ func findCountingHabits(events []tape.Event, matchOffset int) countingHabits {
 			}
 		case tape.Remark:
 			f.cluster.onRemark(e)
+		case tape.Stall:
+			f.onStall(e)
 		case tape.Send:
 			f.onSend(e)
 		case tape.Deliver:
@@ -117,6 +119,13 @@ func (f *habitFinder) onDeliver(e *tape.Event) {
 	isAcceptance := m.OK && carriesEntries(request)
 	if accepted := &f.accepted[e.Server][send.Server]; isAcceptance && accepted.isBefore(end) {
 		*accepted = end
+	}
+}
+
+// onStall forgets an acceptance if the test delays the goroutine that was about to handle it.
+func (f *habitFinder) onStall(e *tape.Event) {
+	if delivery := f.cluster.servers[e.Server].lastDelivery; delivery != nil && delivery.At == e.At {
+		f.accepted[e.Server][f.cluster.sent[delivery.N].Server] = indexTerm{}
 	}
 }
 

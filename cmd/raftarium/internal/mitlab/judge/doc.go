@@ -25,10 +25,10 @@
 //
 // The simulator's checkers (package check) can rely on exact states and explicit saves. A tape has neither, because the
 // probe guesses what the student's fields mean from their names. Check therefore starts by cross-checking the fields
-// against the messages and applyCh, and erases the doubtful ones (confirm.go, offset.go, logend.go). It also hides
-// requests that may be pre-votes (prevotes.go), and finds out what a success reply promises (partialreplies.go). After
-// that it reports only contradictions between observed facts, and skips any check that needs an unreadable field. The
-// student gets the benefit of the doubt.
+// against the messages and applyCh, and erases the doubtful ones (confirm.go, offset.go, logend.go, guessedmatch.go).
+// It also hides requests that may be pre-votes (prevotes.go), and finds out what a success reply promises
+// (partialreplies.go). After that it reports only contradictions between observed facts, and skips any check that needs
+// an unreadable field. The student gets the benefit of the doubt.
 //
 // The probe detects other failures itself, such as deadlocks and a lack of progress. Check adopts these unless it finds
 // an earlier violation. Five types help explain a failure but never cause one:

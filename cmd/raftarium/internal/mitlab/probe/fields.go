@@ -15,6 +15,7 @@ import (
 type structGuesses struct {
 	layouts      map[reflect.Type]*layout // cache for layoutOf
 	matchFields  map[reflect.Type][]int   // cache for readIndex
+	guessedMatch map[reflect.Type]bool    // the Raft types whose matchIndex was found by its type
 	roleNames    map[string]int           // cache for readRole
 	reported     map[missingField]bool    // missing fields that require has already warned about
 	offsetRemark string                   // cache for recordOtherOffsets
@@ -28,6 +29,7 @@ type structGuesses struct {
 var structs = structGuesses{
 	layouts:      map[reflect.Type]*layout{},
 	matchFields:  map[reflect.Type][]int{},
+	guessedMatch: map[reflect.Type]bool{},
 	roleNames:    map[string]int{},
 	reported:     map[missingField]bool{},
 	dummyEntries: tape.Unknown,

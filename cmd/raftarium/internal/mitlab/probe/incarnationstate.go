@@ -113,7 +113,11 @@ func (inc *incarnation) recordState() {
 		return
 	}
 	inc.recordTermSite()
+	isFirstState := inc.reader.last == nil
 	if state, changed := inc.readState(); changed {
+		if isFirstState {
+			recordGuessedMatch(inc.globalID, pointee(inc.reader.raft.Type()))
+		}
 		for peer := range state.Match {
 			inc.matchIndexWrites.recordSite(&inc.reader, inc.globalID, peer)
 		}
@@ -204,7 +208,11 @@ func (inc *incarnation) recordUnfinishedState() {
 	if inc == nil || raceDetectorOn || !inc.reader.raft.IsValid() {
 		return
 	}
+	isFirstState := inc.reader.last == nil
 	if state, changed := inc.readState(); changed {
+		if isFirstState {
+			recordGuessedMatch(inc.globalID, pointee(inc.reader.raft.Type()))
+		}
 		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.LockedRemark + inc.lockSite().String()})
 		inc.recordChange(state)
 	}

@@ -28,12 +28,21 @@ func findRenamedMatch(raft reflect.Type) []int {
 		return nil
 	}
 	nextField := raft.FieldByIndex(next)
-	return findField(raft, func(field reflect.StructField) []int {
+	path := findField(raft, func(field reflect.StructField) []int {
 		if field.Type == nextField.Type && field.Name != nextField.Name {
 			return field.Index
 		}
 		return nil
 	})
+	structs.guessedMatch[raft] = path != nil
+	return path
+}
+
+// recordGuessedMatch records a job.GuessedMatchRemark if the Raft needs one. The caller holds mu.
+func recordGuessedMatch(server int, raft reflect.Type) {
+	if structs.guessedMatch[raft] {
+		emit(tape.Event{Kind: tape.Remark, Server: server, Text: job.GuessedMatchRemark})
+	}
 }
 
 // holdsPeerStructs is a matcher for a slice or a map of peer structs, whatever its name. The caller holds mu.
