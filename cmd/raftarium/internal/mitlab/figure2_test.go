@@ -14,6 +14,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
+	"raftarium/netsim/cluster/recording/tape"
 )
 
 // figure2Calls has the edits that connect the small lab to testdata/figure2, and the mistakes that need no function.
@@ -279,7 +280,9 @@ func TestAFieldThatOnlyHasTheTypeOfMatchIndexIsIgnored(t *testing.T) {
 		"r.beforeAppend(peer)", "r.beforeAppend(peer); r.sends[peer]++")
 
 	expect.Len(t, "warnings", expectReport(t, runnerFor(t, "", 1), 0, allJudged).Warnings, 0)
-	requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
+	o := requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
+	hasMatchIndex := slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.State != nil && e.State.Match != nil })
+	expect.Equal(t, "some state has a matchIndex", hasMatchIndex, false)
 	expectReport(t, runnerFor(t, "always-truncate", DefaultSeeds, "agreement"), cli.StatusUnsafe)
 }
 

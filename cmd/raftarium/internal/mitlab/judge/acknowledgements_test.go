@@ -126,8 +126,12 @@ func TestAReplyPromisesOnlyWhatALeaderThatWaitsCounts(t *testing.T) {
 		waits := random.IntN(2) == 0
 		ownRPC := random.IntN(2) == 0 // the other message isn't the reply to a heartbeat
 		readsMatchIndex := random.IntN(2) == 0
+		var tick time.Duration // from a message to the count
+		if waits && random.IntN(2) == 0 {
+			tick = 10 * time.Millisecond
+		}
 
-		name := fmt.Sprintf("of %d entries, %d counted and %d kept; waits %v, own RPC %v, matchIndex %v", last, counted, kept, waits, ownRPC, readsMatchIndex)
+		name := fmt.Sprintf("of %d entries, %d counted and %d kept; waits %v, own RPC %v, matchIndex %v, tick %v", last, counted, kept, waits, ownRPC, readsMatchIndex, tick)
 		t.Run(name, func(t *testing.T) {
 			sendAgain := func(r *playedRun, follower int) {
 				if ownRPC {
@@ -135,6 +139,7 @@ func TestAReplyPromisesOnlyWhatALeaderThatWaitsCounts(t *testing.T) {
 				} else {
 					r.accept(r.deliver(0, r.appendEntries(0, follower, len(r.terms[follower]), 0)))
 				}
+				r.now += tick
 			}
 			r := newPlayedRunWith(func(r *playedRun) {
 				if waits {

@@ -46,8 +46,9 @@ type habitFinder struct {
 
 	ledTerm  [tape.MaxServers]int // the term of a server's last AppendEntries
 	received [tape.MaxServers]receivedEntries
-	// topics maps a Send to the highest entry that its sender had received. A first reply leaves out its own request.
-	topics map[*tape.Event]indexTerm
+	// topics holds the highest entry that each message's sender had received, by message number. A first reply leaves out
+	// its own request.
+	topics []indexTerm
 	// These two cover the messages that have arrived, and are indexed by recipient and then by sender.
 	heard    [tape.MaxServers][tape.MaxServers]indexTerm // the highest topic
 	accepted [tape.MaxServers][tape.MaxServers]indexTerm // the highest accepted entry, until matchIndex covers it
@@ -60,7 +61,7 @@ type receivedEntries struct {
 }
 
 func findCountingHabits(events []tape.Event, matchOffset int) countingHabits {
-	f := &habitFinder{cluster: newCluster(events), matchOffset: matchOffset, topics: map[*tape.Event]indexTerm{}}
+	f := &habitFinder{cluster: newCluster(events), matchOffset: matchOffset}
 	for i := range events {
 		switch e := &events[i]; e.Kind {
 		case tape.Boot:
@@ -96,10 +97,11 @@ func (f *habitFinder) onSend(e *tape.Event) {
 	}
 
 	received := &f.received[e.Server]
-	f.topics[e] = received.highest
+	topic := received.highest
 	if request := f.cluster.requestOf(e); request == received.request && carriesEntries(request) {
-		f.topics[e] = received.previous
+		topic = received.previous
 	}
+	f.topics = append(f.topics, topic)
 }
 
 func (f *habitFinder) onDeliver(e *tape.Event) {
@@ -113,8 +115,8 @@ func (f *habitFinder) onDeliver(e *tape.Event) {
 	}
 
 	f.noteUncounted(e.Server, send.Server)
-	if heard := &f.heard[e.Server][send.Server]; heard.isBefore(f.topics[send]) {
-		*heard = f.topics[send]
+	if heard := &f.heard[e.Server][send.Server]; heard.isBefore(f.topics[e.N]) {
+		*heard = f.topics[e.N]
 	}
 	isAcceptance := m.OK && carriesEntries(request)
 	if accepted := &f.accepted[e.Server][send.Server]; isAcceptance && accepted.isBefore(end) {
