@@ -113,11 +113,7 @@ func (inc *incarnation) recordState() {
 		return
 	}
 	inc.recordTermSite()
-	isFirstState := inc.reader.last == nil
 	if state, changed := inc.readState(); changed {
-		if isFirstState {
-			recordGuessedMatch(inc.globalID, pointee(inc.reader.raft.Type()))
-		}
 		for peer := range state.Match {
 			inc.matchIndexWrites.recordSite(&inc.reader, inc.globalID, peer)
 		}
@@ -128,6 +124,9 @@ func (inc *incarnation) recordState() {
 // readState is like stateReader.read. If a field has changed without a hook, as in an atomic store, it also forgets the
 // field's last assignment, because that older line isn't responsible for the new value. The caller holds mu.
 func (inc *incarnation) readState() (state tape.State, changed bool) {
+	if inc.reader.last == nil {
+		recordGuessedMatch(inc.globalID, pointee(inc.reader.raft.Type()))
+	}
 	before := inc.reader.last
 	lastIndex := inc.reader.log.Last()
 	state, changed = inc.reader.read()
@@ -208,11 +207,7 @@ func (inc *incarnation) recordUnfinishedState() {
 	if inc == nil || raceDetectorOn || !inc.reader.raft.IsValid() {
 		return
 	}
-	isFirstState := inc.reader.last == nil
 	if state, changed := inc.readState(); changed {
-		if isFirstState {
-			recordGuessedMatch(inc.globalID, pointee(inc.reader.raft.Type()))
-		}
 		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.LockedRemark + inc.lockSite().String()})
 		inc.recordChange(state)
 	}

@@ -40,7 +40,7 @@ func findRenamedMatch(raft reflect.Type) []int {
 
 // recordGuessedMatch records a job.GuessedMatchRemark if the Raft needs one. The caller holds mu.
 func recordGuessedMatch(server int, raft reflect.Type) {
-	if structs.guessedMatch[raft] {
+	if layoutOf(raft).has(job.Match) && structs.guessedMatch[raft] { // layoutOf makes the guess
 		emit(tape.Event{Kind: tape.Remark, Server: server, Text: job.GuessedMatchRemark})
 	}
 }
