@@ -26,7 +26,7 @@ func newVersion(s cli.Streams) *cobra.Command {
 }
 
 // lastRelease is the changelog's newest release. A build from a checkout has no tag, and comes after this release.
-const lastRelease = "0.24.0"
+const lastRelease = "0.25.0"
 
 // version formats the version from the binary's build information.
 func version() string {
