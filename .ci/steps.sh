@@ -57,6 +57,12 @@ build_for() {
   done
 }
 
+# copy_linter puts the linter that .ci/lint runs into $tmp/staticcheck. A separate build wouldn't share its cache.
+copy_linter() { go run -exec "cp -t '$tmp'" "$(grep -o 'honnef[^ ]*' .ci/lint)"; }
+
+# packages_of reads the paths of files, and prints each of their folders once.
+packages_of() { xargs dirname | sort -u; }
+
 # check_out_as_on_windows checks out the working tree, including uncommitted files, into $1 as Git for Windows would.
 check_out_as_on_windows() {
   local git=(git --git-dir="$tmp/repository")

@@ -1,4 +1,4 @@
-# Checks the packaging and the other platforms, once a week and before each release.
+# Checks the packaging, the other platforms and the comparisons with other Rafts, once a week and before each release.
 name: platforms
 
 on:
@@ -18,6 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          fetch-depth: 0 # a benchmark compares with an earlier commit
           persist-credentials: false
       - name: Give the checkout to root, as git requires
         run: chown -R root .

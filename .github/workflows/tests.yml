@@ -34,7 +34,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # a benchmark compares with an earlier commit
+          fetch-depth: 0 # .ci/api compares with the last release
           persist-credentials: false
       - name: Give the checkout to root, as git requires
         run: chown -R root .
@@ -45,9 +45,7 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: |
-            ~/.cache/go-build
             ~/.cache/staticcheck
-            /go/pkg/mod
             /var/cache/ci-of-raftarium/home
           key: ci-run-${{ github.sha }}
           restore-keys: ci-run-
@@ -55,4 +53,4 @@ jobs:
       # When Go uses a cache entry, it refreshes the timestamp if that's over an hour old. It keeps unused entries for
       # five days, which would soon exceed the repository's cache quota.
       - name: Drop the entries of Go's cache that this run has not used
-        run: find ~/.cache/go-build /var/cache/ci-of-raftarium/home/.cache/go-build -mindepth 2 -maxdepth 2 -mmin +180 -exec rm -rf {} +
+        run: find /var/cache/ci-of-raftarium/home/.cache/go-build -mindepth 2 -maxdepth 2 -mmin +180 -exec rm -rf {} +
