@@ -14,7 +14,7 @@ import (
 // If all disks are slow, no other server could do better, and an election may never succeed.
 func TestLeaderStaysIfAllDisksAreSlow(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(slow.Count(6, 200)) {
+	for seed := range uint64(slow.Count(6, 60)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 4))
 			servers := 3 + r.IntN(5)

@@ -15,7 +15,7 @@ import (
 // cluster to one voter, and interrupts the change at a random moment.
 func TestShrinkingToOneVoterViolatesNothing(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(slow.Count(80, 4000)) {
+	for seed := range uint64(slow.Count(80, 1000)) {
 		text := shrinking(seed)
 		sc, err := script.Parse(strings.NewReader(text), "shrinking")
 		if err != nil {

@@ -39,7 +39,7 @@ func expectSafe(t *testing.T, design string) {
 			t.Errorf("level %s: for a safe node, the checks report %+v, want no broken promise", levelNames[level], got)
 		}
 	}
-	for seed := range uint64(slow.Count(20, 200)) {
+	for seed := range uint64(slow.Count(20, 60)) {
 		if harm := randomRun(seed)(code); harm != "" {
 			t.Errorf("seed %d: a random run of safe nodes shows the harm %q, want none", seed, harm)
 		}

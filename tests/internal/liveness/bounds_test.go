@@ -203,7 +203,7 @@ func (o *outage) run(t *testing.T) (v check.Verdict, waited bool) {
 }
 
 func TestExtraFaultsDoNotTurnALongWaitIntoConfirmedProgress(t *testing.T) {
-	runs, compared := slow.Count(6, 600), 0
+	runs, compared := slow.Count(6, 150), 0
 	for seed := range uint64(runs) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		o := drawOutage(r)

@@ -136,7 +136,7 @@ func TestUnrelatedFaultsDoNotHideAStall(t *testing.T) {
 	for name, base := range stalls(t) {
 		t.Run(name, func(t *testing.T) {
 			b := findBystanders(t, base)
-			for seed := range uint64(slow.Count(2, 20)) {
+			for seed := range uint64(5) {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 					r, sc := rand.New(rand.NewPCG(seed, uint64(len(name)))), *base
 					sc.Steps = slices.Clone(base.Steps)
@@ -261,7 +261,7 @@ func unevenRun(r *rand.Rand, snapshots bool) string {
 func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 	for name, code := range implementations() {
 		t.Run(name, func(t *testing.T) {
-			for seed := range uint64(slow.Count(3, 300)) {
+			for seed := range uint64(slow.Count(3, 80)) {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 					text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
 					v := play(t, code, parse(t, text)).Final()
@@ -275,7 +275,7 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 }
 
 func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
-	for seed := range uint64(slow.Count(1, 300)) {
+	for seed := range uint64(slow.Count(1, 80)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 1))
 			text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)

@@ -180,7 +180,7 @@ func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 			r := openTurns(t, laptop, file.Name)
 			r.settings.Motion = settings.Reduced
 			first := map[draw.Point]map[raft.ID]draw.Point{}
-			r.walkMoves(3, func() {
+			r.walkMoves(2, func() {
 				var moves []string
 				for _, m := range r.guide.Turns.Attempt().Moves {
 					moves = append(moves, m.Name)

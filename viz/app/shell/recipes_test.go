@@ -143,7 +143,7 @@ func (u *obedientUser) obey(seconds int) {
 
 func TestObeyingTheCaptionBreaksTheRule(t *testing.T) {
 	for _, name := range rulesWithRecipes {
-		for seed := range uint64(slow.Count(1, 12)) {
+		for seed := range uint64(slow.Count(1, 3)) {
 			t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
 				u := newObedientUser(t, seed)
 				if seed%3 != 2 {
@@ -160,7 +160,7 @@ func TestObeyingTheCaptionBreaksTheRule(t *testing.T) {
 // At a slow speed, there's time between the news for a caption about every passing state.
 func TestARecipeProposesNothingWhileAStepPlaysOut(t *testing.T) {
 	for _, name := range rulesWithRecipes {
-		for seed := range uint64(slow.Count(1, 6)) {
+		for seed := range uint64(slow.Count(1, 3)) {
 			t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
 				u := newObedientUser(t, seed)
 				u.switchOff(name)

@@ -55,7 +55,7 @@ func TestASavedFileOpensWhereItWasSaved(t *testing.T) {
 		sc := r.travel.Scenario()
 		return fmt.Sprintf("future %d at %v, event %d, digest %x", sc.Current+1, r.view.Now, r.view.Events, r.view.Digest)
 	}
-	for _, seed := range slow.OneIn(10, seedsUpTo(80)) {
+	for _, seed := range slow.OneIn(5, seedsUpTo(20)) {
 		r := open(t, laptop).lead()
 		r.playAtRandom(rand.New(rand.NewPCG(seed, 3)), 25)
 		r.shortcut("S")

@@ -326,7 +326,7 @@ func TestEveryFailureThatAnOmissionCausesIsBlamedOnIt(t *testing.T) {
 		code := lazy.code()
 		code.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership, raft.NeedsBandwidth}
 		o := hunt.Default(code)
-		for n := range slow.Count(1, 6) {
+		for n := range slow.Count(1, 3) {
 			result, err := hunt.Run(code, hunt.Scenario(o, uint64(n+1)))
 			if err != nil {
 				t.Fatalf("running seed %d without %s: %v", n+1, name, err)

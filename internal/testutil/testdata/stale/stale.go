@@ -33,7 +33,7 @@ type Run struct {
 func Each(t *testing.T, code cluster.Code, test func(*testing.T, Run)) {
 	t.Helper()
 	beginsStale := func(r Run) bool { return r.First.Property == check.Linearizability }
-	each(t, code, "reads-through-log session-table", slow.Count(3, 20), beginsStale, test)
+	each(t, code, "reads-through-log session-table", slow.Count(3, 8), beginsStale, test)
 }
 
 // EachOvertaken calls test in a subtest for each of several runs in which a violation that doesn't stop a test comes

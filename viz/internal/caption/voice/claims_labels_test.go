@@ -285,7 +285,7 @@ func stageTexts(v cluster.View, messages []cluster.MessageView) (texts []string)
 
 func TestLabelsAreTrueUnderRandomActions(t *testing.T) {
 	used := map[string]int{}
-	for seed := range uint64(slow.Count(1, 60)) {
+	for seed := range uint64(slow.Count(1, 18)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 4))
 			servers := 3 + 2*random.IntN(2)

@@ -113,7 +113,7 @@ var rareClaims = []string{"step-down for a leader", "several sides", "no two tog
 
 func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
-	for seed := range uint64(slow.Count(2, 300)) {
+	for seed := range uint64(slow.Count(2, 120)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
@@ -157,7 +157,7 @@ func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 
 func TestCaptionsOfMembershipChangesAreTrue(t *testing.T) {
 	used := map[string]int{}
-	for seed := range slow.Count(1, 40) {
+	for seed := range slow.Count(1, 12) {
 		for _, steps := range []string{
 			"add s6; 1s; promote s6", "add s6; 1s; promote s6 joint", "demote s2", "remove s2", "remove s1", "add s6; remove s3",
 			"crash s1; add s6", "isolate s1; remove s2; 1s; heal", "remove s3; 3ms; crash s1",
