@@ -58,7 +58,7 @@ var audiences = []struct {
 	}},
 	{title: "Run it for real", documents: []document{
 		{"docs/serve.md", "The same Raft with sockets, disks and an HTTP API."},
-		{"docs/reference/http.md", "Conditional writes, retries, locks and health checks."},
+		{"docs/reference/http.md", "Routes, statuses, conditional writes, retries, locks and metrics."},
 	}},
 	{title: "Look something up", documents: []document{
 		{"docs/troubleshooting.md", "Error messages, and what to do about them."},
