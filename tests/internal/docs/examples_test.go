@@ -30,8 +30,6 @@ const exampleContext = `
 type node struct{ raft.Machine }
 type client struct{ kv.Client }
 
-func newServer() kv.Server { return nil }
-
 var (
 	t      *testing.T
 	c      *sim.TestCluster
@@ -110,8 +108,12 @@ func TestTheManualsGoExamplesCompile(t *testing.T) {
 	}
 }
 
-// asGoFile completes an example, which may hold declarations, an interface's methods or statements.
+// asGoFile completes an example, which may hold a whole program, declarations, an interface's methods or statements.
 func asGoFile(example string) string {
+	if strings.HasPrefix(example, "package ") {
+		return example
+	}
+
 	var b strings.Builder
 	b.WriteString("package main\nimport \"testing\"\nimport \"time\"\n")
 	for _, path := range promisedPackages {
