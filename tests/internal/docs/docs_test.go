@@ -149,7 +149,11 @@ func TestScenariosInTheManualParseAndMeetTheirExpectations(t *testing.T) {
 					t.Fatalf("writing the scenario: %v", err)
 				}
 				checks := strings.Count(b[2], " expect ") + strings.Count(b[2], " solution ")
-				if out := run(t, "run", file); strings.Count(out, "✓") != checks {
+				out, status := runWithStatus(t, "run", file)
+				if status != 0 {
+					t.Errorf("%s: run exits with status %d, want 0, for the scenario\n%sand prints:\n%s", page, status, b[2], out)
+				}
+				if strings.Count(out, "✓") != checks {
 					t.Errorf("%s: want one ✓ for each expect and solution line of the scenario\n%sgot:\n%s", page, b[2], out)
 				}
 			}

@@ -43,6 +43,13 @@ func TestMain(m *testing.M) {
 // that is a slow run or renews the manual.
 func run(t *testing.T, args ...string) string {
 	t.Helper()
+	out, _ := runWithStatus(t, args...)
+	return out
+}
+
+// runWithStatus is like run, but also returns the exit status.
+func runWithStatus(t *testing.T, args ...string) (string, int) {
+	t.Helper()
 	if !*update {
 		slow.Test(t, "builds the program")
 	}
@@ -57,7 +64,7 @@ func run(t *testing.T, args ...string) string {
 	if err != nil && !errors.As(err, &status) {
 		t.Fatalf("running raftarium %q: %v", args, err)
 	}
-	return string(out)
+	return string(out), cmd.ProcessState.ExitCode()
 }
 
 // outputIn finds the quoted output of a command. The comment names the command, the first words of the
