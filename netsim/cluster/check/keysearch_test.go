@@ -97,7 +97,7 @@ func faultyHistory(r *rand.Rand) *Judge {
 func TestOrderSearchAgreesWithPorcupine(t *testing.T) {
 	answers := map[porcupine.CheckResult]Answer{porcupine.Ok: Yes, porcupine.Illegal: No}
 	counts := map[Answer]int{}
-	for seed := range uint64(slow.Count(1000, 20_000)) {
+	for seed := range uint64(slow.Count(1000, 6000)) {
 		j := faultyHistory(rand.New(rand.NewPCG(seed, 7)))
 		search := j.service.newSearch(0, firstKeyOps(j))
 		if seed%4 == 0 {

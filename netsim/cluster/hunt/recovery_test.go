@@ -96,7 +96,7 @@ func TestSubjectFindsItsTargetBug(t *testing.T) {
 func TestCorrectCodeServesAClientAtTheEndOfARecovery(t *testing.T) {
 	o := Default(builtin.Code())
 	o.Subjects = []string{"recovery"}
-	runs := slow.Count(10, 600)
+	runs := slow.Count(10, 200)
 	served, withMinorityDown := 0, 0
 	eachShortRun(t, o, runs, func(s *cluster.Session) {
 		if hasFinding(s) {

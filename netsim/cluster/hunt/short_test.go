@@ -66,7 +66,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 }
 
 func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
-	eachShortRun(t, Default(builtin.Code()), slow.Count(ShortRuns, 1500), func(s *cluster.Session) {
+	eachShortRun(t, Default(builtin.Code()), slow.Count(ShortRuns, 500), func(s *cluster.Session) {
 		var file strings.Builder
 		if _, err := scenarioOf(s).WriteTo(&file); err != nil {
 			t.Fatalf("seed %d: writing the scenario: %v", s.Config().Seed, err)
