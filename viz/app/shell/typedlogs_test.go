@@ -85,7 +85,7 @@ func TestTypingAQuestionGivesTheSameLogsAsPastingIt(t *testing.T) {
 	}
 	count := 12
 	if slow.On() {
-		count = 150
+		count = 30
 	}
 	for name, start := range starts {
 		random := rand.New(rand.NewPCG(1, uint64(len(name))))

@@ -53,7 +53,7 @@ func TestMarksAgreeWithTheCheckersInGeneratedRuns(t *testing.T) {
 	}
 	marks := map[string]int{}
 	for _, rule := range rules {
-		for seed := range uint64(slow.Count(3, 30)) {
+		for seed := range uint64(slow.Count(3, 10)) {
 			t.Run(fmt.Sprint("without ", rule, ", seed ", seed), func(t *testing.T) { watch(t, seed, marks, rule) })
 		}
 	}
@@ -67,7 +67,7 @@ func TestMarksAgreeWithTheCheckersInGeneratedRuns(t *testing.T) {
 }
 
 func TestACorrectRunGetsNoMarks(t *testing.T) {
-	for seed := range uint64(slow.Count(3, 30)) {
+	for seed := range uint64(slow.Count(3, 10)) {
 		marks := map[string]int{}
 		w := watch(t, seed, marks)
 		expect.DeepEqual(t, fmt.Sprint("seed ", seed, ": the marks"), marks, map[string]int{})

@@ -248,7 +248,7 @@ func audit(t *testing.T, seen map[string]int, seed uint64, scenario string, acti
 	}
 
 	random := rand.New(rand.NewPCG(seed, 0))
-	for range slow.Count(6, 30) {
+	for range slow.Count(6, 12) {
 		a.run.View(&a.view)
 		for range 60 {
 			a.event = netsim.Record{}

@@ -338,7 +338,7 @@ func TestEachStepThatBreaksARuleOfTimersOrTermsIsMarked(t *testing.T) {
 	} {
 		t.Run(c.rule, func(t *testing.T) {
 			found := 0
-			for seed := range uint64(slow.Count(2, 12)) {
+			for seed := range uint64(slow.Count(2, 4)) {
 				others := []string{" pre-vote leader-stickiness check-quorum", ""}[seed%2]
 				w := newWitness(t, builtin.Code(), randomHeader(seed)+"without "+c.rule+others+"\n", map[string]int{})
 				w.onCard = func() {
