@@ -103,8 +103,11 @@ func TestEveryOutputSurvivesAFailedWrite(t *testing.T) {
 		expect.Contains(t, flag+" on a full disk: standard error", stderr, "file too large")
 		now := filesIn(t, dir)
 		expect.Equal(t, flag+" on a full disk: the number of files", len(now), len(earlier))
+		if flag == "run --trace" { // a stream, which must never look like the earlier run
+			earlier["a.jsonl"] = ""
+		}
 		for name, text := range earlier {
-			expect.Equal(t, fmt.Sprintf("%s on a full disk: %s is unchanged", flag, name), now[name] == text, true)
+			expect.Equal(t, fmt.Sprintf("%s on a full disk: %s has the expected contents", flag, name), now[name] == text, true)
 		}
 	}
 }

@@ -1,13 +1,13 @@
 package outfile
 
 import (
+	"bytes"
 	"cmp"
 	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"math"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -23,61 +23,53 @@ const (
 	Private fs.FileMode = 0o600
 )
 
-// File is an output that is being written. If there is an earlier file, the new contents go into a draft beside it, which
-// takes its place only when [File.Close] finds that every write succeeded.
+// Replace is like os.WriteFile, but a failed write keeps the earlier file, and leaves no partial new one.
 //
-// The draft is renamed if that changes nothing but the contents. Otherwise, and always on Windows, it's copied into the
-// earlier file.
+// If there is an earlier file, data first goes into a draft beside it, and is then copied into that file. Renaming the
+// draft would lose the file's owner, access list and hard links.
 //
 // Some outputs can't have a draft, and are written directly: pipes, devices, files that the shell has opened for us, and
 // files in a read-only folder.
-type File struct {
-	name     string // as given, for error messages
-	file     *os.File
-	writeErr error // the first one
-
-	created string      // the draft or the new file, which a failure removes; "" if an existing file is written directly
-	target  string      // the earlier file's path, without links; "" if there is no draft
-	earlier fs.FileInfo // describes target
-}
-
-// Replace is like os.WriteFile, but writes through a [File].
 func Replace(name string, data []byte, perm fs.FileMode) error {
-	f, err := Create(name, perm)
-	if err != nil {
-		return err
-	}
-	_, _ = f.Write(data) // Close returns the error
-	return f.Close()
-}
-
-// Create starts writing an output. A new file gets perm, and an earlier one keeps its permissions. The caller must call
-// Close.
-func Create(name string, perm fs.FileMode) (*File, error) {
-	earlier, err := os.Stat(name)
+	_, err := os.Stat(name)
 	isNew := errors.Is(err, fs.ErrNotExist)
-	isRegular := err == nil && earlier.Mode().IsRegular()
-	mode := os.O_CREATE | os.O_TRUNC
-	if isRegular && isOpenedByShell(name, earlier) {
-		mode = os.O_APPEND // the shell has emptied the file for >, and must keep its contents for >>
-	} else if isRegular {
-		f, err := createDraft(name, earlier)
+	if isRegular(name) && !isOpenedByShell(name) {
+		draft, err := writeDraft(name, data)
+		if err == nil {
+			return finishDraft(draft, name, data)
+		}
 		if isReadOnly := errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS); !isReadOnly {
-			return f, errorAbout(name, err)
+			return errorAbout(name, err)
 		}
 		// Opening the file shows whether only its folder is read-only.
 	}
 
-	// Read access to a pipe would make us a reader too, so writes could block forever once the real reader is gone.
-	file, err := os.OpenFile(name, os.O_WRONLY|mode, perm)
+	file, err := Stream(name, perm)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	f := &File{name: name, file: file}
-	if isNew {
-		f.created = realPath(name)
+	_, err = file.Write(data)
+	err = cmp.Or(err, file.Close())
+	if err != nil && isNew {
+		_ = os.Remove(realPath(name)) // the first error matters more
 	}
-	return f, nil
+	return err
+}
+
+// Stream opens an output that is written while a command runs. It empties the earlier file at once, so that a command
+// that is killed leaves neither stale contents nor a draft. A new file gets perm, and an earlier one keeps its permissions.
+func Stream(name string, perm fs.FileMode) (*os.File, error) {
+	mode := os.O_CREATE | os.O_TRUNC
+	if isRegular(name) && isOpenedByShell(name) {
+		mode = os.O_APPEND // the shell has emptied the file for >, and must keep its contents for >>
+	}
+	// Read access to a pipe would make us a reader too, so writes could block forever once the real reader is gone.
+	return os.OpenFile(name, os.O_WRONLY|mode, perm)
+}
+
+func isRegular(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.Mode().IsRegular()
 }
 
 // realPath returns an existing file's path without links. Some Windows drives can't resolve even a plain name.
@@ -88,94 +80,55 @@ func realPath(name string) string {
 	return FollowLinks(name)
 }
 
-// isOpenedByShell reports whether name stands for a descriptor, which would still refer to the earlier file after a
-// rename. On Linux, /dev/fd/3 is a link to that file. On macOS, /dev/stdout is a link to /dev/fd/1, which isn't a link.
-func isOpenedByShell(name string, info fs.FileInfo) bool {
+// isOpenedByShell reports whether name stands for a descriptor. On Linux, /dev/fd/3 is a link to the descriptor's file.
+// On macOS, /dev/stdout is a link to /dev/fd/1, which isn't a link.
+func isOpenedByShell(name string) bool {
 	isDescriptor := func(path string) bool {
 		return strings.HasPrefix(path, "/dev/fd/") || strings.HasPrefix(path, "/proc/")
 	}
-	return isOwnStream(info) || isDescriptor(name) || isDescriptor(realPath(name))
+	info, err := os.Stat(name)
+	return (err == nil && isOwnStream(info)) || isDescriptor(name) || isDescriptor(realPath(name))
 }
 
-func createDraft(name string, earlier fs.FileInfo) (*File, error) {
-	if err := tryOpening(name, os.O_WRONLY); err != nil { // a rename would replace even a read-only file
-		return nil, err
+// writeDraft writes data into a new file beside name, and returns its path. After an error, there is no draft.
+func writeDraft(name string, data []byte) (string, error) {
+	if err := tryOpening(name, os.O_WRONLY); err != nil {
+		return "", err
 	}
-
-	target := realPath(name)
-	draft := filepath.Join(filepath.Dir(target), ".raftarium-"+rand.Text())
-	file, err := os.OpenFile(draft, os.O_WRONLY|os.O_CREATE|os.O_EXCL, Private)
-	if err != nil {
-		return nil, err
-	}
-	return &File{name: name, file: file, created: draft, target: target, earlier: earlier}, nil
+	draft := filepath.Join(filepath.Dir(realPath(name)), ".raftarium-"+rand.Text())
+	return draft, fileutil.Create(draft, bytes.NewReader(data), Private)
 }
 
-// Write implements io.Writer. After an error, it writes nothing more.
-func (f *File) Write(data []byte) (n int, err error) {
-	if f.writeErr == nil {
-		n, err = f.file.Write(data)
-		f.writeErr = errorAbout(f.name, err)
+// finishDraft copies a draft's data into name, and removes the draft unless that fails.
+func finishDraft(draft, name string, data []byte) error {
+	if err := overwrite(name, data); err != nil {
+		return fmt.Errorf("%w; the new contents are in %s", err, draft)
 	}
-	return n, f.writeErr
+	return os.Remove(draft)
 }
 
-// Close finishes the output. If that or any write has failed, it removes the partial file and returns the error.
-func (f *File) Close() error {
-	if err := cmp.Or(f.writeErr, errorAbout(f.name, f.file.Close())); err != nil {
-		if f.created != "" {
-			_ = os.Remove(f.created) // the first error matters more
-		}
-		return err
-	}
-	if f.target == "" || f.tryRenaming() {
-		return nil
-	}
-
-	if err := overwrite(f.target, f.created); err != nil {
-		return fmt.Errorf("%w; the new contents are in %s", err, f.created)
-	}
-	return os.Remove(f.created)
-}
-
-// tryRenaming moves the draft onto the earlier file, unless that would change the owner, the permissions or a hard link.
-// The system may also refuse, as for a file that is mounted into a container.
-func (f *File) tryRenaming() bool {
-	draft, err := os.Stat(f.created)
-	if err != nil || !canStandIn(draft, f.earlier) {
-		return false
-	}
-	return os.Chmod(f.created, f.earlier.Mode().Perm()) == nil && os.Rename(f.created, f.target) == nil
-}
-
-// overwrite copies draft into target. It first appends the part that makes target longer, because that's the step that a
-// full disk refuses, and it can be undone.
-func overwrite(target, draft string) (err error) {
-	from, err := os.Open(draft)
+// overwrite replaces the contents of an existing file. It first appends the part that makes the file longer, because
+// that's the step that a full disk refuses, and it can be undone.
+func overwrite(name string, data []byte) (err error) {
+	file, err := os.OpenFile(name, os.O_WRONLY, 0)
 	if err != nil {
 		return err
 	}
-	defer from.Close()
-	to, err := os.OpenFile(target, os.O_WRONLY, 0)
-	if err != nil {
-		return err
-	}
-	defer func() { err = cmp.Or(err, to.Close()) }()
+	defer func() { err = cmp.Or(err, file.Close()) }()
 
-	earlierSize, err := to.Seek(0, io.SeekEnd)
+	earlierSize, err := file.Seek(0, io.SeekEnd)
 	if err != nil {
 		return err
 	}
-	appended, err := io.Copy(to, io.NewSectionReader(from, earlierSize, math.MaxInt64-earlierSize))
-	if err != nil {
-		return errors.Join(err, to.Truncate(earlierSize))
+	overlap := min(earlierSize, int64(len(data)))
+	if _, err := file.Write(data[overlap:]); err != nil {
+		return errors.Join(err, file.Truncate(earlierSize))
 	}
 
-	replaced, err := io.Copy(io.NewOffsetWriter(to, 0), io.NewSectionReader(from, 0, earlierSize))
-	if err != nil {
+	if _, err := file.WriteAt(data[:overlap], 0); err != nil {
 		return err
 	}
-	return to.Truncate(replaced + appended)
+	return file.Truncate(int64(len(data)))
 }
 
 // errorAbout makes an error about a draft name the user's file instead.
@@ -186,8 +139,8 @@ func errorAbout(name string, err error) error {
 	return err
 }
 
-// Restrict takes all permissions outside perm away from a regular file, if it exists. Call it before [Protect], because a
-// backup gets the file's permissions. It does nothing on Windows, which has no such permissions.
+// Restrict takes all permissions outside perm away from a regular file, if it exists. It does nothing on Windows,
+// which has no such permissions.
 func Restrict(name string, perm fs.FileMode) error {
 	info, err := os.Stat(name)
 	if err != nil || !info.Mode().IsRegular() || runtime.GOOS == "windows" {

@@ -29,14 +29,13 @@ func TestReplacingKeepsLinksAndPermissions(t *testing.T) {
 			expect.Equal(t, "the error from linking", link("target", "link"), nil)
 			what := fmt.Sprintf("through a %s to a file with mode %o: ", kind, perm)
 
-			f, err := outfile.Create("link", outfile.Public)
-			if err != nil {
-				t.Fatalf("%screating the output: %v", what, err)
-			}
-			fmt.Fprint(f, "new")
-			expect.Equal(t, what+"the contents before Close", outfile.Peek("target"), "the earlier, longer text")
-			expect.Equal(t, what+"the error from Close", f.Close(), nil)
+			earlier, _ := os.Stat("target") // SameFile notices an error
 
+			err := outfile.Replace("link", []byte("new"), outfile.Public)
+
+			expect.Equal(t, what+"the error", err, nil)
+			now, _ := os.Stat("target")
+			expect.Equal(t, what+"it's still the same file, and so has its access list", os.SameFile(earlier, now), true)
 			expect.Equal(t, what+"the target's contents", outfile.Peek("target"), "new")
 			expect.Equal(t, what+"the link's contents", outfile.Peek("link"), "new")
 			expect.Equal(t, what+"the permissions", testdir.Permissions(t, "target"), perm)
@@ -46,27 +45,42 @@ func TestReplacingKeepsLinksAndPermissions(t *testing.T) {
 	}
 }
 
-// draftFor starts replacing a file with two names. The hard link forces the copy that replaces the rename on Windows.
-func draftFor(t *testing.T, earlier, text string) *outfile.File {
-	t.Helper()
+func TestABackupIsPrivate(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "a", earlier)
-	expect.Equal(t, "the error from linking", os.Link("a", "b"), nil)
-	f, err := outfile.Create("a", outfile.Public)
+	write(t, "exam.html", "the key")
+	testdir.Chmod(t, "exam.html", 0o660) // the mode of a private file that is shared with one user
+
+	kept, err := outfile.BackUp("exam.html")
+
+	expect.Equal(t, "the error", err, nil)
+	expect.Equal(t, "the backup's permissions", testdir.Permissions(t, kept), outfile.Private)
+}
+
+func TestAStreamReplacesTheEarlierFileAtOnce(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "a", "the earlier, longer text")
+
+	stream, err := outfile.Stream("a", outfile.Public)
 	if err != nil {
-		t.Fatalf("creating the output: %v", err)
+		t.Fatalf("opening the stream: %v", err)
 	}
-	fmt.Fprint(f, text)
-	return f
+	defer stream.Close()
+	fmt.Fprint(stream, "new")
+
+	expect.Equal(t, "the contents before Close", outfile.Peek("a"), "new")
+	entries, _ := os.ReadDir(".") // the comparison notices an error
+	expect.Len(t, "the folder's files before Close", entries, 1)
 }
 
 func TestADraftOfAnyLengthIsCopiedWhole(t *testing.T) {
+	t.Chdir(t.TempDir())
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 30 {
 		earlier := strings.Repeat("old", random.IntN(3)*random.IntN(20_000))
 		text := strings.Repeat("newer", random.IntN(3)*random.IntN(20_000))
+		write(t, "b", earlier)
 
-		err := draftFor(t, earlier, text).Close()
+		err := outfile.Replace("b", []byte(text), outfile.Public)
 
 		what := fmt.Sprintf("replacing %d bytes by %d: ", len(earlier), len(text))
 		expect.Equal(t, what+"the error", err, nil)
@@ -76,17 +90,18 @@ func TestADraftOfAnyLengthIsCopiedWhole(t *testing.T) {
 
 func TestADiskThatFillsDuringTheCopyKeepsTheEarlierFile(t *testing.T) {
 	earlier := strings.Repeat("old ", 1<<20) // the limit applies to the whole process, so leave room for the test's log
-	f := draftFor(t, earlier, "a longer text: "+earlier)
+	t.Chdir(t.TempDir())
+	write(t, "b", earlier)
 	var normal syscall.Rlimit
 	expect.Equal(t, "the error from reading the limit", syscall.Getrlimit(syscall.RLIMIT_FSIZE, &normal), nil)
 	limited := normal
 	setTo(&limited.Cur, len(earlier)+1)
 	expect.Equal(t, "the error from setting the limit", syscall.Setrlimit(syscall.RLIMIT_FSIZE, &limited), nil)
 
-	err := f.Close()
+	err := outfile.FinishDraft("draft", "b", []byte("a longer text: "+earlier))
 
 	expect.Equal(t, "the error from restoring the limit", syscall.Setrlimit(syscall.RLIMIT_FSIZE, &normal), nil)
-	expect.Contains(t, "the error", fmt.Sprint(err), "file too large", "the new contents are in")
+	expect.Contains(t, "the error", fmt.Sprint(err), "file too large", "the new contents are in draft")
 	expect.Equal(t, "the file is unchanged", outfile.Peek("b") == earlier, true)
 }
 

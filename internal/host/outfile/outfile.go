@@ -1,5 +1,5 @@
-// Package outfile writes a command's output files without destroying the user's work. Every output goes through a
-// [File], so a write that fails leaves the earlier file as it was.
+// Package outfile writes a command's output files without destroying the user's work. Every output goes through
+// [Replace], which keeps the earlier file if a write fails, or through [Stream]. Both keep a file's permissions.
 //
 // A flag may replace its own earlier output, an empty file, a pipe or a device. Any other file is copied first, because
 // the user may have named it by mistake. People edit pages, pictures and scenarios, so those carry a [Checksum].
@@ -101,7 +101,8 @@ func Peek(name string) string {
 }
 
 // BackUp copies a regular file to an unused name, such as grades-old-1.csv, and returns that name. It doesn't move the
-// file, which may be a link. It preserves permissions, because the contents may be private.
+// file, which may be a link. The copy is private, because a file's mode doesn't say who may read it: with an access list,
+// the group's bits show the rights of the users on that list.
 func BackUp(name string) (string, error) {
 	extension := filepath.Ext(name)
 	if extension == filepath.Base(name) { // as in .profile
@@ -126,9 +127,5 @@ func copyToNew(source, target string) error {
 		return err
 	}
 	defer from.Close()
-	info, err := from.Stat()
-	if err != nil {
-		return err
-	}
-	return fileutil.Create(target, from, info.Mode().Perm())
+	return fileutil.Create(target, from, Private)
 }

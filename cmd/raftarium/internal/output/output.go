@@ -123,9 +123,9 @@ func isStdoutFile(name string, out io.Writer) bool {
 }
 
 // CreateTrace starts writing the --trace file.
-func CreateTrace(name string, notes io.Writer) (*outfile.File, error) {
+func CreateTrace(name string, notes io.Writer) (*os.File, error) {
 	if err := outfile.Protect(name, IsTrace, notes); err != nil {
 		return nil, err
 	}
-	return outfile.Create(name, outfile.Public)
+	return outfile.Stream(name, outfile.Public)
 }

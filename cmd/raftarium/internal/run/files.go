@@ -31,7 +31,7 @@ func writeHistory(ctx context.Context, name string, h *check.History, notes io.W
 	return nil
 }
 
-func closeTrace(t *output.Trace, file *outfile.File) error {
+func closeTrace(t *output.Trace, file io.Closer) error {
 	if err := cmp.Or(t.Flush(), file.Close()); err != nil {
 		return fmt.Errorf("--trace: %w", err)
 	}
