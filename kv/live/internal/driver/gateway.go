@@ -203,7 +203,13 @@ func parseSession(h http.Header, kind kv.Kind) (session wire.Session, seq uint64
 
 var errValueTooLarge = refusal(wire.TooLarge, "the value exceeds the limit of %d bytes", wire.MaxValue)
 
+var errLengthRequired = errors.New("an HTTP/1.0 write needs the header Content-Length; the operation had no effect")
+
 func readValue(r *http.Request) (string, error) {
+	// HTTP/1.0 has no other way to announce a body, so net/http would take any value for an empty one.
+	if !r.ProtoAtLeast(1, 1) && r.Header.Get("Content-Length") == "" {
+		return "", errLengthRequired
+	}
 	if r.ContentLength > wire.MaxValue {
 		return "", errValueTooLarge
 	}
@@ -231,6 +237,9 @@ func writeError(w http.ResponseWriter, err error) {
 	case errors.Is(err, errSlowRequest):
 		w.Header().Set("Connection", "close")
 		code = http.StatusRequestTimeout
+	case errors.Is(err, errLengthRequired):
+		w.Header().Set("Connection", "close") // the unread value must not pass for the next request
+		code = http.StatusLengthRequired
 	case !isRemote:
 		code = http.StatusInternalServerError
 	case e.Status == wire.Superseded:

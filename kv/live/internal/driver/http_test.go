@@ -129,6 +129,34 @@ func TestSimpleHTTPClientsGetAResponse(t *testing.T) {
 	}
 }
 
+func TestAnHTTP10WriteNeedsALength(t *testing.T) {
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	for _, try := range []struct{ request, status, value string }{
+		{"PUT /kv/x HTTP/1.0\r\n\r\nnew", " 411 ", "kept"},
+		{"POST /kv/x HTTP/1.0\r\n\r\nnew", " 411 ", "kept"},
+		{"PUT /kv/x HTTP/1.0\r\nConnection: keep-alive\r\n\r\nnew", " 411 ", "kept"},
+		{"PUT /kv/x HTTP/1.0\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nnew\r\n0\r\n\r\n", " 411 ", "kept"},
+		{"PUT /kv/x HTTP/1.0\r\nContent-Length: 3\r\n\r\nnew", " 204 ", "new"},
+		{"PUT /kv/x HTTP/1.0\r\nContent-Length: 0\r\n\r\n", " 204 ", ""},
+		{"DELETE /kv/x HTTP/1.0\r\n\r\n", " 204 ", ""},
+		{"POST /session HTTP/1.0\r\n\r\n", " 200 ", "kept"},
+		{"PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n", " 204 ", ""},
+	} {
+		must(t, c.put("x", "kept"))
+		conn, err := net.Dial("tcp", c.base.Cluster[1])
+		noError(t, "connecting to s1", err)
+		defer conn.Close()
+
+		_, err = io.WriteString(conn, try.request)
+
+		noError(t, "sending the request", err)
+		response, _ := io.ReadAll(conn) // the comparison notices an error
+		expect.Contains(t, fmt.Sprintf("the response to %q", try.request), string(response), try.status)
+		c.want("x", try.value)
+	}
+}
+
 func TestHTTPTimeoutStatesItsDuration(t *testing.T) {
 	runVirtual(t, 2, Config{}, func(t *testing.T, c *virtualCluster) {
 		leader, follower := c.leader().ID, c.followers()[0]
