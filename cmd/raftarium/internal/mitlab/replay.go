@@ -98,6 +98,9 @@ func (c commandPrinter) ourCommand(pkg string) string {
 	o.Race = false // it would switch off the checks that can name a cause
 	if pkg != o.Tree.Given {
 		o.Dir = fromWorkingFolder(filepath.Join(o.Tree.Root, filepath.FromSlash(pkg)))
+		if o.TryCommand != "" {
+			o.TryCommand = fmt.Sprintf("%s try %s lab", o.Program, cli.Quote(o.Dir))
+		}
 	}
 	return commandPrinter{Options: &o}.command(nil, o.Time, o.Warn)
 }
@@ -116,7 +119,9 @@ func fromWorkingFolder(path string) string {
 // command builds a command line from the selection flags and the user's settings.
 func (c commandPrinter) command(selection []string, limit time.Duration, warn []string) string {
 	words := []string{c.Program, "lab"}
-	if c.Dir != "" {
+	if c.TryCommand != "" {
+		words = []string{c.TryCommand}
+	} else if c.Dir != "" {
 		words = append(words, cli.Quote(c.Dir))
 	}
 	words = append(words, selection...)

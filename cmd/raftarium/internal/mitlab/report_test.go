@@ -46,3 +46,14 @@ func TestTheCommandAfterACourseTestSelectsOurTestsForThatLayer(t *testing.T) {
 		})
 	}
 }
+
+func TestUnderTryEverySuggestedCommandIsATry(t *testing.T) {
+	t.Chdir(labWithAllServices())
+	const try = "raftarium try ann.zip lab"
+	o := &Options{Tree: must(build.Find("kvraft")), Dir: "kvraft", Program: "raftarium", TryCommand: try, Time: defaultTime, Memory: defaultMemory}
+	c := commandPrinter{Options: o}
+
+	expect.Equal(t, "the command with flags", c.command([]string{"--seeds", "5"}, o.Time, nil), try+" --seeds 5")
+	expect.Equal(t, "the command for the same package", c.ourCommand("kvraft"), try)
+	expect.Equal(t, "the command for another package", c.ourCommand("raft"), "raftarium try raft lab")
+}
