@@ -15,6 +15,7 @@ import (
 	"raftarium/cmd/internal/site/models"
 	"raftarium/cmd/raftarium/command"
 	"raftarium/cmd/raftarium/command/bare"
+	"raftarium/cmd/raftarium/internal/checkout"
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade"
 	"raftarium/cmd/raftarium/internal/handout"
@@ -32,7 +33,7 @@ func main() {
 		Bundle: cli.Bundle{
 			Source:    raftarium.Source,
 			Manual:    cli.Manual{Files: manualFiles, Sections: manualSections},
-			CheckSite: handout.CheckSite,
+			CheckSite: checkout.CheckList,
 		},
 	}
 	bare.Main(program, ownCommands()...)

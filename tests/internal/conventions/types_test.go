@@ -36,6 +36,8 @@ func TestNoFileIsTooLong(t *testing.T) {
 	for _, f := range all {
 		limit := 600
 		switch {
+		case f.path == "sourcelist.go": // a generated list, with a line for each file
+			continue
 		case f.test:
 			limit = 1000
 		case len(receivers(f.ast)) == 1:

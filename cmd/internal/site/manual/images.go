@@ -125,7 +125,7 @@ func (c imageCopier) load(address string) (name string, data []byte, err error) 
 		return "", nil, err
 	}
 	if data, err = fs.ReadFile(c.source, name); err != nil {
-		return "", nil, errors.New("the file is missing. Put it beside that page, and rebuild raftarium")
+		return "", nil, errors.New("the file is missing. Put it beside that page, run `go generate`, and rebuild raftarium")
 	}
 	return name, data, nil
 }
@@ -149,7 +149,7 @@ func decodeDataURL(parameters, text string) ([]byte, error) {
 	text = strings.Join(strings.Fields(text), "")
 	data, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(text, "="))
 	if err != nil {
-		return nil, errors.New("its data is damaged. Save it as a file beside that page, link to the file, and rebuild raftarium")
+		return nil, errors.New("its data is damaged. Save it as a file beside that page, link to the file, run `go generate`, and rebuild raftarium")
 	}
 	return data, nil
 }
@@ -159,7 +159,7 @@ func (c imageCopier) locate(address string) (string, error) {
 	name := address
 	if u, err := url.Parse(address); err == nil { // otherwise it's a plain name, such as 100%.png
 		if u.Host != "" {
-			return "", errors.New("it's on another site. Save a copy beside that page, link to the copy, and rebuild raftarium")
+			return "", errors.New("it's on another site. Save a copy beside that page, link to the copy, run `go generate`, and rebuild raftarium")
 		}
 		name = u.Path
 	}

@@ -211,6 +211,18 @@ func TestTheManualsStepsForAddingAnExerciseWork(t *testing.T) {
 	dir := filepath.Dir(student)
 	source := copyOfSource(t)
 	addOwnExercise(t, source)
+	for _, name := range []string{"grades.csv", "README.md~", "Ann's notes.txt"} {
+		put(t, source, "tests/exercises/11-quorum/"+name, "private")
+	}
+	// go generate must also run while the root package doesn't compile.
+	expect.Equal(t, "the error from deleting a listed file", os.Remove(filepath.Join(source, "tests/exercises/00-hello/hello.raft")), nil)
+	goGenerate := func() string {
+		out, err := goTool(t, source, "generate")
+		if err != nil {
+			t.Fatalf("go generate: %v\n%s", err, out)
+		}
+		return out
+	}
 
 	// This test's own program is the one that the teacher has not built again.
 	t.Chdir(source)
@@ -219,6 +231,8 @@ func TestTheManualsStepsForAddingAnExerciseWork(t *testing.T) {
 	out, _ = executeHere(t, grade.Command(), "--exercise", "01-election", student)
 	expect.Contains(t, "grade's output before the rebuild", out, "Error: this program cannot grade", "syllabus/syllabus.go", "go install ./cmd/raftarium")
 
+	out = strings.ReplaceAll(goGenerate(), "added tests/exercises/11-quorum/", "")
+	expect.Equal(t, "the files that go generate adds", out, "README.md\nexam/exam.go\nmain.go\nnode.go\n")
 	if out, err := goTool(t, source, "build", "-buildvcs=false", "-tags=headless", "-ldflags=-s -w", "-o", dir, "./cmd/raftarium"); err != nil {
 		t.Fatalf("building raftarium with the new exercise: %v\n%s", err, out)
 	}
@@ -230,9 +244,11 @@ func TestTheManualsStepsForAddingAnExerciseWork(t *testing.T) {
 	if err != nil {
 		t.Fatalf("reading our solution to exercise 1: %v", err)
 	}
+	solution["timer/timer.go"] = []byte("package timer\n")
 	for name, text := range solution {
 		put(t, source, "tests/exercises/reference/11-quorum/"+name, string(text))
 	}
+	goGenerate()
 	out = execute(t, source, program, "handout", "--with", "1,11", course)
 	expect.Contains(t, "handout's output after the rebuild", out, "these files from 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
 	expectFiles(t, filepath.Join(course, "tests/exercises/reference/11-quorum"), solution)

@@ -20,17 +20,13 @@ func writeRemarks(w io.Writer, p *plan) {
 			"For new exercises, see \"Hand out one week at a time\" in the manual's page on teaching.\n")
 	}
 	for _, e := range p.last.exercises() {
-		names := filesIn(p.added, e)
 		if isTeacherAdded(e) {
-			names = filesIn(p.shipped, e)
-		}
-		if len(names) > 0 {
 			fmt.Fprintf(w, "note: students get these files from %s unchanged, so keep your solution elsewhere: %s\n",
-				e.Name, strings.Join(names, ", "))
+				e.Name, strings.Join(filesIn(p.shipped, e), ", "))
 		}
 	}
 	if len(p.leftOut) > 0 {
-		fmt.Fprintf(w, "note: the handout leaves out the files below. If students need one, name it in a //go:embed line of its exercise.\n  %s\n",
-			strings.Join(p.leftOut, "\n  "))
+		fmt.Fprintf(w, "note: the handout leaves out the files below. If students need one, see \"What students get\" in the\n"+
+			"manual's page on your own exercises, and run `go generate`.\n  %s\n", strings.Join(p.leftOut, "\n  "))
 	}
 }

@@ -1,6 +1,8 @@
 package handout
 
 import (
+	"fmt"
+	"io"
 	"io/fs"
 	"math/rand/v2"
 	"os"
@@ -11,7 +13,9 @@ import (
 	"testing"
 
 	"raftarium"
+	"raftarium/cmd/internal/shipped"
 	"raftarium/internal/testutil/expect"
+	"raftarium/tests/exercises/syllabus"
 )
 
 const root = "../../../.."
@@ -36,6 +40,31 @@ func copyOfSource(t *testing.T) string {
 	return source
 }
 
+// generate does what `go generate` does in a source folder.
+func generate(t *testing.T, source string) {
+	t.Helper()
+	files, _, err := shipped.Update(os.DirFS(source), syllabus.All())
+	if err != nil {
+		t.Fatalf("updating the list of shipped files: %v", err)
+	}
+	for name, text := range files {
+		put(t, source, name, string(text))
+	}
+}
+
+// handOut runs `raftarium handout` in a source folder, and returns its error and the files at the handout's top level.
+func handOut(t *testing.T, source string) (written []string, err error) {
+	t.Chdir(source)
+	dir := filepath.Join(t.TempDir(), "course")
+	cmd := Command()
+	cmd.SetArgs([]string{"--last", "1", dir})
+	cmd.SetOut(io.Discard)
+	cmd.SetErr(io.Discard)
+	err = cmd.ExecuteContext(t.Context())
+	written, _ = fs.Glob(os.DirFS(dir), "*") // the pattern is valid
+	return written, err
+}
+
 func mustPlan(t *testing.T, source string, o options) *plan {
 	t.Helper()
 	p, err := newPlan(source, o)
@@ -45,12 +74,13 @@ func mustPlan(t *testing.T, source string, o options) *plan {
 	return p
 }
 
-func TestAPrivateFileInAnyFolderIsNamedAndNotShipped(t *testing.T) {
+func TestAPrivateFileInAnyFolderIsNotShipped(t *testing.T) {
 	source := copyOfSource(t)
 	clean := mustPlan(t, source, options{last: wholeCourse})
 	expect.Len(t, "files left out of a clean source folder", clean.leftOut, 0)
 
-	names := []string{"grades.csv", ".env", "notes.md", "node.go.old", "_node.go", ".node.go", "key.pdf", "scan.png", "seeds", "#node.go#", "key.txt"}
+	names := []string{"grades.csv", ".env", "notes.md", "node.go.old", "_node.go", ".node.go", "key.pdf", "scan.png", "seeds", "#node.go#", "key.txt",
+		"Ann's notes.txt", "README.md~"}
 	random := rand.New(rand.NewPCG(1, 2))
 	private := []string{"tests/exercises/hidden.txt", "tests/exercises/solution.go", "tests/exercises/01-election/exam/hidden.txt"}
 	for _, folder := range []string{"docs/scenarios", "internal/teach/cases", "internal/teach/rulelesson", "viz", exercisesDir + "/01-election/notes"} {
@@ -67,14 +97,19 @@ func TestAPrivateFileInAnyFolderIsNamedAndNotShipped(t *testing.T) {
 	for _, name := range private {
 		put(t, source, name, "private")
 	}
+	generate(t, source)
 
 	p := mustPlan(t, source, options{last: wholeCourse})
-	slices.Sort(private)
 	expect.DeepEqual(t, "the shipped files", p.shipped, clean.shipped)
-	expect.DeepEqual(t, "the files that are left out", p.leftOut, private)
+	named := slices.DeleteFunc(private, func(name string) bool {
+		isInExercise := strings.HasPrefix(name, exercisesDir+"/0") || strings.HasPrefix(name, exercisesDir+"/1")
+		return !isInExercise || strings.ContainsAny(path.Base(name)[:1], "._")
+	})
+	slices.Sort(named)
+	expect.DeepEqual(t, "the files that the teacher is told about", slices.Sorted(slices.Values(p.leftOut)), named)
 	var remarks strings.Builder
 	writeRemarks(&remarks, p)
-	expect.Contains(t, "the remarks", remarks.String(), private...)
+	expect.Contains(t, "the remarks", remarks.String(), named...)
 }
 
 func TestAFileIsShippedOnlyForAReason(t *testing.T) {
@@ -108,6 +143,9 @@ func TestAFileIsShippedOnlyForAReason(t *testing.T) {
 		{"in an embedded folder", "", "testdata", e + "/testdata/x/a.txt", true},
 		{"hidden in an embedded folder", "", "data", e + "/data/.env", false},
 		{"hidden, but embedded with all", "", "all:data", e + "/data/.keep", true},
+		{"Go file", "", "", e + "/given/checklist.go", true},
+		{"test", "", "", e + "/e_test.go", false},
+		{"test data", "", "", e + "/testdata/ann/node.go", false},
 		{"Go file in a folder that Go ignores", "", "", e + "/_solution/node.go", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -115,11 +153,13 @@ func TestAFileIsShippedOnlyForAReason(t *testing.T) {
 			put(t, source, e+"/README.md", c.readme)
 			put(t, source, e+"/e.go", "package e\nimport \"embed\"\n//go:embed e.go "+c.embed+"\nvar files embed.FS\n")
 			put(t, source, c.file, "")
+			listed := []string{e + "/README.md", e + "/e.go"}
 
-			shipped, _, err := selectFiles(os.DirFS(source), []string{e})
+			unlisted := selectFiles(os.DirFS(source), listed, []string{e})
+			selected := selectFiles(os.DirFS(source), append(listed, c.file), []string{e})
 
-			expect.Equal(t, "the error", err, nil)
-			expect.Equal(t, c.file+" is shipped", slices.Contains(shipped, c.file), c.want)
+			expect.DeepEqual(t, "the selected files before "+c.file+" is listed", unlisted, listed)
+			expect.Equal(t, c.file+" is selected once it's listed", slices.Contains(selected, c.file), c.want)
 		})
 	}
 }
@@ -129,11 +169,11 @@ func TestAFileThatOnlyTheAnswerKeyEmbedsIsLeftOut(t *testing.T) {
 	source := t.TempDir()
 	put(t, source, path.Join(folder, judgeFile), "package judge\nimport _ \"embed\"\n//go:embed key.txt\nvar key string\n")
 	put(t, source, folder+"/judge/key.txt", "private")
+	listed := []string{path.Join(folder, judgeFile), folder + "/judge/key.txt"}
 
-	_, leftOut, err := selectFiles(os.DirFS(source), []string{folder})
+	selected := selectFiles(os.DirFS(source), listed, []string{folder})
 
-	expect.Equal(t, "the error", err, nil)
-	expect.DeepEqual(t, "the files that are left out", leftOut, []string{folder + "/judge/key.txt"})
+	expect.DeepEqual(t, "the selected files", selected, listed[:1])
 }
 
 func TestAHandoutOmitsTheTeachersSolutionToTheFinale(t *testing.T) {
@@ -141,6 +181,7 @@ func TestAHandoutOmitsTheTeachersSolutionToTheFinale(t *testing.T) {
 	for _, name := range []string{"machines.go", "node/node.go", "service/server.go"} {
 		put(t, source, path.Join(finaleDir, name), "package main")
 	}
+	generate(t, source)
 
 	got := mustPlan(t, source, options{last: wholeCourse}).shipped
 
@@ -163,18 +204,24 @@ func TestAnExerciseThatTheProgramLacksIsRefused(t *testing.T) {
 func TestAnOutdatedProgramWritesNothing(t *testing.T) {
 	source := copyOfSource(t)
 	put(t, source, "tests/exercises/01-election/exam/more.go", "package exam")
-	t.Chdir(source)
-	dir := filepath.Join(t.TempDir(), "course")
-	cmd := Command()
-	cmd.SetArgs([]string{"--last", "1", dir})
-	cmd.SilenceErrors = true
-	cmd.SilenceUsage = true
 
-	err := cmd.ExecuteContext(t.Context())
+	written, err := handOut(t, source)
 
-	if err == nil || !strings.Contains(err.Error(), "exam/more.go") {
-		t.Errorf("got the error %v, want one that names exam/more.go", err)
-	}
-	written, _ := fs.Glob(os.DirFS(dir), "*")
+	expect.Contains(t, "the error", fmt.Sprint(err), "exam/more.go", "go generate", "go install")
 	expect.Len(t, "the written files", written, 0)
+}
+
+func TestAnAddedGoFileStopsAHandoutUntilItIsListed(t *testing.T) {
+	const added = "viz/draw/checklist.go"
+	source := copyOfSource(t)
+	put(t, source, added, "package draw")
+
+	written, err := handOut(t, source)
+	expect.Contains(t, "the error", fmt.Sprint(err), added, "go generate")
+	expect.Len(t, "the written files", written, 0)
+
+	generate(t, source)
+	_, err = handOut(t, source)
+	expect.Equal(t, "the error after go generate", err, nil)
+	expect.Equal(t, added+" is shipped", slices.Contains(mustPlan(t, source, options{last: 1}).shipped, added), true)
 }

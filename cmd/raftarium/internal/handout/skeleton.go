@@ -36,7 +36,7 @@ func checkSkeletons(root string, shipped []string) error {
 		return nil
 	}
 	return fmt.Errorf("these files aren't raftarium's skeletons, so they may hold a solution:\n%s"+
-		"Restore or remove them in raftarium's source folder, and run handout there.\n"+
+		"Restore or remove them in raftarium's source folder, and run `go generate` and handout there.\n"+
 		"If your students should start from these files, add --own-skeletons", &list)
 }
 
@@ -47,8 +47,9 @@ func checkNotStarted(exercises []syllabus.Entry, leftOut []string) error {
 		for _, name := range filesIn(leftOut, e) {
 			if isTeacherAdded(e) && strings.HasSuffix(name, ".go.old") {
 				return fmt.Errorf("`start` has replaced your skeleton in %s, so that folder may hold a solution.\n"+
-					"Restore the skeleton from %s, remove that backup and the files that `start` added, and rebuild raftarium.\n"+
-					"If your students should start from these files, remove only the backup before you rebuild", path.Join(exercisesDir, e.Name), name)
+					"Restore the skeleton from %s, and remove that backup and the files that `start` added.\n"+
+					"If your students should start from these files, remove only the backup.\n"+
+					"Then run `go generate`, and rebuild raftarium", path.Join(exercisesDir, e.Name), name)
 			}
 		}
 	}

@@ -65,6 +65,7 @@ func TestExactlyTheAddedAndEditedStudentFilesAreRefused(t *testing.T) {
 			}
 		}
 	}
+	generate(t, source)
 
 	_, err := newPlan(source, options{last: wholeCourse})
 
@@ -80,6 +81,7 @@ func TestOtherEditsNeedNoConfirmation(t *testing.T) {
 	for _, name := range []string{"plain/plain.go", "01-election/exam/more.go", "01-election/main.go", "01-election/try.raft", "03-persistence/node.go"} {
 		put(t, source, path.Join(exercisesDir, name), "package main")
 	}
+	generate(t, source)
 
 	mustPlan(t, source, options{last: 2, solutions: []int{1, 2}})
 }
@@ -87,15 +89,24 @@ func TestOtherEditsNeedNoConfirmation(t *testing.T) {
 func TestTheSolutionToATeachersExerciseIsTheirOwn(t *testing.T) {
 	source := t.TempDir()
 	e := syllabus.Entry{Name: "11-quorum", Kind: syllabus.Raft, Continues: "01-election"}
-	_, err := solutionFiles(source, e)
-	expect.Contains(t, "the error without a solution", fmt.Sprint(err), "into tests/exercises/reference/11-quorum")
+	const folder = referenceDir + "/11-quorum/"
+	var listed []string
+	for name, text := range map[string]string{
+		"node.go": "\ufeffpackage main\r\n", "main.go": "package main\n", "node_test.go": "package main\n", "key.csv": "private",
+		"timer/timer.go": "package timer\r\n", "timer/deep/main.go": "package deep\n", "../11-quorum-old/node.go": "package main\n",
+	} {
+		put(t, source, folder+name, text)
+		listed = append(listed, path.Join(folder, name))
+	}
 
-	put(t, source, referenceDir+"/11-quorum/node.go", "\ufeffpackage main\r\n")
-	put(t, source, referenceDir+"/11-quorum/main.go", "package main\n")
-	put(t, source, referenceDir+"/11-quorum/grades.csv", "private")
-	files, err := solutionFiles(source, e)
-	expect.Equal(t, "the error with a solution", err, nil)
-	expect.DeepEqual(t, "the solution", files, map[string][]byte{"node.go": []byte("package reference\n")})
+	_, err := solutionFiles(os.DirFS(source), nil, e)
+	expect.Contains(t, "the error for an unlisted solution", fmt.Sprint(err), "into tests/exercises/reference/11-quorum", "go generate")
+
+	files, err := solutionFiles(os.DirFS(source), listed, e)
+	expect.Equal(t, "the error for a listed solution", err, nil)
+	expect.DeepEqual(t, "the solution", files, map[string][]byte{
+		"node.go": []byte("package reference\n"), "timer/timer.go": []byte("package timer\n"), "timer/deep/main.go": []byte("package deep\n"),
+	})
 }
 
 func TestAStartedExerciseOfATeacherStopsAHandout(t *testing.T) {

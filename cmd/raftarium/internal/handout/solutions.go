@@ -2,13 +2,13 @@ package handout
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
+	"io/fs"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 
-	"raftarium/tests/exercises/lab"
+	"raftarium/cmd/internal/shipped"
 	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -17,23 +17,32 @@ const referenceDir = exercisesDir + "/reference"
 
 var mainClause = regexp.MustCompile(`(?m)^package main\b`)
 
-// solutionFiles returns the solution to e, as package reference. The solution to a teacher's own exercise comes from the
-// source folder at root.
-func solutionFiles(root string, e syllabus.Entry) (map[string][]byte, error) {
+// solutionFiles returns the solution to e as package reference, by paths within its folder. The solution to a teacher's
+// own exercise is the listed Go code in that folder of source, including its subfolders.
+func solutionFiles(source fs.FS, listed []string, e syllabus.Entry) (map[string][]byte, error) {
 	if !isTeacherAdded(e) {
 		return reference.Files(e.Number(), "reference")
 	}
-	names, _ := lab.StudentFiles(filepath.Join(root, filepath.FromSlash(referenceDir), e.Name)) // a missing folder has no files
-	if len(names) == 0 {
-		return nil, fmt.Errorf("--with: raftarium has no solution to %s: put your solution's Go files into %s/%[1]s in the source folder", e.Name, referenceDir)
-	}
+
+	folder := path.Join(referenceDir, e.Name)
 	files := map[string][]byte{}
-	for _, name := range names {
-		text, err := os.ReadFile(name)
+	for _, name := range listed {
+		relative, isInFolder := strings.CutPrefix(name, folder+"/")
+		if !isInFolder || !shipped.IsCode(name) || relative == "main.go" { // the exercise has its own main.go
+			continue
+		}
+		text, err := fs.ReadFile(source, name)
 		if err != nil {
 			return nil, err
 		}
-		files[filepath.Base(name)] = mainClause.ReplaceAll(syllabus.UnixText(text), []byte("package reference"))
+		files[relative] = syllabus.UnixText(text)
+		if path.Dir(name) == folder {
+			files[relative] = mainClause.ReplaceAll(files[relative], []byte("package reference"))
+		}
+	}
+	if len(files) == 0 {
+		return nil, fmt.Errorf("--with: raftarium has no solution to %s: put your solution's Go files into %s in the source folder, "+
+			"and run `go generate` there", e.Name, folder)
 	}
 	return files, nil
 }
