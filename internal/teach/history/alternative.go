@@ -100,13 +100,14 @@ func refusal(h *History, other *alternative) *Answer {
 func guessInitial(h *History, limit budget) *alternative {
 	guess := alternative{history: editableCopy(h)}
 	var guessed, empty []string
+	opsOn := h.opsByKey()
 	for _, key := range h.Keys {
 		if _, stated := h.initial[key]; stated {
 			continue
 		}
-		ops := h.opsOn(key)
+		ops := opsOn[key]
 		value, line := likelyInitial(ops)
-		if line == 0 || h.versioned(key) {
+		if line == 0 || statesVersion(ops) {
 			continue
 		}
 		remaining := limit / budget(len(h.Keys))

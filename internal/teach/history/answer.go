@@ -38,7 +38,7 @@ type Step struct {
 	// Result is what the operation returns in this linearization. It can be set only for "?", ErrMaybe and pending
 	// operations.
 	Result string
-	// Value is the key's value after the operation.
+	// Value is the key's value after the operation, or the end of a very long value.
 	Value string
 }
 
@@ -105,8 +105,9 @@ func (a *Answer) Explanation(maxValues int) []string {
 
 // PossibleResults returns the first part of [Answer.Explanation], which has a sentence for each "?".
 func (a *Answer) PossibleResults(maxValues int) (lines []string) {
+	describe := a.describer((*Op).invocation)
 	for _, o := range a.Results {
-		name := a.describeAs(o.Op, (*Op).invocation)
+		name := describe(o.Op)
 		switch {
 		case !a.Ops[o.Op].writesUnknown:
 			lines = append(lines, o.sentence("The result of "+name, maxValues))
@@ -128,11 +129,7 @@ func (a *Answer) Reasons(maxValues int) (lines []string) {
 		lines = append(lines, a.proofLines()...)
 	}
 	lines = append(lines, a.orderLines()...)
-	for i := range a.Ops {
-		if a.Linearizable == check.Yes && a.Rank(i) == 0 {
-			lines = append(lines, a.describe(i)+" has no reply. In this order, it never takes effect.")
-		}
-	}
+	lines = append(lines, a.omissionLines()...)
 	for _, o := range a.Finals {
 		subject := "The final value"
 		if o.Key != noKey {
@@ -189,6 +186,25 @@ func (a *Answer) orderLines() []string {
 			step += fmt.Sprintf(": %s is %s", valueName(o.Key), s.Value)
 		}
 		lines = append(lines, fmt.Sprintf("  %d. %s", n+1, step))
+	}
+	return lines
+}
+
+// omissionLines names the operations that the linearization leaves out, if there is one.
+func (a *Answer) omissionLines() (lines []string) {
+	if a.Linearizable != check.Yes {
+		return nil
+	}
+	isInOrder := make([]bool, len(a.Ops))
+	for _, s := range a.Order {
+		isInOrder[s.Op] = true
+	}
+
+	describe := a.describer((*Op).String)
+	for i := range a.Ops {
+		if !isInOrder[i] {
+			lines = append(lines, describe(i)+" has no reply. In this order, it never takes effect.")
+		}
 	}
 	return lines
 }

@@ -11,6 +11,7 @@ package history
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 	"strings"
 
@@ -86,9 +87,10 @@ func (h *History) Premises() string {
 func (h *History) InitialValues() string {
 	const maxEmptyKeys = 3 // a test's log may have thousands
 	var parts []string
+	opsOn := h.opsByKey()
 	for _, key := range h.Keys {
 		if s := h.initial[key]; s != (state{}) {
-			parts = append(parts, valueName(key)+" starts as "+s.text(h.versioned(key)))
+			parts = append(parts, valueName(key)+" starts as "+s.text(statesVersion(opsOn[key])))
 		} else if len(h.Keys) <= maxEmptyKeys {
 			parts = append(parts, valueName(key)+" starts empty")
 		}
@@ -112,27 +114,36 @@ func (h *History) versioned(key string) bool {
 	return false
 }
 
+// statesVersion reports whether one of ops states a version.
+func statesVersion(ops []Op) bool {
+	return slices.ContainsFunc(ops, func(o Op) bool { return o.Version != noVersion })
+}
+
 // describe formats Ops[i] for a message, as in "c1's Put(x,1)".
 func (h *History) describe(i int) string { return h.describeAs(i, (*Op).String) }
 
 // describeAs is like describe, but formats the operation with form. If the result would be ambiguous, it adds the start
 // time, or an ordinal if the reader sees no times.
-func (h *History) describeAs(i int, form func(*Op) string) string {
-	o := &h.Ops[i]
-	text := form(o)
-	name := o.Client + "'s " + text
-	for k := range h.Ops {
-		other := &h.Ops[k]
-		similar := other.Client == o.Client && other.Key == o.Key && other.Value == o.Value // cheaper than form
-		if k == i || !similar || form(other) != text {
-			continue
-		}
-		if h.HidesTimes() {
-			return o.Client + "'s " + h.ordinal(i) + " " + text
-		}
-		return name + " from " + h.timeText(o.Start)
+func (h *History) describeAs(i int, form func(*Op) string) string { return h.describer(form)(i) }
+
+// describer returns describeAs for one form. It takes a single pass over the history, however often the result is used.
+func (h *History) describer(form func(*Op) string) func(i int) string {
+	name := func(i int) string { return h.Ops[i].Client + "'s " + form(&h.Ops[i]) }
+	uses := map[string]int{}
+	for i := range h.Ops {
+		uses[name(i)]++
 	}
-	return name
+
+	return func(i int) string {
+		o := &h.Ops[i]
+		switch {
+		case uses[name(i)] == 1:
+			return name(i)
+		case h.HidesTimes():
+			return o.Client + "'s " + h.ordinal(i) + " " + form(o)
+		}
+		return name(i) + " from " + h.timeText(o.Start)
+	}
 }
 
 // describeInFull formats Ops[i] with its times, if the reader knows them.
@@ -196,9 +207,26 @@ func (h *History) opsOn(key string) (ops []Op) {
 			ops = append(ops, o)
 		}
 	}
+	sortByStart(ops)
+	return ops
+}
+
+// opsByKey returns the result of opsOn for every key, in one pass.
+func (h *History) opsByKey() map[string][]Op {
+	byKey := map[string][]Op{}
+	for i, o := range h.Ops {
+		o.index = i
+		byKey[o.Key] = append(byKey[o.Key], o)
+	}
+	for _, ops := range byKey {
+		sortByStart(ops)
+	}
+	return byKey
+}
+
+func sortByStart(ops []Op) {
 	// Each instantiation of the generic sort would add kilobytes to the WebAssembly build.
 	sort.SliceStable(ops, func(a, b int) bool { return ops[a].Start < ops[b].Start })
-	return ops
 }
 
 // noteReading records a parsing assumption that the answer must mention.
@@ -259,10 +287,11 @@ func (h *History) decide(limit budget) check.Answer {
 // another, and holds only if they can be merged. For any other answer, key is the key that caused it.
 func (h *History) decideKeys(limit budget) (a *Answer, key string) {
 	a = &Answer{History: h, Linearizable: check.Yes}
+	opsOn := h.opsByKey()
 	for position, current := range h.Keys {
 		share := limit.shareOfKey(len(h.Keys) - position)
 		remaining := share
-		s, complete := searchKey(h, current, h.opsOn(current), firstOrder, &remaining) // subtracts its work
+		s, complete := searchKey(h, current, opsOn[current], firstOrder, &remaining) // subtracts its work
 		used := share - max(remaining, 0)
 		limit -= used
 
@@ -291,35 +320,37 @@ func (h *History) linearize(keyOrders []Step, limit budget) *Answer {
 	}
 
 	a := &Answer{History: h, Linearizable: check.Yes, Order: order}
+	opsOn, entangled := h.opsByKey(), keysInCycles(h.Ops)
 	for _, key := range h.Keys {
-		results, final := h.listOutcomes(key, order, limit)
+		share := h.shareOfOutcomes(len(opsOn[key]), limit)
+		results, final := h.listOutcomes(key, opsOn[key], share)
+		if entangled[key] {
+			m := merger{history: h, remaining: share}
+			for i, list := range results {
+				results[i] = m.confirm(list, list.Op, order)
+			}
+			final = m.confirm(final, finalValue, order)
+		}
 		a.Results = append(a.Results, results...)
 		a.Finals = append(a.Finals, final)
 	}
-	spreadPoints(a.Order, h.Ops, h.timeUnit()) // last, because listOutcomes needs the earliest points
+	spreadPoints(a.Order, h.Ops, h.timeUnit()) // last, because confirm needs the earliest points
 	return a
 }
 
-// listOutcomes returns a key's possible results and final values, given one linearization of the history.
-// The key gets an equal share of total, or more if it has more than its share of the operations.
-func (h *History) listOutcomes(key string, order []Step, total budget) (results []Outcomes, final Outcomes) {
-	ops := h.opsOn(key)
-	limit := max(total/budget(len(h.Keys)), total/budget(len(h.Ops))*budget(len(ops)))
-	remaining := limit
+// shareOfOutcomes returns the budget for listing the outcomes of a key with n operations. The key gets an equal share of
+// total, or more if it has more than its share of the operations.
+func (h *History) shareOfOutcomes(n int, total budget) budget {
+	return max(total/budget(len(h.Keys)), total/budget(len(h.Ops))*budget(n))
+}
+
+// listOutcomes returns the possible results and final values of a key's operations, ignoring the other keys.
+func (h *History) listOutcomes(key string, ops []Op, remaining budget) (results []Outcomes, final Outcomes) {
 	s, complete := searchKey(h, key, ops, allOutcomes, &remaining)
 	for i, o := range ops {
 		if o.Asked || o.writesUnknown {
 			results = append(results, Outcomes{o.index, key, s.results[i], complete})
 		}
 	}
-	final = Outcomes{Key: key, Values: s.finalValues, Complete: complete}
-	if !mayJoinCycle(h.Ops, ops) {
-		return results, final
-	}
-
-	m := merger{history: h, remaining: limit}
-	for i, list := range results {
-		results[i] = m.confirm(list, list.Op, order)
-	}
-	return results, m.confirm(final, finalValue, order)
+	return results, Outcomes{Key: key, Values: s.finalValues, Complete: complete}
 }

@@ -3,6 +3,7 @@ package history
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -164,4 +165,101 @@ func TestALongProofShowsItsEndAndACount(t *testing.T) {
 	}
 	expect.Equal(t, "the line after the heading", lines[1], "  42 earlier results, and")
 	expect.Contains(t, "the last line", lines[9], "=149")
+}
+
+// tiedOperations returns a few operations whose times often coincide.
+func tiedOperations(random *rand.Rand) (ops []Op) {
+	for line := range 2 + random.IntN(6) {
+		o := Op{Line: line, Client: fmt.Sprint("c", random.IntN(2)), Key: fmt.Sprint("k", random.IntN(2)), Start: Time(random.IntN(4))}
+		o.End = []Time{o.Start, o.Start + 1, o.Start + 1, o.Start + 2, Never}[random.IntN(5)]
+		ops = append(ops, o)
+	}
+	return ops
+}
+
+func TestKeysInCyclesAgreesWithAComparisonOfAllPairs(t *testing.T) {
+	random := rand.New(rand.NewPCG(6, 1))
+	for range 3000 {
+		ops := tiedOperations(random)
+		got := keysInCycles(ops)
+		want := map[string]bool{}
+		for _, a := range ops {
+			leaves := slices.ContainsFunc(ops, func(o Op) bool { return a.touches(&o) && o.Key != a.Key })
+			for _, b := range ops {
+				arrives := slices.ContainsFunc(ops, func(o Op) bool { return o.touches(&b) && o.Key != b.Key })
+				meet := a.Key == b.Key && a.End == b.Start && a.Client != b.Client
+				want[a.Key] = want[a.Key] || (leaves && arrives && meet)
+			}
+		}
+		for key := range want {
+			if got[key] != want[key] {
+				t.Fatalf("%#v: %s may be in a cycle: got %t, want %t", ops, key, got[key], want[key])
+			}
+		}
+	}
+}
+
+func TestOverlapOfOneClientAgreesWithAComparisonOfAllPairs(t *testing.T) {
+	random := rand.New(rand.NewPCG(6, 2))
+	for range 3000 {
+		ops := tiedOperations(random)
+		overlap := func(i, k int) bool {
+			a, b := &ops[i], &ops[k]
+			return i != k && a.Client == b.Client && !a.Pending() && !b.Pending() && !a.precedes(b) && !b.precedes(a)
+		}
+		want := false
+		for i := range ops {
+			for k := range i {
+				want = want || overlap(i, k)
+			}
+		}
+		if i, k := overlapOfOneClient(ops); overlap(i, k) != want || (i != k) != want {
+			t.Fatalf("%#v: got the operations %d and %d, want an overlap: %t", ops, i, k, want)
+		}
+	}
+}
+
+func TestPointsMeetADeadlineFarAhead(t *testing.T) {
+	ops := slices.Repeat([]Op{{End: 1000 * unit}}, 2*pointsAhead)
+	ops[len(ops)-1].End = unit
+	steps := make([]Step, len(ops))
+	for i := range steps {
+		steps[i].Op = i
+	}
+	spreadPoints(steps, ops, unit)
+	for i := 1; i < len(steps); i++ {
+		if point := steps[i].Point; point <= steps[i-1].Point || point > unit {
+			t.Fatalf("point %d is %v, want it after %v, and at most 1", i, point, steps[i-1].Point)
+		}
+	}
+}
+
+func TestTheOrderOfManyAppendsShowsOnlyTheEndOfEachValue(t *testing.T) {
+	var text strings.Builder
+	for i := range 200 {
+		fmt.Fprintf(&text, "c1 %d %d append x ä%03d\n", 2*i, 2*i+1, i)
+	}
+	a := answer(t, text.String())
+	last := a.Order[199].Value
+	expect.Contains(t, "the value after the last step", last, "…", "ä198ä199")
+	expect.Equal(t, "the value after the last step has its beginning", strings.Contains(last, "ä000"), false)
+	expect.Contains(t, "the final value", a.Finals[0].Values[0], "ä000", "ä199")
+}
+
+// The time per operation should be about the same at both lengths.
+func BenchmarkOneClient(b *testing.B) {
+	for _, ops := range []int{1000, maxLongOps} {
+		for _, keys := range []int{1, ops / 2} {
+			text := sequential(rand.New(rand.NewPCG(5, 5)), ops/2, keys, -1)
+			b.Run(fmt.Sprintf("%d operations on %d keys", ops, keys), func(b *testing.B) {
+				h, err := ReadLong(text)
+				if err != nil {
+					b.Fatalf("ReadLong: %v", err)
+				}
+				for b.Loop() {
+					h.Check().Explanation(6)
+				}
+			})
+		}
+	}
 }

@@ -87,7 +87,8 @@ func (m *merger) reorder(key string, steps []Step, c constraints) (merged []Step
 		return nil, false
 	}
 	h := m.history
-	s := search{history: h, key: key, ops: h.opsOn(key), goal: firstOrder, constraints: c, budget: &m.remaining}
+	ops := h.opsOn(key)
+	s := search{history: h, key: key, ops: ops, versioned: statesVersion(ops), goal: firstOrder, constraints: c, budget: &m.remaining}
 	s.run()
 	if !s.found {
 		return nil, false
@@ -112,26 +113,40 @@ func (m *merger) confirm(list Outcomes, op int, order []Step) Outcomes {
 	return list
 }
 
-// mayJoinCycle reports whether one client leaves a key at the very time that another client switches to it. If that
-// never happens, the other keys can't rule out any of this key's orders.
-func mayJoinCycle(all, onKey []Op) bool {
-	var leaving, arriving []*Op
-	for i := range onKey {
-		o := &onKey[i]
-		leaves, arrives := false, false
-		for k := range all {
-			other := &all[k]
-			leaves = leaves || (o.touches(other) && other.Key != o.Key)
-			arrives = arrives || (other.touches(o) && other.Key != o.Key)
+// keysInCycles returns the keys that one client leaves at the very time that another client switches to them. The other
+// keys can rule out an order only for such a key.
+func keysInCycles(ops []Op) map[string]bool {
+	type moment struct {
+		name string // of a client or a key
+		at   Time
+	}
+	starting, ending := map[moment][]*Op{}, map[moment][]*Op{} // by client
+	for i := range ops {
+		o := &ops[i]
+		start, end := moment{o.Client, o.Start}, moment{o.Client, o.End}
+		starting[start] = append(starting[start], o)
+		ending[end] = append(ending[end], o)
+	}
+
+	leaving, arriving := map[moment][]string{}, map[moment][]string{} // clients, by key
+	for i := range ops {
+		o := &ops[i]
+		leavesFor := func(next *Op) bool { return next.Key != o.Key && o.touches(next) }
+		if at := (moment{o.Key, o.End}); slices.ContainsFunc(starting[moment{o.Client, o.End}], leavesFor) {
+			leaving[at] = append(leaving[at], o.Client)
 		}
-		if leaves {
-			leaving = append(leaving, o)
-		}
-		if arrives {
-			arriving = append(arriving, o)
+		arrivesFrom := func(previous *Op) bool { return previous.Key != o.Key && previous.touches(o) }
+		if at := (moment{o.Key, o.Start}); slices.ContainsFunc(ending[moment{o.Client, o.Start}], arrivesFrom) {
+			arriving[at] = append(arriving[at], o.Client)
 		}
 	}
-	return slices.ContainsFunc(leaving, func(a *Op) bool {
-		return slices.ContainsFunc(arriving, func(b *Op) bool { return a.End == b.Start && a.Client != b.Client })
-	})
+
+	keys := map[string]bool{}
+	for at, leavers := range leaving {
+		for _, leaver := range leavers {
+			isOther := func(client string) bool { return client != leaver }
+			keys[at.name] = keys[at.name] || slices.ContainsFunc(arriving[at], isOther)
+		}
+	}
+	return keys
 }

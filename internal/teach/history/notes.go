@@ -1,8 +1,10 @@
 package history
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 )
 
 // addNotes says how the text was read, so users can check that we answered the question they meant.
@@ -30,15 +32,24 @@ func (a *Answer) addNotes() {
 
 // overlapOfOneClient returns the indexes of two completed, overlapping operations by the same client, or 0, 0.
 func overlapOfOneClient(ops []Op) (int, int) {
-	for k := range ops {
-		for i := range k {
-			a, b := &ops[i], &ops[k]
-			bothReplied := !a.Pending() && !b.Pending()
-			overlap := !a.precedes(b) && !b.precedes(a)
-			if a.Client == b.Client && bothReplied && overlap {
-				return i, k
-			}
+	var replied []int
+	for i := range ops {
+		if !ops[i].Pending() {
+			replied = append(replied, i)
 		}
+	}
+	sort.SliceStable(replied, func(i, k int) bool {
+		a, b := &ops[replied[i]], &ops[replied[k]]
+		return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.End, b.End)) < 0
+	})
+
+	// In this order, a client's operations are sequential if each precedes the next.
+	latest := map[string]int{}
+	for _, k := range replied {
+		if i, found := latest[ops[k].Client]; found && !ops[i].precedes(&ops[k]) {
+			return min(i, k), max(i, k)
+		}
+		latest[ops[k].Client] = k
 	}
 	return 0, 0
 }

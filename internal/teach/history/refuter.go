@@ -19,6 +19,12 @@ type refuter struct {
 	key     string
 }
 
+// search is like searchKey, for some of the key's operations.
+func (r refuter) search(ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
+	s = &search{history: r.history, key: r.key, ops: ops, versioned: r.history.versioned(r.key), goal: goal, budget: remaining}
+	return s, s.run()
+}
+
 // shortestRefutation returns the "no" for a key that has no order.
 func (r refuter) shortestRefutation(limit budget) *Answer {
 	whole := r.refute(r.history.opsOn(r.key), limit)
@@ -75,7 +81,7 @@ func (r refuter) refutePrefix(limit budget) *Answer {
 	remaining := limit
 	for n := shortestPrefix; n < len(ops); n *= 2 {
 		prefix := withFirstResults(ops, n)
-		s, complete := searchKey(r.history, r.key, prefix, firstOrder, &remaining)
+		s, complete := r.search(prefix, firstOrder, &remaining)
 		if !complete {
 			return nil
 		}
@@ -113,7 +119,7 @@ func (r refuter) refute(ops []Op, limit budget) *Answer {
 // rest.
 func (r refuter) firstContradiction(ops []Op, remaining budget) []Op {
 	return withFirstResults(ops, sort.Search(len(ops), func(n int) bool {
-		s, complete := searchKey(r.history, r.key, withFirstResults(ops, n), firstOrder, &remaining)
+		s, complete := r.search(withFirstResults(ops, n), firstOrder, &remaining)
 		return complete && !s.found
 	}))
 }
@@ -132,7 +138,7 @@ func (r refuter) minimize(ops []Op, remaining budget) (reduced []Op, minimal boo
 			continue
 		}
 		o.Asked = true
-		s, complete := searchKey(r.history, r.key, upToLastResult(reduced), firstOrder, &remaining)
+		s, complete := r.search(upToLastResult(reduced), firstOrder, &remaining)
 		if s.found || !complete {
 			o.Asked = false
 			minimal = minimal && complete
@@ -150,7 +156,7 @@ func (r refuter) withoutForcedResults(ops []Op, remaining *budget) []Op {
 		return reduced
 	}
 	hideResults(earlier)
-	if s, complete := searchKey(r.history, r.key, reduced, firstOrder, remaining); s.found || !complete {
+	if s, complete := r.search(reduced, firstOrder, remaining); s.found || !complete {
 		return slices.Clone(ops)
 	}
 	return reduced
@@ -177,7 +183,7 @@ func (r refuter) validLastResults(ops []Op, remaining budget) (results []string,
 		}
 	}
 	ops[last].Asked = true
-	s, complete := searchKey(r.history, r.key, ops, allOutcomes, &remaining)
+	s, complete := r.search(ops, allOutcomes, &remaining)
 	return s.results[last], complete && s.found
 }
 
@@ -213,8 +219,9 @@ func upToLastResult(ops []Op) []Op {
 func correctionSentence(h *History, proof []int, results []string) string {
 	last := proof[len(proof)-1]
 	var others []string
+	describe := h.describer((*Op).String)
 	for _, i := range proof[:len(proof)-1] {
-		others = append(others, h.describe(i))
+		others = append(others, describe(i))
 	}
 	given := "In any order that respects real time"
 	switch {

@@ -47,6 +47,7 @@ type search struct {
 	history     *History
 	key         string
 	ops         []Op // from History.opsOn
+	versioned   bool // an operation on the key states a version, even if ops omits it
 	goal        searchGoal
 	constraints constraints
 	budget      *budget
@@ -54,7 +55,6 @@ type search struct {
 	// ops[:first] are forced, and placed before the search begins. No opSet contains them.
 	first int
 
-	versioned    bool
 	wanted       *outcome // constraints.wanted with an index in ops, or nil if it is for another key
 	required     opSet    // operations that the linearization must contain
 	predecessors []opSet  // predecessors[i] must come before ops[i]
@@ -94,10 +94,10 @@ type outcome struct {
 
 const finalValue = -1
 
-// searchKey runs an unconstrained search and charges its work to remaining. complete reports whether it finished within
-// the budget.
+// searchKey runs an unconstrained search of all of a key's operations, and charges its work to remaining. complete reports
+// whether it finished within the budget.
 func searchKey(h *History, key string, ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
-	s = &search{history: h, key: key, ops: ops, goal: goal, budget: remaining}
+	s = &search{history: h, key: key, ops: ops, versioned: statesVersion(ops), goal: goal, budget: remaining}
 	return s, s.run()
 }
 
@@ -109,7 +109,6 @@ func (s *search) run() (complete bool) {
 		return false
 	}
 
-	s.versioned = s.history.versioned(s.key)
 	if s.constraints.edges == nil && s.constraints.wanted == nil {
 		s.first = countForced(s.ops)
 	}
@@ -383,7 +382,7 @@ func (s *search) steps() (steps []Step) {
 		o := s.ops[m.op].withValue(m.value)
 		next, reply := o.apply(current)
 		at = max(at, o.Start)
-		step := Step{Op: o.index, Point: at, Value: next.text(s.versioned)}
+		step := Step{Op: o.index, Point: at, Value: abbreviated(next).text(s.versioned)}
 		if !o.hasStatedResult() {
 			step.Result = o.replyText(current, reply, s.versioned)
 		}
@@ -391,4 +390,15 @@ func (s *search) steps() (steps []Step) {
 		current = next
 	}
 	return steps
+}
+
+// maxStepValue is how many bytes of a value a [Step] shows. Otherwise the text of n Appends would grow with n squared.
+const maxStepValue = 200
+
+// abbreviated replaces the beginning of a long value with an ellipsis.
+func abbreviated(s state) state {
+	if cut := len(s.value) - maxStepValue; cut > 0 {
+		s.value = "…" + strings.ToValidUTF8(s.value[cut:], "")
+	}
+	return s
 }
