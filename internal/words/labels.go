@@ -14,10 +14,15 @@ func (l Labels) Name(id raft.ID) string {
 }
 
 // Names lists servers: "Ann, Bob and Cy".
-func (l Labels) Names(ids []raft.ID) string {
+func (l Labels) Names(ids []raft.ID) string { return List(l.each(ids)) }
+
+// AnyOf lists servers as alternatives: "Ann, Bob or Cy".
+func (l Labels) AnyOf(ids []raft.ID) string { return Join(l.each(ids), "or") }
+
+func (l Labels) each(ids []raft.ID) []string {
 	list := make([]string, len(ids))
 	for i, id := range ids {
 		list[i] = l.Name(id)
 	}
-	return List(list)
+	return list
 }

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sort"
 
@@ -22,6 +23,8 @@ type situation struct {
 	leaders   map[raft.ID]raft.Term // the term is 0 if a label states none
 	committed raft.Index
 	isInitial bool // the logs are the scenario's given logs
+
+	chosenTerms map[raft.ID]raft.Term // initial terms that only the answer states; they're all equal
 }
 
 // situationOfTable returns the situation that a scenario's text describes.
@@ -68,7 +71,17 @@ func situationOfRun(sys *system) situation {
 // premises states the situation, with one fact in each sentence.
 func (s situation) premises() []string {
 	size := fmt.Sprintf("The cluster has %s.", words.Count(len(s.servers), "server"))
-	return slices.Concat([]string{size}, s.faultSentences(), s.leaderSentences(), []string{s.commitSentence()})
+	return slices.Concat([]string{size}, s.termSentences(), s.faultSentences(), s.leaderSentences(), []string{s.commitSentence()})
+}
+
+func (s situation) termSentences() []string {
+	ids := slices.Sorted(maps.Keys(s.chosenTerms))
+	if len(ids) == 0 {
+		return nil
+	}
+	subject := words.Either(slices.Equal(ids, s.servers), "All servers", s.labels.Names(ids))
+	verb := words.Either(s.isInitial, words.ByCount(len(ids), "is", "are"), "started")
+	return []string{fmt.Sprintf("%s %s in term %d.", subject, verb, s.chosenTerms[ids[0]])}
 }
 
 func (s situation) faultSentences() (sentences []string) {

@@ -38,6 +38,16 @@ func newLeaderClaim(g Given, servers int, labelled []raft.ID) leaderClaim {
 	return c
 }
 
+// OriginWithLeaders looks for a run of n servers that ends with the logs g, and in which the given servers still lead
+// their stated terms. The result is inconclusive if one of them has no stated term.
+func OriginWithLeaders(g Given, n int, leaders []raft.ID) Origin {
+	claim := newLeaderClaim(g, n, leaders)
+	if len(claim.leaders) < len(leaders) {
+		return Origin{}
+	}
+	return claim.decide()
+}
+
 // decide determines whether the claim can be true. The result is inconclusive if the search gives up, or if the run
 // that it finds depends on the added entries.
 func (c leaderClaim) decide() Origin {

@@ -58,7 +58,7 @@ func pastedScenario(sc *Scenario) PastedLogs {
 	if otherSteps := premises.readSteps(sc.Steps); otherSteps || len(sc.Config.Without) > 0 {
 		extras.remarks = append(extras.remarks, "Only the logs were copied. To keep the rules and the actions, open the text as a file.")
 	}
-	return PastedLogs{Given: given, Premises: premises, Remarks: extras.remarks}
+	return PastedLogs{Given: given, Premises: premises, Remarks: slices.Concat(extras.remarks, extras.runRemarks)}
 }
 
 // readPastedRows parses rows of terms that aren't a valid file.

@@ -25,6 +25,7 @@ type rowExtras struct {
 	damage     string   // describes the first character in a table that isn't text, if any
 	title      string   // see [Premises]
 	remarks    []string // notes on how the rows were interpreted
+	runRemarks []string // notes on how a run differs from the rows
 	unread     []UnreadLine
 }
 
@@ -36,11 +37,11 @@ func readRowExtras(source Source, g Given) rowExtras {
 		return headerRowExtras(source, g)
 	}
 
-	remarks := p.remarks()
+	var runRemarks []string
 	if len(p.Down) > 0 {
-		remarks = append(remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
+		runRemarks = append(runRemarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
 	}
-	remarks = append(remarks, leaderRemarks(g, p.Leaders)...)
+	runRemarks = append(runRemarks, leaderRemarks(g, p.Leaders)...)
 	var damage string
 	if line, err := plaintext.CheckLines(source.Text); err != nil {
 		damage = fmt.Sprintf("line %d: %v", line, err)
@@ -48,7 +49,7 @@ func readRowExtras(source Source, g Given) rowExtras {
 	return rowExtras{
 		rows: p.Rows, conflict: logrows.CompareCommands(p.Rows, g.Labels), damage: damage,
 		leaders: p.Leaders, oldLeaders: p.OldLeaders, down: p.Down,
-		faults: p.faults, title: p.Title, remarks: remarks, unread: p.Unread,
+		faults: p.faults, title: p.Title, remarks: p.remarks(), runRemarks: runRemarks, unread: p.Unread,
 	}
 }
 
@@ -86,7 +87,7 @@ func headerRowExtras(source Source, g Given) (extras rowExtras) {
 	}
 
 	extras.conflict = logrows.CompareCommands(extras.rows, g.Labels)
-	extras.remarks = slices.Concat(extras.remarks, downRemarks(extras.down), leaderRemarks(g, extras.leaders))
+	extras.runRemarks = slices.Concat(downRemarks(extras.down), leaderRemarks(g, extras.leaders))
 	if hint := digitsHint(g); hint != "" {
 		extras.remarks = append(extras.remarks, hint)
 		extras.digitsHint = hint

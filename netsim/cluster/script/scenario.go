@@ -23,6 +23,8 @@ type Scenario struct {
 	Set map[string]bool
 	// Source is the parsed file, kept for locating errors found later. It's empty if the scenario wasn't parsed.
 	Source Source
+	// AsWritten is nil unless this is a copy in which raftarium chose current terms. It's then the original.
+	AsWritten *Scenario
 }
 
 // Branches returns the scenario's futures. There is always at least one, and the current one uses s.Steps.
@@ -132,11 +134,20 @@ func (s *Scenario) Figure() ([]FigureRow, error) {
 // Warnings describes likely mistakes that [Scenario.Check] accepts: initial logs that Raft can't produce or that the
 // run won't use exactly as written, and task lines that override earlier ones.
 func (s *Scenario) Warnings() []string {
-	return append(logWarnings(s.Source, s.Config.Given, s.Config.Servers), replacedLines(s.Branches())...)
+	var runRemarks []string
+	if !s.Config.Given.IsZero() { // otherwise there are no rows, and the file may be huge
+		runRemarks = readRowExtras(s.Source, s.Config.Given).runRemarks
+	}
+	return slices.Concat(s.LogWarnings(), runRemarks, replacedLines(s.Branches()))
+}
+
+// LogWarnings returns those of [Scenario.Warnings] that are about the initial logs themselves, and not about a run.
+func (s *Scenario) LogWarnings() []string {
+	return logWarnings(s.Source, s.Config.Given, s.Config.Servers)
 }
 
 // Remarks explains how the initial logs were interpreted, such as which server the label "Leader" became and what text
-// was ignored. [Scenario.Warnings] includes these remarks.
+// was ignored. [Scenario.LogWarnings] includes these remarks.
 func (s *Scenario) Remarks() []string { return readRowExtras(s.Source, s.Config.Given).remarks }
 
 // Format returns the oldest file format that can hold the scenario. docs/reference/scenarios.md lists the syntax that

@@ -53,7 +53,7 @@ func TestFaultsCountNowAndAfterTheirEnd(t *testing.T) {
 		{split + "faults last", "safe 2 2", "Yes."},
 		{staleMinority, "safe 2 2", "No while the partition lasts. Yes after the network heals."},
 		{"S1 (crashed): 1\nS2: 1\nS3: 1\npartition S2", "s2 electable",
-			"No while the crashes and the partition last. Yes after a restart of S1, once the network heals."},
+			"No while the crashes and the partition last. Yes after the network heals."},
 		{"S1 (crashed): 1\nS2: 1\nS3: 1 1\ncommitted 1", "s2 electable", "No with the servers that are up. Yes after a restart of S1."},
 		{"S1 (crashed): 1\nS2: 1\nS3: 1 1\ncommitted 1\nfaults last", "s2 electable", "No."},
 		{"S1: 1\nS2: 1\nS3: 1\nat 0s bridge s2", "s1 electable", "Yes while the partition lasts, and also after the network heals."},

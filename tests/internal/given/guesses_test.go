@@ -114,7 +114,7 @@ func TestNoProofIgnoresALabelledLeader(t *testing.T) {
 	for _, label := range []string{"leader", "stale leader"} {
 		text := later + "S3 (" + label + ", term 3): 1\n"
 		s := start(t, parse(t, text))
-		for index, want := range map[int]cluster.Decision{1: cluster.No, 2: cluster.NotDecided} {
+		for index, want := range map[int]cluster.Decision{1: cluster.No, 2: cluster.Yes} {
 			a, err := s.Answer(script.Fact{Kind: script.FactSafe, N: index})
 			if err != nil {
 				t.Fatalf("%sasking about entry %d: %v", text, index, err)

@@ -110,7 +110,7 @@ func TestAnnotationsInPastedLogsAffectTheAnswer(t *testing.T) {
 			if err != nil {
 				t.Fatalf("asking whether %q is possible: %v", c.text, err)
 			}
-			said := a.Reason + " " + strings.Join(sc.Remarks(), " ")
+			said := a.Reason + " " + strings.Join(sc.Warnings(), " ")
 			expect.Equal(t, fmt.Sprintf("whether %q is possible", c.text), a.Decision, c.want)
 			expect.Contains(t, fmt.Sprintf("the reason and remarks for %q", c.text), said, c.says)
 		})
@@ -130,5 +130,5 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	}
 	pasted, _ := script.ReadLogs(rows)
 	expect.DeepEqual(t, "the crashed servers in pasted logs", pasted.Premises.Down, []raft.ID{1})
-	expect.Contains(t, "the remarks on a file with steps", strings.Join(parse(t, rows+"at 1s heal").Remarks(), " "), "doesn't crash S1")
+	expect.Contains(t, "the remarks on a file with steps", strings.Join(parse(t, rows+"at 1s heal").Warnings(), " "), "doesn't crash S1")
 }

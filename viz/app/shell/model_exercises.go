@@ -103,6 +103,10 @@ func (m *model) showDemo() {
 		return
 	}
 	demo := m.examAnswer.Answer.Demo
+	if demo.IsNewRun {
+		m.showDemoAsNewRun(demo)
+		return
+	}
 	end := endDemo{m.examAnswer.askedAt}
 	shown := *demo
 	if _, err := m.future(demo.Title); err == nil { // the future from an earlier viewing keeps the title
@@ -119,6 +123,23 @@ func (m *model) showDemo() {
 	m.screen.DismissToast()
 	m.guide.ReplaceStops(demo.Stops)
 	m.guide.PlayDemo(guide.Demo{Title: demo.Title, Last: widget.Item{Label: "Return", Intent: end}})
+}
+
+// showDemoAsNewRun plays a demonstration that starts from empty logs. Its last button brings the question's run back.
+func (m *model) showDemoAsNewRun(demo *cluster.Demo) {
+	m.examAnswer = nil
+	m.tips.Close()
+	m.screen.DismissToast()
+	question := m.run
+	question.tab = m.screen.Tab()
+
+	o := openRequest{scenario: demo.Scenario, name: demo.Title, from: onscreen.FromLogsOrigin}
+	if err := m.inNewHistoryEntry(func() error { return m.open(o) }); err != nil {
+		m.sayError(err)
+		return
+	}
+	m.player.Playing = false
+	m.guide.PlayDemo(guide.Demo{Title: demo.Title, Last: widget.Item{Label: "Return", Intent: restoreRun{&question}}})
 }
 
 // endDemo returns to where the question was asked, keeping the demonstration's future.

@@ -96,6 +96,23 @@ func (c *Cluster) Faults() (f Faults) {
 	return f
 }
 
+// WithOnly returns the cluster as it would be if all faults but the given ones ended now.
+func (c *Cluster) WithOnly(lasting Faults) *Cluster {
+	repaired := *c
+	repaired.Servers = slices.Clone(c.Servers)
+	for _, id := range c.Faults().Without(lasting).Down {
+		s := repaired.server(id)
+		s.Up = true
+		s.LabelledLeader = false
+		s.Status = new(*s.Status)
+		s.Status.Role = raft.Follower
+	}
+	if !lasting.Partitioned {
+		repaired.IsCut = func(from, to raft.ID) bool { return false }
+	}
+	return &repaired
+}
+
 // isWriting reports whether a server has a pending write, or its log ends differently in memory and on disk.
 func (c *Cluster) isWriting(id raft.ID) bool {
 	return len(c.server(id).Saves) > 0 || c.Log(id).End() != c.DurableLog(id).End()

@@ -9,7 +9,8 @@ import (
 	"raftarium/raft"
 )
 
-// This file proves that an entry's fate is settled: it is safe if no future loses it, and doomed if none commits it.
+// This file proves that an entry's fate is settled: it is safe if no future loses it, and doomed if none commits it. An
+// entry is lost once no log has it, or once a leader without it has committed an entry of a later term.
 
 // Safe tries to prove that e can never be lost. It returns the proof, or the reason it failed.
 //
@@ -138,6 +139,41 @@ func (c *Cluster) termsOfLeadersWith(e Position) (terms []raft.Term) {
 	return terms
 }
 
+// Lost reports whether e conflicts with a committed entry, and so is lost although a server still holds it. text is the
+// proof.
+func (c *Cluster) Lost(e Position) (proved bool, text string) {
+	if c.Doubt() != "" {
+		return false, ""
+	}
+	index := e.Index
+	for index > 0 && c.Judge.CommittedTerm(index) == 0 {
+		index--
+	}
+
+	// By Log Matching, logs that agree at the last committed index also agree before it.
+	committed := Position{index, c.Judge.CommittedTerm(index)}
+	if index == 0 || c.logWith(e, c.Holders(e)[0]).Has(committed) {
+		return false, ""
+	}
+	return true, fmt.Sprintf("%s is already lost: %v is committed, and no log can have both", c.EntryName(e), committed)
+}
+
+// logWith returns the log of a server that holds e: the one in memory, unless only its disk still has e.
+func (c *Cluster) logWith(e Position, holder raft.ID) Log {
+	if log := c.Log(holder); log.Has(e) {
+		return log
+	}
+	return c.DurableLog(holder)
+}
+
+// Erased reports whether no log has e, and no message or pending write can bring it back. The leader of leaderTerm must
+// lack e.
+func (c *Cluster) Erased(e Position, leaderTerm raft.Term) bool {
+	holds := func(id raft.ID) bool { return c.Log(id).Has(e) || c.DurableLog(id).Has(e) }
+	mayCarry := func(term raft.Term) bool { return term >= e.Term && term != leaderTerm }
+	return !slices.ContainsFunc(c.everJoined(), holds) && !slices.ContainsFunc(c.pendingTerms(), mayCarry)
+}
+
 // Doomed tries to prove that e can never be committed. It returns the proof, or the reason it failed. At least one
 // server must hold e.
 //
@@ -160,11 +196,7 @@ func (c *Cluster) Doomed(e Position) (proved bool, text string) {
 // All logs with e agree up to its index (Log Matching, §5.3), so if another log differs from the holder's at or before
 // that index, no log can have both e and the differing entry.
 func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved bool, text string) {
-	own := c.Log(holder)
-	if !own.Has(e) {
-		own = c.DurableLog(holder)
-	}
-
+	own := c.logWith(e, holder)
 	for _, id := range c.onNetwork() {
 		other := c.Log(id)
 		differsAt := func(i raft.Index) bool { return i > 0 && other.TermAt(i) != own.TermAt(i) }

@@ -3,6 +3,7 @@ package proof
 import (
 	"fmt"
 	"slices"
+	"sort"
 
 	"raftarium/internal/sliceutil"
 	"raftarium/raft"
@@ -10,7 +11,7 @@ import (
 
 // The proofs in this file assume that the current faults last: crashed servers stay down, and cut links stay cut.
 
-// Faults lists the faults that a question assumes will last. The zero value lets every fault end.
+// Faults is a set of faults, usually those that a question assumes will last. The zero value then lets every fault end.
 type Faults struct {
 	Down        []raft.ID
 	Partitioned bool // some links between servers are cut
@@ -18,6 +19,38 @@ type Faults struct {
 
 // Any reports whether there is a fault.
 func (f Faults) Any() bool { return len(f.Down) > 0 || f.Partitioned }
+
+// Count returns the number of faults. A partition counts as one.
+func (f Faults) Count() int {
+	if f.Partitioned {
+		return len(f.Down) + 1
+	}
+	return len(f.Down)
+}
+
+// Without returns the faults that remain if those in ended end.
+func (f Faults) Without(ended Faults) Faults {
+	staysDown := func(id raft.ID) bool { return !slices.Contains(ended.Down, id) }
+	return Faults{Down: sliceutil.Filter(f.Down, staysDown), Partitioned: f.Partitioned && !ended.Partitioned}
+}
+
+// Includes reports whether all of other's faults are in f.
+func (f Faults) Includes(other Faults) bool { return !other.Without(f).Any() }
+
+// Subsets returns every subset of f but the empty one, smallest first.
+func (f Faults) Subsets() []Faults {
+	subsets := []Faults{{}}
+	if f.Partitioned {
+		subsets = append(subsets, Faults{Partitioned: true})
+	}
+	for _, id := range f.Down {
+		for _, smaller := range subsets {
+			subsets = append(subsets, Faults{Down: append(slices.Clip(smaller.Down), id), Partitioned: smaller.Partitioned})
+		}
+	}
+	sort.SliceStable(subsets, func(i, k int) bool { return subsets[i].Count() < subsets[k].Count() })
+	return subsets[1:]
+}
 
 // reach returns the servers in among that id can exchange information with, directly or through other servers in
 // among. A link that works in just one direction counts, which can only cost a proof.
@@ -62,7 +95,7 @@ const noMajority = "no majority of the servers is up and connected"
 // overwrite it now, or could win a new election. text is the proof.
 func SafeWhileFaultsLast(c *Cluster, e Position) (proved bool, text string) {
 	s, provable := survivorsOf(c)
-	if !provable || c.Judge.CommittedTerm(e.Index) != 0 {
+	if isLost, _ := c.Lost(e); !provable || isLost || c.Judge.CommittedTerm(e.Index) != 0 {
 		return false, ""
 	}
 	keepers := c.Keepers(e, s.up)

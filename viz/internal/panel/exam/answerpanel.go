@@ -149,8 +149,8 @@ func (p *AnswerPanel) asksAboutLoss() bool {
 // verdict returns the first sentence of the answer. If an entry can be lost although a majority stores it,
 // the sentence says so, because that is the surprise of Figure 8 in the paper.
 func (p *AnswerPanel) verdict(v *cluster.View) string {
-	// If servers are down, a Yes allows them to restart, so keep the answer's own wording.
-	if !p.asksAboutLoss() || p.Answer.Decision != cluster.Yes || len(p.Answer.Down) > 0 {
+	// During faults, a Yes may need some of them to end, so keep the answer's own wording.
+	if !p.asksAboutLoss() || p.Answer.Decision != cluster.Yes || p.Answer.WhileDown != "" {
 		return p.Answer.Verdict()
 	}
 
