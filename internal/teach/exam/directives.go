@@ -5,11 +5,13 @@ import (
 	"strings"
 
 	"raftarium/internal/plaintext"
+	"raftarium/internal/sliceutil"
 )
 
 // The names of the directives in a teacher's file.
 const (
 	directiveAbout = "about"
+	directivePart  = "part"
 	directiveText  = "text"
 )
 
@@ -21,7 +23,7 @@ type directive struct {
 
 // directives holds the comments that matter in a teacher's file.
 type directives struct {
-	abouts, texts []directive
+	abouts, parts, texts []directive
 	// colonless lists comments such as "# about safe". They're mistakes if a valid question follows the word.
 	colonless []directive
 }
@@ -34,6 +36,8 @@ func readDirectives(text string) (d directives) {
 		switch fields := strings.Fields(strings.TrimLeft(comment, "#")); {
 		case name == directiveText:
 			d.texts = append(d.texts, directive{i + 1, value})
+		case name == directivePart:
+			d.parts = append(d.parts, directive{i + 1, value})
 		case name == directiveAbout:
 			d.abouts = append(d.abouts, directive{i + 1, questionIn(value)})
 		case len(fields) > 1 && strings.EqualFold(fields[0], directiveAbout):
@@ -63,11 +67,16 @@ func withoutCellMarks(line string) string {
 	return emptyCells.ReplaceAllString(line, "")
 }
 
-// introduction returns the "# text:" lines. Students see no other comment.
+// introduction returns the "# text:" lines.
 func (d *directives) introduction() string {
 	var lines []string
 	for _, text := range d.texts {
 		lines = append(lines, text.value)
 	}
 	return strings.TrimSpace(strings.Join(lines, "\n"))
+}
+
+// partsBetween returns the "# part:" lines below line first and above line last.
+func (d *directives) partsBetween(first, last int) []directive {
+	return sliceutil.Filter(d.parts, func(part directive) bool { return first < part.line && part.line < last })
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"strings"
 	"unicode/utf8"
 
@@ -20,15 +21,17 @@ const (
 	maxFigureColumns = 20 // entries per log, or operations per history
 )
 
-// Limits on a file's parts, which are (a) to (z), and on the characters in its text, which must fit on a page.
+// Limits on a file's parts, which are (a) to (z), and on the characters in its text and in the wording of one part, which
+// must fit on a page.
 const (
 	maxParts        = 26
 	maxIntroduction = 1500
+	maxWording      = 500
 )
 
 // textAdvice tells a teacher how to print a line that isn't notation.
 const textAdvice = "Students don't see a plain # comment: to print a line on the sheet, begin it with `# text:`. " +
-	"Write each part of the question like `# about: electable:s2`, and raftarium words it for you."
+	"Write each part of the question like `# about: electable:s2`, and raftarium words it for you, unless a `# part:` line comes first."
 
 // File is a teacher's question. It holds a history, or logs with a comment such as "# about: electable:b" for each
 // part.
@@ -41,9 +44,6 @@ type File struct {
 func NewFile(name, text string) *File {
 	return &File{name: name, text: text, directives: readDirectives(text)}
 }
-
-// Count returns the number of parts that the file asks.
-func (f *File) Count() int { return max(len(f.abouts), 1) }
 
 // ErrorAt returns an error in the given line, or in the whole file for line 0.
 func (f *File) ErrorAt(line int, format string, args ...any) error {
@@ -77,12 +77,42 @@ func (f *File) checkText() error {
 	if utf8.RuneCountInString(f.introduction()) > maxIntroduction {
 		return f.ErrorAt(f.texts[0].line, "the `# text:` lines of a question can have at most %d characters", maxIntroduction)
 	}
+	for _, part := range f.parts {
+		if part.value == "" || utf8.RuneCountInString(part.value) > maxWording {
+			return f.ErrorAt(part.line, "a `# part:` line needs 1 to %d characters, like `# part: Can B become leader? (2 points)`", maxWording)
+		}
+	}
 	return nil
+}
+
+// wordings returns the teacher's wording of each "# about:" line, or "" if it has none.
+func (f *File) wordings() ([]string, error) {
+	const unpaired = "this `# part:` line has no question of its own: put a line like `# about: electable:s2` below it"
+	var wordings []string
+	previous := 0
+	for _, about := range f.abouts {
+		switch parts := f.partsBetween(previous, about.line); len(parts) {
+		case 0:
+			wordings = append(wordings, "")
+		case 1:
+			wordings = append(wordings, parts[0].value)
+		default:
+			return nil, f.ErrorAt(parts[0].line, unpaired)
+		}
+		previous = about.line
+	}
+	if parts := f.partsBetween(previous, math.MaxInt); len(parts) > 0 {
+		return nil, f.ErrorAt(parts[0].line, unpaired)
+	}
+	return wordings, nil
 }
 
 func (f *File) historyQuestion() (q SheetQuestion, err error) {
 	if len(f.abouts) > 0 {
 		return q, f.ErrorAt(f.abouts[0].line, "a history is a question by itself: remove this `# about:` line")
+	}
+	if len(f.parts) > 1 {
+		return q, f.ErrorAt(f.parts[1].line, "a history is a question with one part: remove this `# part:` line")
 	}
 	h, err := history.Read(f.text)
 	if err != nil {
@@ -107,6 +137,9 @@ func (f *File) historyQuestion() (q SheetQuestion, err error) {
 	q = HistoryQuestion(a)
 	q.SkippedTitle = h.Title
 	q.Parts[0].Proof = append(orders, q.Parts[0].Proof...)
+	if len(f.parts) > 0 {
+		q.Parts[0].Wording = f.parts[0].value
+	}
 	return q, nil
 }
 
@@ -139,7 +172,11 @@ func (f *File) logQuestion(ctx context.Context, code cluster.Code) (q SheetQuest
 		return q, f.ErrorAt(1, "these logs have no question: add a line like `# about: possible` or `# about: electable:s2`")
 	}
 
-	for _, about := range f.abouts {
+	wordings, err := f.wordings()
+	if err != nil {
+		return q, err
+	}
+	for i, about := range f.abouts {
 		part, err := logs.question(ctx, about.value)
 		if _, inLogs := errors.AsType[*script.Error](err); inLogs {
 			return q, err
@@ -147,6 +184,7 @@ func (f *File) logQuestion(ctx context.Context, code cluster.Code) (q SheetQuest
 		if err != nil {
 			return q, f.ErrorAt(about.line, "%v", err)
 		}
+		part.Wording = wordings[i]
 		q.Parts = append(q.Parts, part)
 	}
 	return q, nil

@@ -28,7 +28,7 @@ type logExam struct {
 func newLogExam(code cluster.Code, sc *script.Scenario, rows []script.FigureRow) *logExam {
 	e := &logExam{code: code, scenario: new(*sc), rows: rows, premises: sc.Premises()}
 	for _, row := range rows {
-		e.labels = append(e.labels, row.Name)
+		e.labels = append(e.labels, sentenceName(row.Name))
 	}
 	e.scenario.Config.Given.Labels = e.labels
 	return e
@@ -84,18 +84,20 @@ func (e *logExam) question(ctx context.Context, about string) (Part, error) {
 func (e *logExam) parse(about string) (Question, error) {
 	bare := func(name string) string { return strings.ToLower(strings.Trim(name, " ().")) }
 	kind, server, _ := strings.Cut(about, ":")
+	var names []string
 	for i, row := range e.rows {
+		names = append(names, row.Name)
 		if bare(kind) == aboutElectable && bare(server) == bare(row.Name) {
 			about = fmt.Sprintf("%s:s%d", aboutElectable, i+1)
 		}
 	}
 	if IsQuestion(about) {
-		if q, err := ParseQuestion(about); err == nil {
-			return q, nil
+		if q, err := ParseQuestion(about); err == nil || errors.Is(err, errCommitted) {
+			return q, err
 		}
 	}
 	return Question{}, fmt.Errorf("found %q, but expected possible, electable, safe or committable, or a question like safe:4:2 "+
-		"(index 4, term 2) or electable:%s. The servers are %s", about, e.labels[0], words.List(e.labels))
+		"(index 4, term 2) or electable:%s. The servers are %s", about, names[0], words.List(names))
 }
 
 // answer expands q, and answers each part. Only AboutPossible accepts logs that a run rejects.
@@ -108,7 +110,7 @@ func (e *logExam) answer(ctx context.Context, q Question) (asked []Question, ans
 		}
 		return nil, []cluster.Answer{a}, err
 	}
-	s, err := cluster.Open(e.code, e.scenario, cluster.Options{Trace: -1})
+	s, err := OpenTable(e.code, e.scenario)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -152,20 +154,12 @@ func askEach(ctx context.Context, s *cluster.Session, asked []Question) (answers
 	return answers, nil
 }
 
-// repairClause returns a phrase like ", after a restart of S2" if a yes needs a fault to end, or "". It names none of
-// several faults, because the answer doesn't prove that all of them must end, and a marker would ask for each.
+// repairClause returns a phrase like ", but only after a restart of S2" if a yes needs a fault to end, or "".
 func (e *logExam) repairClause(a *cluster.Answer) string {
 	if a.WhileDown != cluster.No {
 		return ""
 	}
-	faults := len(a.Down)
-	if a.Partitioned {
-		faults++
-	}
-	if faults > 1 {
-		return ", but only if at least one fault ends"
-	}
-	return ", " + a.Repair(e.labels)
+	return words.Either(a.Repairs.AreNeeded, ", but only ", ", for example ") + a.Repairs.Text(e.labels)
 }
 
 // voterRemark returns the sentences that say how the faults affect the key's votes, each after a space.
@@ -186,7 +180,11 @@ func (e *logExam) assumptions(q Question) (sentences []string) {
 		if e.premises.Lasting {
 			future = "Any running server may crash and restart, and working links may fail and heal, but no disk fails."
 		}
-		return []string{"No message is in flight.", future}
+		sentences = []string{"No message is in flight.", future}
+		if q.Kind == aboutSafe {
+			sentences = append(sentences, cluster.MeaningOfLost)
+		}
+		return sentences
 	}
 
 	lacksTerm := slices.ContainsFunc(e.rows, func(r script.FigureRow) bool { return !r.HasTerm })

@@ -54,10 +54,10 @@ func TestACommandThatLooksLikeAServerIsQuotedUnchanged(t *testing.T) {
 func TestTheKeyAnswersWithTheFaultsThatThePremisesState(t *testing.T) {
 	const table = "# about: electable\nAnn: 1 1\nBob: 1\nCy (crashed): 1\n"
 	for lines, want := range map[string][]string{
-		"":                       {"Cy is down.", "Ann, Bob and Cy.", "Bob and Cy: yes, with 2 of 3 votes (Bob and Cy), after a restart of Cy."},
+		"":                       {"Cy is down.", "Ann, Bob and Cy.", "Bob and Cy: yes, with 2 of 3 votes (Bob and Cy), but only after a restart of Cy."},
 		"committed 1":            {"Cy is down.", "up to index 1", "Ann, Bob and Cy."},
 		"faults last":            {"Cy is down and never restarts.", "Bob: no, with 1 of 3 votes (Bob).", "Cy: no, because a crashed server"},
-		"partition Ann | Bob Cy": {"A partition separates Ann from Bob and Cy.", "but only if at least one fault ends"},
+		"partition Ann | Bob Cy": {"A partition separates Ann from Bob and Cy.", "(Ann, Bob and Cy), but only after the network heals."},
 	} {
 		key, err := keyOf(t, table+lines)
 		if err != nil {
@@ -70,14 +70,30 @@ func TestTheKeyAnswersWithTheFaultsThatThePremisesState(t *testing.T) {
 }
 
 func TestTheKeyRequiresNoNeedlessRecovery(t *testing.T) {
-	for _, table := range []string{
-		"A: 1\nB: 1\nC (crashed): 1\npartition A | B C", // A doesn't need C
-		"A: 1\nB (crashed): 1\nC (crashed): 1",          // either restart is enough
+	for table, want := range map[string]string{
+		"A: 1\nB: 1\nC (crashed): 1\npartition A | B C": "Yes, but only after the network heals.",
+		"A: 1\nB (crashed): 1\nC (crashed): 1":          "Yes, but only after a restart of B or C.",
 	} {
 		key, err := keyOf(t, "# about: electable:a\n"+table)
 		if err != nil {
 			t.Fatalf("%s: %v", table, err)
 		}
-		expect.Contains(t, "the key for\n"+table, key, "Yes, but only if at least one fault ends.")
+		expect.Contains(t, "the key for\n"+table, key, want)
 	}
+}
+
+func TestALabelReadsAsANameInASentence(t *testing.T) {
+	for label, want := range map[string]string{
+		"Ann":        "Ann is down.",
+		"Follower A": "Follower A is down.",
+		"ann":        "Server “ann” is down.",
+		"leader":     "Server “leader” is down.",
+		"Leader":     "Server “Leader” is down.",
+		"(a)":        "Server (a) is down.",
+	} {
+		expect.Equal(t, "a sentence about "+label, sentenceName(label)+" is down.", want)
+	}
+
+	key, _ := keyOf(t, "# about: electable\nleader (crashed): 1 1\n(a): 1 1\n(b): 1")
+	expect.Contains(t, "the key", key, "Server “leader” is down. Server “leader” was the leader.", "Server (a): yes")
 }

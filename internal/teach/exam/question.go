@@ -6,6 +6,7 @@ package exam
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,6 +24,12 @@ const (
 	AboutPossible    = "possible"
 )
 
+// aboutCommitted isn't a question, but many exams ask it. [ParseQuestion] returns errCommitted for it.
+const aboutCommitted = "committed"
+
+var errCommitted = errors.New("logs alone don't show which entries are committed, because that depends on the replies that a leader got. " +
+	"Ask `safe` for the entries that can no longer be lost, or `committable` for those that can still be committed")
+
 // Question is an exam question.
 type Question struct {
 	Kind string
@@ -37,7 +44,8 @@ func IsPossible(value string) bool { return strings.EqualFold(value, AboutPossib
 // IsQuestion reports whether an --about value looks like an exam question rather than a subject to explain.
 func IsQuestion(value string) bool {
 	value = strings.ToLower(value)
-	aboutEntry := strings.HasPrefix(value, aboutSafe) || strings.HasPrefix(value, aboutCommittable)
+	begins := func(kind string) bool { return strings.HasPrefix(value, kind) }
+	aboutEntry := begins(aboutSafe) || begins(aboutCommittable) || begins(aboutCommitted)
 	return aboutEntry || strings.Contains(value, aboutElectable) || IsPossible(value)
 }
 
@@ -48,6 +56,9 @@ func ParseQuestion(value string) (Question, error) {
 	q := Question{Kind: parts[0]}
 	if IsPossible(value) {
 		return q, nil
+	}
+	if q.Kind == aboutCommitted {
+		return q, errCommitted
 	}
 	// Don't take "safe:" to mean all entries, because a script may have dropped the index by mistake.
 	if slices.Contains([]string{aboutElectable, aboutSafe, aboutCommittable}, strings.ToLower(value)) {

@@ -1,11 +1,14 @@
 package exam
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
+	"unicode"
+	"unicode/utf8"
 
 	"raftarium/internal/teach/history"
 	"raftarium/internal/teach/practice"
@@ -36,6 +39,9 @@ func GeneratedLogQuestion(q *practice.Question, program string) SheetQuestion {
 		rows = append(rows, script.FigureRow{Name: "S" + strconv.Itoa(i+1), Log: log})
 	}
 	part := Part{Question: q.Answer.Question, premises: []string{q.Setting}, verdict: q.Answer.Verdict(), Proof: proofLines(&q.Answer, nil)}
+	if q.AsksAboutLoss {
+		part.premises = append(part.premises, cluster.MeaningOfLost)
+	}
 	out := SheetQuestion{Table: logTable(rows), Parts: []Part{part}}
 	if q.Scenario != "" {
 		out.Replay = fmt.Sprintf("%s %s%d", program, PracticePrefix, q.Number)
@@ -74,13 +80,17 @@ func (c Cell) String() string {
 
 // Part is one thing that a [SheetQuestion] asks about its figure.
 type Part struct {
-	Question string
+	Question string   // what the key answers
+	Wording  string   // the teacher's own words for Question, or ""; they're printed and never read
 	premises []string // sentences; a table isn't one of them
 	IsOpen   bool     // the answer is a list, rather than yes or no
 
 	verdict string
 	Proof   []string // paragraphs, and list items, which are indented
 }
+
+// Prompt returns the question as the students see it.
+func (p *Part) Prompt() string { return cmp.Or(p.Wording, p.Question) }
 
 // PartLabel returns "(a) " for the first of several parts, and "" for an only part.
 func (q *SheetQuestion) PartLabel(i int) string {
@@ -90,9 +100,10 @@ func (q *SheetQuestion) PartLabel(i int) string {
 	return fmt.Sprintf("(%c) ", 'a'+i)
 }
 
-// KeyHeading returns the start of part i's entry in the key. A history's verdict repeats its question.
+// KeyHeading returns the start of part i's entry in the key. A history's verdict repeats its question, which
+// the key therefore omits, unless the teacher must compare it with their own wording.
 func (q *SheetQuestion) KeyHeading(i int) string {
-	if q.History != nil {
+	if q.History != nil && q.Parts[i].Wording == "" {
 		return q.Parts[i].verdict
 	}
 	return q.Parts[i].Question + " " + q.Parts[i].verdict
@@ -242,7 +253,26 @@ func rowLabel(s script.FigureRow) string {
 	add(s.HasTerm, fmt.Sprint("term ", s.Term))
 	add(s.Down, "crashed")
 	if facts == nil {
-		return s.Name
+		return figureName(s.Name)
 	}
-	return s.Name + " (" + strings.Join(facts, ", ") + ")"
+	return figureName(s.Name) + " (" + strings.Join(facts, ", ") + ")"
+}
+
+// figureName returns a server's name in a figure. A label that isn't a word becomes "Server (a)", which can't be taken for
+// part (a).
+func figureName(label string) string {
+	if first, _ := utf8.DecodeRuneInString(label); !unicode.IsLetter(first) {
+		return "Server " + label
+	}
+	return label
+}
+
+// sentenceName returns a server's name in a sentence. It quotes a label that would read as an ordinary word, as in
+// "Server “leader” was the leader."
+func sentenceName(label string) string {
+	first, _ := utf8.DecodeRuneInString(label)
+	if unicode.IsLower(first) || strings.EqualFold(label, "leader") {
+		return "Server “" + label + "”"
+	}
+	return figureName(label)
 }

@@ -21,6 +21,8 @@ type Question struct {
 	Logs    [][]raft.Term // indexed by ID-1
 	Setting string        // the question's assumptions
 	Answer  cluster.Answer
+	// AsksAboutLoss is set if the question is whether an entry can be lost.
+	AsksAboutLoss bool
 	// Marked lists the cells to highlight: the copies of the entry in question, or a contradiction. Show it only with
 	// the answer.
 	Marked []script.Cell
@@ -123,6 +125,7 @@ func (g *generator) electable(q *Question, h *history) bool {
 // losable asks whether an entry can be lost. It prefers an entry that's on a majority but not on every server, so that
 // counting copies doesn't help (Figure 8).
 func (g *generator) losable(q *Question, h *history) bool {
+	q.AsksAboutLoss = true
 	for _, id := range g.shuffledServers(len(q.Logs)) {
 		for i, term := range slices.Backward(q.Logs[id-1]) {
 			index := raft.Index(i + 1)

@@ -49,13 +49,15 @@ To print your own questions, name their files. A file is one question: a history
 logs with a comment for each part, which takes the values of "run --about":
 
   # text: The leader of term 3 has just crashed.
+  # part: Could B take over? (2 points)
   # about: electable:b
   # about: safe
   A (crashed): 1 1 3
   B:           1 1
   C:           1
 
-The students see the "# text:" comments, and no others. The key never reads them,
+A "# part:" line replaces raftarium's wording of the next "# about:". The students
+see the "# text:" and "# part:" comments, and no others. The key never reads them,
 so state each premise in the logs too.`,
 		Example: `  raftarium practice
   raftarium practice --seed 7041 --students 30 --sheet class.html

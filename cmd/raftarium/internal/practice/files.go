@@ -13,7 +13,7 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// maxOwnQuestions limits the questions from a teacher's files, counting each part, and so the number of files too.
+// maxOwnQuestions limits the teacher's files. Each is one question, however many parts it has.
 const maxOwnQuestions = 100
 
 // readOwnQuestions returns the questions in the named files, in order, and warns about each skipped title. Its error
@@ -23,7 +23,6 @@ func readOwnQuestions(ctx context.Context, p cli.Program, s cli.Streams, names [
 		return nil, cli.Misusef("found %d files, but a sheet can have at most %d", len(names), maxOwnQuestions)
 	}
 	var mistakes []error
-	parts := 0
 	for _, name := range names {
 		text, name, err := opening.ReadHistory(name, s)
 		if err != nil {
@@ -34,11 +33,6 @@ func readOwnQuestions(ctx context.Context, p cli.Program, s cli.Streams, names [
 		if len(text) > history.MaxText {
 			mistakes = append(mistakes, cli.Misuse(file.ErrorAt(0, "the file is too large: a question can have at most %d KB", history.MaxText>>10)))
 			continue
-		}
-		parts += file.Count()
-		if parts > maxOwnQuestions {
-			mistakes = append(mistakes, cli.Misuse(file.ErrorAt(0, "a sheet can have at most %d questions from files", maxOwnQuestions)))
-			break
 		}
 
 		q, err := file.Question(ctx, p.Code)
@@ -58,7 +52,8 @@ func readOwnQuestions(ctx context.Context, p cli.Program, s cli.Streams, names [
 	return questions, errors.Join(mistakes...)
 }
 
-// premisesReport tells the teacher what the key assumes for each file, because it never reads the "# text:" lines.
+// premisesReport tells the teacher what the key assumes for each file, because it never reads the "# text:" and
+// "# part:" lines.
 func premisesReport(questions []exam.SheetQuestion, hasBars bool) string {
 	if len(questions) == 0 {
 		return ""
@@ -67,7 +62,10 @@ func premisesReport(questions []exam.SheetQuestion, hasBars bool) string {
 	for n := range questions {
 		q := &questions[n]
 		report += fmt.Sprintf("%d. %s\n", n+1, q.Premises(hasBars))
-		for i := range q.Parts {
+		for i, part := range q.Parts {
+			if part.Wording != "" {
+				report += fmt.Sprintf("   %sFor “%s”, the key answers: %s\n", q.PartLabel(i), part.Wording, part.Question)
+			}
 			if premises := q.PremisesOfPart(i); premises != "" {
 				report += "   " + q.PartLabel(i) + premises + "\n"
 			}

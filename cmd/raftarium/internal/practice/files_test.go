@@ -51,7 +51,7 @@ func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
 		{"labels", "# about: electable:c\n# About: electable:B\n" + labelledRows,
 			[]string{"(a) Can C win", "(b) Can B win", "A (crashed) 1 1 3", "No running server is a leader."},
 			[]string{"logs? No. C gets 1 of 3", "logs? Yes. B gets 2 of 3", "C votes yes"}},
-		{"restart", "# about: electable:a\n" + labelledRows, nil, []string{"Yes, after a restart of A."}},
+		{"restart", "# about: electable:a\n" + labelledRows, nil, []string{"Yes, but only after a restart of A."}},
 		{"all servers", "# about: electable\n" + labelledRows, nil, []string{"logs? A and B.\n", "C: no, with 1 of 3 votes (C)."}},
 		{"equal reasons", "# about: safe\nS1: 1 1 2 2 2\nS2: 1 1\nS3: 1 1", nil,
 			[]string{"lost? Entries 1 and 2 of term 1.\n", "Entries 1 and 2 of term 1: can't be lost", "Entries 3, 4 and 5 of term 2: can be lost"}},
@@ -65,9 +65,9 @@ func TestOwnQuestionsGetAFigureAssumptionsAndAKey(t *testing.T) {
 		{"spreadsheet", "\ufeff# about: possible,,,\r\nServer,1,2\r\nS1,1,1\r\nS2,1,\r\nS3,1,\r\n", nil, []string{"logs? Yes."}},
 		{"lists", "# about: possible\nA: [1, 1]\nB: [2]\nC: []", nil, []string{"logs? Yes."}},
 		{"default remarks", "# about: electable\nA (follower, term 1): 1\nB: 1\nC: (empty)", []string{"A (term 1) 1"}, nil},
-		{"stale leader", "# about: possible\nLeader (term 1): 1 1\nFollower A: 1 2\nFollower B: 1", nil, []string{"logs? Yes.", "Leader leads term 1"}},
+		{"stale leader", "# about: possible\nLeader (term 1): 1 1\nFollower A: 1 2\nFollower B: 1", nil, []string{"logs? Yes.", "Server “Leader” leads term 1"}},
 		{"crashed voter", "# about: electable\n# about: electable:a\nA: 1 2 2 4\nB: 1 2 2\nC (crashed): 1 2\nD: 1 2 3\nE: 1", nil,
-			[]string{"A: yes, with 5 of 5 votes", "B: yes, with 3 of 5 votes (B, C and E), after a restart of C.", "D and E).\n", "Yes. A gets 5 of 5"}},
+			[]string{"A: yes, with 5 of 5 votes", "B: yes, with 3 of 5 votes (B, C and E), but only after a restart of C.", "D and E).\n", "Yes. A gets 5 of 5"}},
 		{"history", "initial x 0\nP1 0 5 put x 1\nP2 1 - get x\nP3 3 4 get x -> ?",
 			[]string{"x starts as 0", "with no reply", "Get(x)=?"}, []string{"1. The result of P3's Get(x) can be 0 or 1."}},
 	} {
@@ -118,6 +118,43 @@ func TestPartsShareOneTextAndOneFigure(t *testing.T) {
 	front, _, _ = strings.Cut(page, "<h1>Key for")
 	expect.Equal(t, "copies of the text", strings.Count(front, "Look closely."), 1)
 	expect.Equal(t, "figures for two files", strings.Count(front, "<table>"), 2)
+}
+
+func TestATeacherWordsAPart(t *testing.T) {
+	const logs = "# part: Kann <B> gewinnen? (2 Punkte)\n# about: electable:b\n# about: electable:c\n" + labelledRows
+	const history = "# part: Ist das linearisierbar?\nc1 0 1 put x 1"
+	text, page := printExam(t, "Quiz", logs, history)
+	for wording, document := range map[string]string{"Kann <B> gewinnen? (2 Punkte)": text, "Kann &lt;B&gt; gewinnen? (2 Punkte)": page} {
+		front, key, _ := strings.Cut(document, "Key for")
+		expect.Contains(t, "the sheet", front, "(a) "+wording, "(b) Can C win", "Ist das linearisierbar?")
+		expect.Equal(t, "the sheet has our wording of part (a)", strings.Contains(front, "Can B win"), false)
+		expect.Equal(t, "the sheet has our wording of the history", strings.Contains(front, "Is this history"), false)
+		expect.Contains(t, "the key", key, "(a) "+wording, "Can B win an election with the current logs? Yes.", "Ist das linearisierbar?", "Is this history")
+	}
+
+	files, sheet := questionFiles(t, logs)
+	r := clitest.Invoke(t, "", "practice", "--sheet", sheet, files[0])
+	expect.Contains(t, "the output", r.Stdout, "(a) For “Kann <B> gewinnen? (2 Punkte)”, the key answers: Can B win")
+}
+
+func TestALabelCannotBeTakenForAPart(t *testing.T) {
+	text, _ := printExam(t, "Quiz", "# about: electable:b\n# about: safe:2\n(a): 1 1\n(b): 1\n(c): 1")
+	expect.Contains(t, "the exam", text, "   Server (a) 1 1\n", "(a) Can Server (b) win")
+}
+
+func TestASheetSaysWhatLostMeans(t *testing.T) {
+	text, _ := printExam(t, "Quiz", "# about: safe:2:1\n"+labelledRows)
+	generated := clitest.Invoke(t, "", "practice", "--questions", "2").Stdout
+	for _, exam := range []string{text, generated} {
+		front, _, _ := strings.Cut(exam, "Key for")
+		expect.Equal(t, "definitions of lost in\n"+front, strings.Count(front, "An entry is lost once"), 1)
+	}
+}
+
+func TestTheLimitOnQuestionsCountsFiles(t *testing.T) {
+	question := strings.Repeat("# about: possible\n", 26) + labelledRows
+	files, _ := questionFiles(t, question, question, question, question)
+	clitest.Invoke(t, "", append([]string{"practice"}, files...)...).WantStatus(cli.StatusOK)
 }
 
 func TestTheTeacherSeesEachQuestionsPremises(t *testing.T) {
@@ -217,7 +254,13 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"# about: possible\nservers 3\nlog s1 1,,2", "In S1's log, index 2 is empty"},
 		{"# about: safe\nS1: 1\nS2: 1\nat 1s crash s1", "q2.txt:4: a figure can't show this step"},
 		{"# about: safe\nwithout election-restriction\nS1: 1\nS2: 1", "q2.txt:2: a figure can't show the setting"},
-		{"# about: safe:2\nS1 (term 4): 1 2\nS2 (term 4): 1 2\nS3 (leader, term 3): 1", "q2.txt:1: the key would have no answer"},
+		{"# about: committable:2\nS1 (leader, term 2): 1 2\nS2 (crashed): 1 2\nS3 (crashed): 1\nfaults last", "q2.txt:1: the key would have no answer"},
+		{"# about: committed\n" + labelledRows, "q2.txt:1: logs alone don't show which entries are committed"},
+		{"# part: One\n# part: Two\n# about: safe\n" + labelledRows, "q2.txt:1: this `# part:` line has no question"},
+		{"# about: safe\n# part: Late\n" + labelledRows, "q2.txt:2: this `# part:` line has no question"},
+		{"# part:\n# about: safe\n" + labelledRows, "q2.txt:1: a `# part:` line needs 1 to 500 characters"},
+		{"# part: " + strings.Repeat("é", 501) + "\n# about: safe\n" + labelledRows, "a `# part:` line needs 1 to 500 characters"},
+		{"# part: One\n# part: Two\nc1 0 1 put x 1", "q2.txt:2: a history is a question with one part"},
 		{"# about: safe\nS1:" + strings.Repeat(" 1", 20+1) + "\nS2: 1", "at most 9 servers and 20 entries"},
 		{strings.Repeat("# about: safe\n", 27) + labelledRows, "q2.txt:27: a question can have at most 26 parts"},
 		{"# about: possible\n#About electable:b\n" + labelledRows, "q2.txt:2: found `# about electable:b`"},

@@ -45,7 +45,12 @@ func printOwnQuestion(ctx context.Context, p cli.Program, number int, q *exam.Sh
 	for i := range q.Parts {
 		part := &q.Parts[i]
 		front = append(front, answerBlock(q.PartLabel(i), part, q.PremisesOfPart(i)))
-		key = append(key, labelledBlock(q.PartLabel(i)+q.KeyHeading(i), q.PremisesOfPart(i), keyPoints))
+		label := q.PartLabel(i)
+		if part.Wording != "" {
+			key = append(key, labelledBlock(label+part.Wording, "", keyPoints))
+			label = ""
+		}
+		key = append(key, labelledBlock(label+q.KeyHeading(i), q.PremisesOfPart(i), keyPoints))
 		for _, line := range part.Proof {
 			class := ""
 			if strings.HasPrefix(line, " ") {
@@ -69,7 +74,7 @@ func introductionBlocks(label, text string, points float64) []block {
 
 // answerBlock asks one part, and leaves room for the answer.
 func answerBlock(label string, part *exam.Part, premises string) block {
-	question := labelledBlock(label+part.Question, premises, questionPoints)
+	question := labelledBlock(label+part.Prompt(), premises, questionPoints)
 	return block{
 		html:   fmt.Sprintf(`%s<div style="height:%dmm">%s</div>`, question.html, answerHeight, answerPrompt(part)),
 		height: question.height + answerHeight,

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftarium/internal/teach/exam"
+	"raftarium/internal/words"
 )
 
 // This file holds the contents of a practice sheet, and prints them as text. html.go prints them for paper.
@@ -63,10 +64,10 @@ func hasOpenPart(q exam.SheetQuestion) bool {
 func questionText(number int, q *exam.SheetQuestion) string {
 	paragraphs := []string{q.Text, q.Premises(false), q.TextFigure()}
 	if len(q.Parts) == 1 {
-		paragraphs = slices.Insert(paragraphs, 1, q.Parts[0].Question)
+		paragraphs = slices.Insert(paragraphs, 1, q.Parts[0].Prompt())
 	} else {
 		for i, part := range q.Parts {
-			paragraphs = append(paragraphs, q.PartLabel(i)+part.Question+" "+q.PremisesOfPart(i))
+			paragraphs = append(paragraphs, q.PartLabel(i)+part.Prompt()+" "+q.PremisesOfPart(i))
 		}
 	}
 
@@ -89,7 +90,8 @@ func keyText(number int, q *exam.SheetQuestion) string {
 		if q.History != nil || part.IsOpen {
 			separator = "\n"
 		}
-		fmt.Fprintf(&text, "%d. %s%s%s%s\n", number, q.PartLabel(i), q.KeyHeading(i), separator, strings.Join(part.Proof, "\n"))
+		heading := words.JoinNonEmpty("\n", part.Wording, q.KeyHeading(i))
+		fmt.Fprintf(&text, "%d. %s%s%s%s\n", number, q.PartLabel(i), heading, separator, strings.Join(part.Proof, "\n"))
 		if premises := q.PremisesOfPart(i); premises != "" {
 			fmt.Fprintf(&text, "  Premises of this part: %s\n", premises)
 		}

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -44,9 +45,47 @@ type voteJSON struct {
 // examiner answers exam questions about a scenario.
 type examiner struct {
 	code     cluster.Code
-	scenario *script.Scenario
-	program  string   // the program name to use in suggested commands
-	warnings []string // the scenario's warnings, which are expensive to compute; unused by possible
+	scenario *script.Scenario // as it was written, without any terms that the run had to choose
+	program  string           // the program name to use in suggested commands
+	warnings []string         // the scenario's warnings, which are expensive to compute; unused by possible
+	// asksTable means that the questions are about the table in scenario, and not about its run.
+	asksTable bool
+}
+
+// startable returns the version of sc to play. For a question, it has later current terms if a run refuses the default
+// ones.
+func startable(sc *script.Scenario, o runOptions) *script.Scenario {
+	if o.asksQuestions() && sc.Config.Check(nil) != nil {
+		return exam.WithPossibleTerms(sc)
+	}
+	return sc
+}
+
+// newExaminer prepares the answers about played, a result of startable.
+func newExaminer(code cluster.Code, played *script.Scenario, o runOptions, until breakpoint) examiner {
+	written := cmp.Or(played.AsWritten, played)
+	e := examiner{code: code, scenario: written, program: o.program}
+	e.asksTable = o.asksQuestions() && until == breakpoint{kind: breakAtTime} && exam.IsTable(written)
+	if e.asksTable {
+		e.warnings = exam.WithPossibleTerms(written).LogWarnings()
+	} else {
+		e.warnings = played.Warnings()
+	}
+	return e
+}
+
+// session returns the session in which to ask the questions. played is the command's own run.
+func (e *examiner) session(played *cluster.Session) (*cluster.Session, error) {
+	if !e.asksTable {
+		played.AnswerFor(e.scenario)
+		return played, nil
+	}
+	s, err := exam.OpenTable(e.code, e.scenario)
+	if err != nil {
+		return nil, cli.Misuse(err)
+	}
+	s.RunTo(0) // the crashes and the partition
+	return s, nil
 }
 
 // answerAll answers the questions in order. v must be a view of s.
@@ -58,7 +97,14 @@ func (e *examiner) answerAll(ctx context.Context, asked []exam.Question, s *clus
 	if len(questions) > maxQuestions {
 		return nil, cli.Misusef("--about asks %d questions in total, but the limit is %d: ask about single entries, like safe:4:2", len(questions), maxQuestions)
 	}
+	if len(questions) == 0 {
+		return nil, nil
+	}
 
+	s, err := e.session(s)
+	if err != nil {
+		return nil, err
+	}
 	var answers []answerJSON
 	for _, q := range questions {
 		if context.Cause(ctx) != nil {

@@ -25,6 +25,8 @@ func TestQuestionsAndPracticeGiveAnAnswerOrAUsageError(t *testing.T) {
 		{"run - --at 0s --about safe:9:1", 2, "no log has an entry at index 9"},
 		{"run - --at 0s --about electable:s9", 2, "S9 is not in the cluster"},
 		{"run - --at 0s --about safe:x", 2, "like electable:s3"},
+		{"run - --at 0s --about committed", 2, "Ask `safe` for the entries that can no longer be lost, or `committable`"},
+		{"run - --about committed:2:2", 2, "`committable`"},
 		{"run - --about safe:1", 2, "--at 0s"},
 		{"run - --about safe", 2, "--at 0s"},
 		{"run - --at 0s --about safe:", 2, "like electable:s3"},
@@ -129,6 +131,8 @@ func TestQuestionsOnGivenLogsGetAnAnswerOrAdvice(t *testing.T) {
 	}{
 		{"1 1\n1 1\n1 2\n", "--about possible", 0, "Yes. The logs are possible if all current terms are 3."},
 		{"1 1\n1 1\n1 2\n", "--at 0s", 2, "`term s1 3`"},
+		{"1 1\n1 1\n1 2\n", "--at 0s --about possible --about electable", 0, "All servers are in term 3."},
+		{"1 1\n1 1\n1 2\n", "--at 1ms --about electable:s3", 0, "All servers started in term 3."},
 		{"S1 (term 2): 1 1\nS2 (term 2): 1 1\nS3 (term 2): 1 2\n", "--about possible", 0, "No. "},
 		{"Leader: 1 2\nFollower 1: 1 4\n(a) 1 3 5\n", "--about possible", 0, "Leader is S1, Follower 1 is S2, (a) is S3."},
 		{"Leader: 1 1\nFollower: 1\n", "--at 0s --about electable:s1 --json", 0, `"Leader is S1, Follower is S2."`},
@@ -145,7 +149,7 @@ func TestQuestionsOnGivenLogsGetAnAnswerOrAdvice(t *testing.T) {
 		{"log s1 5 6 7\nlog s2 5 8\nlog s3 5 8\n", "--at 0s --about electable:s1 --servers 5", 0, "3 of 5 votes"},
 		{"log s1 1 1\nlog s2 1\n", "--about possible --servers 5", 0, "Yes."},
 		{"log s1 5 6 7\nlog s2 5 8\nlog s3 5 8\n", "--at 0s", 0, "S5"},
-		{crashed, "--at 0s --about electable:s3", 0, "No with the servers that are up. Yes after a restart of S1 and S5."},
+		{crashed, "--at 0s --about electable:s3", 0, "No with the servers that are up. Yes after a restart of S5."},
 		{crashed, "--at 0s --about electable:s2", 0, "Yes with the servers that are up, and also"},
 		{crashed, "--at 0s --about safe:2", 0, "No with the servers that are up. Yes after"},
 		{figure8c, "--at 0s --about committable:2:3", 0, "Yes. S5 has the entry"},
@@ -162,10 +166,11 @@ func TestQuestionsOnGivenLogsGetAnAnswerOrAdvice(t *testing.T) {
 
 func TestTheAnswerComesFirstAndPlainLogsGetNoStateTables(t *testing.T) {
 	for file, wantTables := range map[string]bool{
-		"S1: 1 2\nS2: 1\nS3: 1\n":     false,
-		figure8c:                      false,
-		figure8c + "at 0s crash s4\n": true,
-		"servers 3\n":                 true,
+		"S1: 1 2\nS2: 1\nS3: 1\n":       false,
+		figure8c:                        false,
+		figure8c + "at 0s crash s4\n":   false,
+		figure8c + "at 0s timeout s4\n": true,
+		"servers 3\n":                   true,
 	} {
 		_, out, diag := clitest.Execute(t.Context(), clitest.Program(), file, false, "run", "-", "--at", "0s", "--about", "electable:s1")
 		if want := "Can S1 win"; !strings.HasPrefix(out, want) {
@@ -175,6 +180,19 @@ func TestTheAnswerComesFirstAndPlainLogsGetNoStateTables(t *testing.T) {
 			t.Errorf("for %q, the output has state tables (\"last index\"): got %t, want %t\n%s%s", file, got, wantTables, out, diag)
 		}
 	}
+}
+
+func TestAnAnswerAboutATableSaysNothingAboutARun(t *testing.T) {
+	const table = "S1 (leader, term 2): 1 2\nS2 (term 2): 1\nS3 (term 2, crashed): 1\npartition S1 | S2 S3\n"
+	for _, about := range []string{"possible", "electable:s1", "electable", "safe:2"} {
+		r := clitest.Invoke(t, table, "run", "-", "--at", "0s", "--about", about)
+		r.WantNotInStdout("warning", "digest", "outstanding")
+		expect.Equal(t, "the standard error for "+about, r.Stderr, "")
+	}
+
+	r := clitest.Invoke(t, table, "run", "-", "--at", "0s", "--about", "electable:s1", "--json")
+	r.WantInStdout(`"digest"`, `"clients"`, `"down"`, `"partitioned"`, `clients 1\n`, `workload none\n`)
+	clitest.Invoke(t, table, "run", "-", "--at", "0s").WantInOutput("The run begins with `crash s3`")
 }
 
 func TestTheTextAndTheJSONStateThePremises(t *testing.T) {

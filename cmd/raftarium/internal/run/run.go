@@ -114,9 +114,11 @@ func newRunner(ctx context.Context, p cli.Program, o runOptions, s cli.Streams) 
 		return nil, "", err
 	}
 	markClusterSize(sc, o)
-	warnings := sc.Warnings()
-	for _, warning := range warnings {
-		fmt.Fprintf(s.Err, "warning: %s: %s\n", script.Visible(sc.Source.Name), warning)
+	examiner := newExaminer(p.Code, sc, o, until)
+	if !examiner.asksTable { // its answer has the warnings
+		for _, warning := range examiner.warnings {
+			fmt.Fprintf(s.Err, "warning: %s: %s\n", script.Visible(sc.Source.Name), warning)
+		}
 	}
 	test, note, err := findFailedTest(ctx, p.Code, sc, o)
 	if err != nil {
@@ -126,7 +128,7 @@ func newRunner(ctx context.Context, p cli.Program, o runOptions, s cli.Streams) 
 	r = &runner{
 		program: p, flags: o, streams: s, narration: s, scenario: sc,
 		breakpoint: until, about: about, explain: chooseExplainMode(o, until, test), failedTest: test,
-		examiner: examiner{code: p.Code, scenario: sc, program: o.program, warnings: warnings},
+		examiner: examiner,
 	}
 	if o.json {
 		r.narration = cli.Streams{Out: s.Err, Err: s.Err}

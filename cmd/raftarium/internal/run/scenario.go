@@ -25,6 +25,7 @@ func scenarioToRun(ctx context.Context, p cli.Program, o runOptions, s cli.Strea
 	if err := o.override(&sc.Config); err != nil {
 		return nil, err
 	}
+	sc = startable(sc, o)
 	if err := sc.Check(p.Code.Known()); err != nil {
 		return nil, cli.Misuse(cli.WithFlagNames(err))
 	}

@@ -131,8 +131,7 @@ func (p *statePrinter) printText(st *state.State, view *cluster.View, results *o
 	}
 
 	// An exam's author doesn't need the state tables, which would only add irrelevant clients.
-	hasOnlyLogs := !p.played.scenario.Config.Given.IsZero() && len(p.played.scenario.Steps) == 0
-	forExam := hasOnlyLogs && (len(parts) > 0 || p.drawsLogs)
+	forExam := exam.IsTable(p.played.scenario) && (len(parts) > 0 || p.drawsLogs)
 	if !forExam || len(st.Verdict.Violations) > 0 {
 		parts = append(parts, stateText(st, view))
 	}
