@@ -904,6 +904,7 @@ import "embed"
 //go:embed internal/teach/exam/logs.go
 //go:embed internal/teach/exam/question.go
 //go:embed internal/teach/exam/sheetquestion.go
+//go:embed internal/teach/exam/table.go
 //go:embed internal/teach/glossary/entries.go
 //go:embed internal/teach/glossary/glossary.go
 //go:embed internal/teach/glossary/synonyms.go
@@ -1487,6 +1488,7 @@ import "embed"
 //go:embed netsim/cluster/recording/track.go
 //go:embed netsim/cluster/records.go
 //go:embed netsim/cluster/refusals.go
+//go:embed netsim/cluster/repairs.go
 //go:embed netsim/cluster/requestlog.go
 //go:embed netsim/cluster/rerun.go
 //go:embed netsim/cluster/retries.go
@@ -1588,6 +1590,7 @@ import "embed"
 //go:embed netsim/cluster/session.go
 //go:embed netsim/cluster/sharedlog.go
 //go:embed netsim/cluster/sharedstart.go
+//go:embed netsim/cluster/statedleaders.go
 //go:embed netsim/cluster/story/applies.go
 //go:embed netsim/cluster/story/chain.go
 //go:embed netsim/cluster/story/election.go
