@@ -110,8 +110,10 @@ func drawViolationOrRun(ctx context.Context, s *Subject, about story.Subject) (_
 	// By default the window is the whole run plus a 1/64 margin, and is never empty. A causal chain or specified
 	// position overrides it below.
 	in := &scene.SpaceTime{Window: scene.Window{To: max(end.At+end.At/64, 1)}, Events: chart.Range{End: end}}
-	file := scenarios.New(s.Scenario.Source.Name, s.Scenario.Source.Text)
-	in.Title = script.Visible(cmp.Or(file.Heading(), "Space-time"))
+	in.Title = "Space-time"
+	if file := scenarios.New(s.Scenario.Source.Name, s.Scenario.Source.Text); !s.Untitled {
+		in.Title = script.Visible(cmp.Or(file.Heading(), in.Title))
+	}
 	in.Outline, err = s.timeline(ctx)
 	if err != nil {
 		return nil, err

@@ -18,6 +18,8 @@ import (
 type Subject struct {
 	Code     cluster.Code
 	Scenario *script.Scenario
+	// Untitled leaves out the title of the scenario's file, because the run has other settings.
+	Untitled bool
 	// Run is at the position to be drawn. Drawing may move it.
 	Run *travel.Run
 	// Timed reports whether the user specified that position.

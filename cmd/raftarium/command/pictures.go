@@ -46,6 +46,7 @@ func drawPicture(ctx context.Context, d cli.Drawing) (*picture.Picture, error) {
 		return nil, err
 	}
 	subject.Theme = theme
+	subject.Untitled = d.Untitled
 	return view.Draw(ctx, subject)
 }
 

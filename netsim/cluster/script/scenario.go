@@ -40,6 +40,38 @@ func (s *Scenario) HasStep(matches func(Step) bool) bool {
 	return slices.ContainsFunc(s.Branches(), func(f Future) bool { return slices.ContainsFunc(f.Steps, matches) })
 }
 
+// HasNotes reports whether the scenario has a note or a question.
+func (s *Scenario) HasNotes() bool {
+	return s.HasStep(func(st Step) bool {
+		switch Final(st.Action).(type) {
+		case Note, Ask:
+			return true
+		}
+		return false
+	})
+}
+
+// WithoutNotes returns a copy of s without its notes, and without the questions, buttons and tasks that go with them.
+// Use it after changing a setting, because the author wrote them about one particular run. Expectations stay, since
+// they check themselves.
+func (s *Scenario) WithoutNotes() *Scenario {
+	withoutNotes := func(steps []Step) []Step {
+		return slices.DeleteFunc(slices.Clone(steps), func(st Step) bool {
+			action := Final(st.Action)
+			_, isExpectation := action.(Expect)
+			return Commentary(action) && !isExpectation
+		})
+	}
+
+	out := *s
+	out.Steps = withoutNotes(s.Steps)
+	out.Futures = slices.Clone(s.Futures)
+	for i := range out.Futures {
+		out.Futures[i].Steps = withoutNotes(out.Futures[i].Steps)
+	}
+	return &out
+}
+
 // Check validates the scenario, reporting unknown servers, clients and rules, out-of-range settings, and decreasing
 // times. If known is nil, rule and bug names aren't checked. Call it after applying any flags to Config. The error is
 // an *[Errors], with lines and columns if the scenario came from a file.

@@ -155,6 +155,7 @@ type Screen struct {
 type Drawing struct {
 	Code     cluster.Code
 	Scenario *script.Scenario
+	Untitled bool // flags have changed the run, so the file's title may not be true of it
 	// Events and At give the position to draw: the --at or --until breakpoint if Timed is set, and otherwise the end of
 	// the run.
 	Events    netsim.EventID

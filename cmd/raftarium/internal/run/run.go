@@ -88,6 +88,8 @@ type runner struct {
 	streams    cli.Streams
 	narration  cli.Streams // same as streams, except that with --json it goes to standard error, unwrapped
 	scenario   *script.Scenario
+	withTasks  *script.Scenario // like scenario, but it always has the notes, at which its tasks begin
+	changed    bool             // the flags make the run differ from the file's
 	breakpoint breakpoint
 	about      aboutFlag
 	examiner   examiner
@@ -106,7 +108,7 @@ func newRunner(ctx context.Context, p cli.Program, o runOptions, s cli.Streams) 
 	if err != nil {
 		return nil, "", err
 	}
-	sc, err := scenarioToRun(ctx, p, o, s)
+	sc, changed, err := scenarioToRun(ctx, p, o, s)
 	if err != nil {
 		return nil, "", err
 	}
@@ -122,9 +124,16 @@ func newRunner(ctx context.Context, p cli.Program, o runOptions, s cli.Streams) 
 	if err != nil {
 		return nil, "", err
 	}
+	withTasks := sc
+	if changed && sc.HasNotes() {
+		if sc, err = dropNotes(sc, o); err != nil {
+			return nil, "", err
+		}
+		note = notesLeftOut
+	}
 
 	r = &runner{
-		program: p, flags: o, streams: s, narration: s, scenario: sc,
+		program: p, flags: o, streams: s, narration: s, scenario: sc, withTasks: withTasks, changed: changed,
 		breakpoint: until, about: about, explain: chooseExplainMode(o, until, test), failedTest: test,
 		examiner: examiner{code: p.Code, scenario: sc, program: o.program, warnings: warnings},
 	}
@@ -228,7 +237,10 @@ func (r *runner) drawHistory(ctx context.Context, h *check.History) error {
 
 // drawingAt describes the run at the position of s, for --picture and --sheet.
 func (r *runner) drawingAt(s *cluster.Session) cli.Drawing {
-	return cli.Drawing{Code: r.program.Code, Scenario: r.scenario, Events: s.Events(), At: s.Now(), Timed: r.breakpoint.kind != noBreakpoint}
+	return cli.Drawing{
+		Code: r.program.Code, Scenario: r.scenario, Untitled: r.changed,
+		Events: s.Events(), At: s.Now(), Timed: r.breakpoint.kind != noBreakpoint,
+	}
 }
 
 // printState prints the state at the breakpoint.
@@ -296,12 +308,12 @@ func (r *runner) reportRun(ctx context.Context, played *playedRun, sim *simulati
 
 // checkSolutions checks the scenario's turn-based tasks, unless the run was interrupted.
 func (r *runner) checkSolutions(ctx context.Context, played *playedRun) ([]tasks.SolutionJSON, error) {
-	if played.interrupted() || !tasks.HasTask(r.scenario) {
+	if played.interrupted() || !tasks.HasTask(r.withTasks) {
 		return nil, nil
 	}
-	checker := tasks.Checker{Code: r.program.Code, Scenario: r.scenario, Narrates: r.explain == explainRun, Style: r.narration.Style}
+	checker := tasks.Checker{Code: r.program.Code, Scenario: r.withTasks, Narrates: r.explain == explainRun, Style: r.narration.Style}
 	if r.flags.solve {
-		checker.Solver = &tasks.Solver{Code: r.program.Code, Scenario: r.scenario, Streams: r.streams}
+		checker.Solver = &tasks.Solver{Code: r.program.Code, Scenario: r.withTasks, Streams: r.streams}
 	}
 	return checker.Check(ctx)
 }
