@@ -58,6 +58,9 @@ func (in *Input) KeyPressed(name string) bool {
 	return slices.Contains(in.Keys, Key{Name: name})
 }
 
+// HasMoved reports whether the pointer is too far from the start of its press for a click.
+func (in *Input) HasMoved() bool { return !near(in.Pointer, in.Start) }
+
 // Finger is one touch.
 type Finger struct {
 	ID  int

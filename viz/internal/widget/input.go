@@ -76,6 +76,47 @@ func Scrolling(p Scroller, from draw.Point) Gesture {
 	}}
 }
 
+// sidewaysDistance is how far a finger must move sideways before it drags a control, in points. It's more than a click
+// tolerates, because a thumb often rolls sideways as it starts to swipe.
+const sidewaysDistance = 14
+
+// UnlessSwiped returns the gesture for a press on a draggable control in a panel that scrolls. A mouse always gets
+// control. A finger gets it only with a tap or a sideways drag, and otherwise gets scroll. Neither gesture may have a First
+// or a Last, because it isn't yet known which one applies.
+func UnlessSwiped(press Input, control, scroll Gesture) Gesture {
+	if !press.Touch {
+		return control
+	}
+
+	var chosen *Gesture // nil until the direction is clear
+	choose := func(in Input) *Gesture {
+		dx, dy := in.Pointer.X-in.Start.X, in.Pointer.Y-in.Start.Y
+		across, along := max(dx, -dx), max(dy, -dy)
+		switch {
+		case in.HasMoved() && 2*along > across:
+			return &scroll
+		case across > sidewaysDistance || in.Released:
+			return &control
+		}
+		return nil
+	}
+	move := func(in Input) Intent {
+		if chosen == nil {
+			chosen = choose(in)
+		}
+		if chosen == nil {
+			return nil
+		}
+		return chosen.Move(in)
+	}
+	end := func() {
+		if chosen != nil && chosen.End != nil {
+			chosen.End()
+		}
+	}
+	return Gesture{Holds: true, Move: move, End: end}
+}
+
 // KeyIntent passes k and the focused node n to panel if it's a [KeyHandler]. Otherwise it returns nil.
 func KeyIntent(panel any, n *ui.Node, k ui.Key) Intent {
 	if p, ok := panel.(KeyHandler); ok {

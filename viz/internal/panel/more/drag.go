@@ -22,17 +22,20 @@ type heldSlider struct {
 // RestTicks is the delay, in ticks, before the value of a held slider takes effect.
 const RestTicks = 15
 
-// Grab implements [widget.Grabber]. It drags the slider under the pointer, or scrolls the panel if there is none.
+// Grab implements [widget.Grabber]. It drags the slider under the pointer, or scrolls the panel if there is none or a
+// finger swipes over it.
 func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
+	scroll := widget.Scrolling(p, in.Start)
 	s := SliderOf(n)
 	if s == nil || n.Disabled {
-		return widget.Scrolling(p, in.Start)
+		return scroll
 	}
 	node := *n // copied, because the gesture outlives this layout pass
 	move := func(in widget.Input) widget.Intent {
 		return p.hold(s, s.nearest(ui.SliderValue(&node, in.Pointer.X)), in.Released)
 	}
-	return widget.Gesture{Holds: true, Move: move, End: func() { p.held = nil }}
+	drag := widget.Gesture{Holds: true, Move: move, End: func() { p.held = nil }}
+	return widget.UnlessSwiped(in, drag, scroll)
 }
 
 // hold drags s to value. It returns a [Move] if the value should apply now, and nil otherwise.
