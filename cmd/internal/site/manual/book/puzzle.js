@@ -39,7 +39,6 @@
   function addHistoryEntry(puzzle) {
     history.scrollRestoration = 'manual'; // the old position is wrong if the reader rotates the phone
     history.pushState({ puzzle: puzzle.dataset.name }, '');
-    storePosition('');
     hasHistoryEntry = true;
   }
 
@@ -50,38 +49,41 @@
     running?.close();
   });
 
-  // A reload returns to that entry, and the puzzle continues with the reader's moves.
-  const positionKey = 'raftarium.puzzle';
+  // After a reload, the puzzle that was running continues with the reader's moves.
+  const positionKey = `raftarium.puzzle ${location.pathname}`;
 
-  function storePosition(hash) {
+  function keepPosition() {
+    const frame = running?.querySelector('iframe');
+    const position = frame && {
+      name: frame.closest('.puzzle').dataset.name,
+      hash: frame.contentWindow.raftariumHost?.hash?.() || new URL(frame.src).hash, // it may still be loading
+    };
     try {
-      sessionStorage.setItem(positionKey, hash);
+      sessionStorage.setItem(positionKey, JSON.stringify(position ?? null));
     } catch {
       // Storage is blocked, so a reload will start the puzzle again.
     }
   }
-
-  function storedPosition() {
-    try {
-      return sessionStorage.getItem(positionKey);
-    } catch {
-      return '';
-    }
-  }
-
-  function keepPosition() {
-    const hash = hasHistoryEntry && running?.querySelector('iframe').contentWindow.raftariumHost?.hash?.();
-    if (hash) storePosition(hash);
-  }
   addEventListener('pagehide', keepPosition);
   document.addEventListener('visibilitychange', keepPosition); // a phone may discard a hidden page without pagehide
 
+  // storedPosition returns null on a fresh visit, which should open the chapter at its own address.
+  function storedPosition() {
+    if (performance.getEntriesByType('navigation')[0]?.type === 'navigate') return null;
+    try {
+      return JSON.parse(sessionStorage.getItem(positionKey));
+    } catch {
+      return null;
+    }
+  }
+
   function continueAfterReload() {
-    const puzzle = [...document.querySelectorAll('.puzzle')].find((p) => p.dataset.name === history.state?.puzzle);
+    const { name, hash } = storedPosition() ?? { name: history.state?.puzzle };
+    const puzzle = [...document.querySelectorAll('.puzzle')].find((p) => p.dataset.name === name);
     if (!puzzle) return;
-    hasHistoryEntry = true;
+    hasHistoryEntry = history.state?.puzzle === name;
     puzzle.scrollIntoView({ block: 'center' });
-    play(puzzle, storedPosition());
+    play(puzzle, hash);
   }
 
   // passFocus focuses the puzzle's canvas once it's ready, unless the reader has moved on.
