@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"regexp"
 	"strings"
 
 	"raftarium/cmd/internal/article"
@@ -33,6 +34,8 @@ type indexEntry struct {
 	Rank     float64  `json:"rank"`               // score multiplier
 	Keywords string   `json:"keywords,omitempty"` // extra search terms that aren't displayed
 	Lines    []string `json:"lines,omitempty"`
+	// Names maps each name that refers to the section, such as "lesson 3", to the line that its result shows.
+	Names map[string]string `json:"names,omitempty"`
 }
 
 // searchIndex returns the index script for pages.
@@ -57,6 +60,7 @@ func searchIndex(pages []*page) ([]byte, error) {
 				entry.Heading = p.Title
 				entry.Lines = append([]string{p.Description}, s.Lines...)
 			}
+			entry.Names = sectionNames(p, s)
 			x.Sections = append(x.Sections, entry)
 		}
 	}
@@ -109,6 +113,28 @@ func pageRank(p *page) float64 {
 func lessonOf(p *page) (scenarios.Scenario, bool) {
 	s, found := scenarios.Find(strings.TrimSuffix(p.Name, ".html"))
 	return s, found && s.Lesson()
+}
+
+// puzzleRow matches a row in the table of puzzles, and captures its number.
+var puzzleRow = regexp.MustCompile(`^(\d+)\. .* · `)
+
+// sectionNames returns the numbered names by which the visualizer and the book refer to s, whose own text lacks them.
+func sectionNames(p *page, s *section) map[string]string {
+	names := map[string]string{}
+	lesson, isChapter := lessonOf(p)
+	if number, isNumbered := strings.CutPrefix(lesson.Name, "lesson-"); isChapter && isNumbered && s.Level == 1 {
+		names["lesson "+number] = p.Description
+		names["chapter "+number] = p.Description
+	}
+	if p.Name != "puzzles.html" {
+		return names
+	}
+	for _, line := range s.Lines {
+		if row := puzzleRow.FindStringSubmatch(line); row != nil {
+			names["puzzle "+row[1]] = line
+		}
+	}
+	return names
 }
 
 // sectionKeywords returns the keywords that `raftarium search` uses for the section's topic.

@@ -60,6 +60,7 @@
 
     for (const section of sections) {
       section.lines = (section.lines || []).map((text) => ({ text, keys: read(text) }));
+      section.names = Object.entries(section.names || {}).map(([name, line]) => ({ keys: read(name), line }));
       const [page, heading, keywords] = [section.page, section.heading, section.keywords || ''].map(read);
       section.keys = { page, heading, keywords, all: [page, heading, keywords, ...section.lines.map((line) => line.keys)].join('') };
     }
@@ -189,11 +190,18 @@
 
   const leastShare = 0.5; // the minimum share for a section that is missing a word
 
-  // find returns the matching sections, best first. Ties stay in the manual's order.
+  // find returns the matching sections, best first. A section that the query names, as "lesson 3" does, beats all others.
+  // Ties stay in the manual's order.
   function find(query) {
     if (query.weight === 0) return [];
     const results = [];
     for (const section of index.sections) {
+      const named = section.names.find((name) => query.whole.includes(name.keys));
+      if (named) {
+        results.push({ section, score: Number.MAX_VALUE, isComplete: true, line: named.line });
+        continue;
+      }
+
       const found = share(query, section.keys.all);
       const isComplete = query.terms.every((term) => valueIn(section.keys.all, term) > 0);
       if (!isComplete && found < leastShare) continue;
