@@ -262,7 +262,7 @@ func (f *failedTest) describeViolation(d *description) {
 		markUnapplied(&d.place, session)
 	} else {
 		d.hint = joinSentences(strings.TrimPrefix(found.detail, ". "), d.hint)
-		d.hint = cmp.Or(d.hint, propertyDefinitions[found.Property])
+		d.hint = cmp.Or(d.hint, defineProperty(&found.Violation))
 	}
 	d.text = strings.Replace(d.text, f.violation.Error(), sentence, 1)
 }
