@@ -94,7 +94,8 @@ func resumeALesson(_ *testing.T, r *rig) {
 	r.read("lesson-2.html")
 	r.untilEqual("the link to a lesson that was never opened", link, "#open=lesson-2")
 
-	r.ok(r.Go(r.base + "../index.html#open=lesson-2&step=3"))
+	r.ok(r.Go(r.base + "../index.html#open=lesson-2&step=4"))
+	r.click("stops/back")
 	r.untilTrue(`JSON.parse(localStorage.getItem('raftarium.course'))?.lessons['lesson-2']?.step === 3`)
 	r.read("lesson-2.html")
 	r.untilEqual("the link to a lesson that was left at step 3", link, "#open=lesson-2&step=3")

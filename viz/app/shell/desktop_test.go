@@ -404,7 +404,7 @@ func TestOpeningALessonKeepsItsBookmark(t *testing.T) {
 		r.Close()
 		return r
 	}
-	visit("open=lesson-1&step=4")
+	visit("open=lesson-1").moveToStep(4)
 	visit("open=lesson-1")
 
 	r := visit("open=lesson-1")
@@ -417,7 +417,7 @@ func TestOpeningALessonKeepsItsBookmark(t *testing.T) {
 	r.guide.JumpTo(0)
 	r.settle()
 	r.Close()
-	expect.Equal(t, "the bookmark after going back on purpose", r.progress.Lessons["lesson-1"].Step, 1)
+	expect.Equal(t, "the bookmark after going back", r.progress.Lessons["lesson-1"].Step, 4)
 }
 
 func TestTwoWindowsKeepEachOthersSettings(t *testing.T) {

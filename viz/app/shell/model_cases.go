@@ -78,14 +78,14 @@ func (m *model) inListedCase() bool {
 // caseNumber returns the open run's 1-based number among the built-in cases, or 0.
 func (m *model) caseNumber() int { return cases.Number(&m.origin.file) }
 
-// saveSolvedCase ticks the open case if it's listed and its questions are behind the user.
+// saveSolvedCase ticks the open case if it's listed and the user has answered its last question. A link to a later
+// stop only skips that question.
 func (m *model) saveSolvedCase() {
 	series, index := m.openCase()
-	stops := m.guide.Stops()
-	// A run that contradicts its script has no open questions either.
-	if index < 0 || m.guide.Case.Unsolved() || stops[len(stops)-1].Failed != "" {
+	if index < 0 || !m.guide.Case.SolvedByUser() {
 		return
 	}
+	stops := m.guide.Stops()
 	const taskIsOpen, moves = false, 0
 	progress := series.library.LoadProgress(m.host)
 	series.library.SaveProgress(m.host, &progress, m.origin.file.Name, stops, len(stops)-1, taskIsOpen, moves)

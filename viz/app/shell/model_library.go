@@ -168,37 +168,37 @@ var searchForm = form{
 // The course is the library's sequence of lessons. The functions below save the user's progress and navigate from one
 // lesson or puzzle to the next. Embeds don't offer that navigation.
 
-// saveProgress stores the current stop if the open lesson is from the active library. Embeds mustn't move the user's
-// bookmarks, so they only record solved puzzles.
+// saveProgress stores what the user has achieved in the open lesson, if it's from the active library. A link can open
+// any stop, and can even hold somebody's solution, so the place where it opens doesn't count. Embeds mustn't move the
+// user's bookmarks, so they only record solved puzzles.
 func (m *model) saveProgress() {
-	if !m.guide.InLesson() || m.nameInLibrary() == "" {
-		return
-	}
-	moves, solved := m.guide.Solved()
-	solvedPuzzle := solved && m.puzzleNumber() > 0
-	if m.embedded && !solvedPuzzle {
-		return
-	}
 	stop := m.guide.Current()
-	if stop == guide.NoStop {
+	if !m.guide.InLesson() || m.nameInLibrary() == "" || stop == guide.NoStop || m.player.Seeking() {
 		return
 	}
-	// Opening a lesson at an earlier stop, as the link below a figure does, leaves its bookmark where it is.
-	if ahead := m.savedStopAhead(); ahead > 0 {
-		stop = ahead
-		solved = false
-	} else {
-		m.reachedBookmark = true
+	m.entry.visit(stop)
+
+	moves, solved := m.guide.Solved()
+	hasActed := m.userChanges > m.changesAtOpening
+	solved = solved && hasActed
+	if solvedPuzzle := solved && m.puzzleNumber() > 0; m.embedded && !solvedPuzzle {
+		return
 	}
+
 	stops := m.guide.Stops()
-	taskIsOpen := stops[stop].Task && !solved
-	m.library.SaveProgress(m.host, &m.progress, m.origin.file.Name, stops, stop, taskIsOpen, moves)
+	isUnfinished := stops[stop].Task && !solved
+	switch {
+	case m.guide.InCase(): // saveSolvedCase ticks it
+		isUnfinished = true
+	case !m.entry.hasLeft && !hasActed: // the lesson has only begun
+		stop = 0
+	}
+	m.library.SaveProgress(m.host, &m.progress, m.origin.file.Name, stops, stop, isUnfinished, moves)
 }
 
-// savedStopAhead returns the index of the bookmarked stop if the user hasn't reached it since opening the lesson, and
-// otherwise 0.
+// savedStopAhead returns the index of the bookmarked stop if it's after the playhead, and otherwise 0.
 func (m *model) savedStopAhead() int {
-	if m.reachedBookmark || !m.guide.InLesson() || m.nameInLibrary() == "" {
+	if !m.guide.InLesson() || m.nameInLibrary() == "" {
 		return 0
 	}
 	saved := m.progress.Lessons[m.origin.file.Name].Resume(m.guide.Stops())

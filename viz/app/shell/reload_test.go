@@ -290,10 +290,11 @@ func TestDamagedGuessesLeaveACaseOpen(t *testing.T) {
 func TestALinkNeverMovesALessonsBookmarkBack(t *testing.T) {
 	const saved = 5
 	for step := 1; step <= saved+1; step++ {
-		r := open(t, handset).inNewTab(link.Start{Open: "lesson-3", Step: saved})
+		r := open(t, handset).inNewTab(link.Start{Open: "lesson-3"})
+		r.moveToStep(saved)
 		r = r.inNewTab(link.Start{Open: "lesson-3", Step: step})
 		bookmark := func() int { return r.library.LoadProgress(r.host).Lessons["lesson-3"].Step }
-		expect.Equal(t, fmt.Sprint("the bookmark after a link to step ", step), bookmark(), max(saved, step))
+		expect.Equal(t, fmt.Sprint("the bookmark after a link to step ", step), bookmark(), saved)
 
 		r.guide.JumpTo(step)
 		r.settle()

@@ -205,7 +205,8 @@ func TestALessonContinuesInALaterVersion(t *testing.T) {
 		"inserted and rewritten": {strings.NewReplacer("Nothing commits.", "Rewritten.", "at 150ms", "at 120ms note New.\nat 150ms").Replace(quiz), "S1 leads."},
 	} {
 		t.Run(name, func(t *testing.T) {
-			before := open(t, wide).quizAt(quizAnswer)
+			before := open(t, wide).quizAt(0)
+			before.moveToStep(3)
 			r := openWith(t, wide, Options{Host: before.host, Library: []scenarios.Scenario{scenarios.New("quiz", c.text)}})
 			r.click(r.find("library/continue", "step 3").ID)
 			r.playOn()

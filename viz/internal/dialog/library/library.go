@@ -274,32 +274,32 @@ func (l *Library) LoadProgress(store widget.Store) Progress {
 	return p
 }
 
-// SaveProgress records, in both p and store, that the user has reached stops[stop] in lesson. Reaching the last stop
-// completes the lesson, unless taskOpen says that its task is still unsolved. moves is the number of moves played in a
-// turn-based task, or 0.
+// SaveProgress records, in both p and store, that the user has reached stops[stop] in lesson. The bookmark stays if it's
+// at a later stop. Reaching the last stop completes the lesson, unless taskOpen says that the user has yet to solve its
+// task. moves is the number of moves played in a turn-based task, or 0.
 func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool, moves int) {
 	finished := stop+1 == len(stops) && !taskOpen
-	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished}
-	if finished {
-		b.Moves = moves
+	advance := func(saved Bookmark) Bookmark {
+		furthest := max(stop, saved.place(stops))
+		b := Bookmark{Step: furthest + 1, Steps: len(stops), Text: checksum(stops[furthest].Text), Done: finished}
+		if finished {
+			b.Moves = moves
+		}
+		return b.withAchievementsOf(saved)
 	}
-	b = b.withAchievementsOf(p.Lessons[lesson])
 
 	// Opening the introduction or a puzzle doesn't change the user's place in the course.
 	inCourse := l.LessonNumber(lesson) > 0
 	changesLesson := inCourse && p.Last != lesson
-	if !changesLesson && p.Lessons[lesson] == b {
+	if !changesLesson && advance(p.Lessons[lesson]) == p.Lessons[lesson] {
 		return
 	}
 
-	// Another tab may have saved more progress. Merge that before adding b, or the stored position would overwrite the
-	// new one.
-	p.merge(l.LoadProgress(store))
-	b = b.withAchievementsOf(p.Lessons[lesson])
+	p.merge(l.LoadProgress(store)) // another tab may have got further
 	if inCourse {
 		p.Last = lesson
 	}
-	p.Lessons[lesson] = b
+	p.Lessons[lesson] = advance(p.Lessons[lesson])
 	text, _ := json.Marshal(p) // strings, numbers and booleans can't fail
 	store.Store(l.progressKey(), string(text))
 }

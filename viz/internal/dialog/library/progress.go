@@ -10,8 +10,8 @@ import (
 )
 
 // Each course has one store key, which holds a bookmark per lesson and puzzle. Several browser tabs can share the
-// store, so saving first merges in their changes. The position in a lesson can move backwards, but achievements are
-// never lost: a lesson stays done, and a puzzle keeps its lowest move count.
+// store, so saving first merges in their changes. Progress only grows: a bookmark never moves back, a lesson
+// stays done, and a puzzle keeps its lowest move count.
 //
 // A lesson is a sequence of stops, where it pauses to show some text. The interface calls them steps, as in "step 3 of
 // 12".
@@ -48,7 +48,7 @@ func (p *Progress) anyStarted(list []scenarios.Scenario) bool {
 	return slices.ContainsFunc(list, func(sc scenarios.Scenario) bool { return p.Lessons[sc.Name] != Bookmark{} })
 }
 
-// Bookmark is the user's place in a lesson.
+// Bookmark is the furthest place that the user has reached in a lesson.
 type Bookmark struct {
 	Step  int `json:"step"` // 1-based
 	Steps int `json:"steps"`
@@ -68,17 +68,22 @@ func (b Bookmark) withAchievementsOf(earlier Bookmark) Bookmark {
 	return b
 }
 
-// Resume returns the index of the stop to resume at. The lesson may have been edited since the bookmark was saved, so
-// Resume looks the stop up by its text. If nothing matches but the number of stops is unchanged, it assumes that the
-// stop was just reworded. It returns 0 if the lesson is done or the stop is gone.
+// Resume returns the index of the stop to resume at. It returns 0 if the lesson is done or the stop is gone.
 func (b Bookmark) Resume(stops []lecture.Stop) int {
+	if b.Done {
+		return 0
+	}
+	return b.place(stops)
+}
+
+// place returns the index of the bookmarked stop, or 0 if it's gone. The lesson may have been edited since the bookmark
+// was saved, so place looks the stop up by its text. If nothing matches but the number of stops is unchanged, it assumes
+// that the stop was just reworded.
+func (b Bookmark) place(stops []lecture.Stop) int {
 	same := func(s lecture.Stop) bool { return checksum(s.Text) == b.Text }
 	reworded := b.Steps == len(stops) && !slices.ContainsFunc(stops, same)
 	stepExists := b.Step >= 1 && b.Step <= len(stops)
-	switch {
-	case b.Done:
-		return 0
-	case stepExists && (reworded || same(stops[b.Step-1])):
+	if stepExists && (reworded || same(stops[b.Step-1])) {
 		return b.Step - 1
 	}
 	return max(slices.IndexFunc(stops, same), 0)

@@ -38,6 +38,17 @@ type pick struct{ asked, index int }
 // Unsolved reports whether the user is in a case with an open question, so that nothing may point to the bug.
 func (k *Case) Unsolved() bool { return k.questions.HasOpen() && k.pos.InCase() }
 
+// SolvedByUser reports whether the user has given the right answer to the last question, rather than skipped it.
+func (k *Case) SolvedByUser() bool {
+	for stop := k.stops.last(); stop >= 0; stop-- {
+		if question := k.stops.question(stop); question != nil {
+			choice := k.questions.choice(stop)
+			return choice != unanswered && question.Choices[choice].Right
+		}
+	}
+	return false
+}
+
 // stepQuestion returns the stop that asks for the forbidden step, or NoStop.
 func (k *Case) stepQuestion() int {
 	return k.stops.firstQuestion()
