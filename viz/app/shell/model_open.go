@@ -101,6 +101,9 @@ func (m *model) open(o openRequest) error {
 	} else {
 		o.toast.Restore = oldToast.Restore
 	}
+	if restore, ok := o.toast.Restore.(restoreRun); ok && o.toast.Line != "" {
+		o.toast.Text += " " + restore.old.whereabouts()
+	}
 	m.screen.ShowToast(o.toast)
 	return nil
 }
