@@ -150,13 +150,17 @@ func (r Report) WrongResult() *check.Operation {
 	return nil
 }
 
-// OfClient returns "stale" or "inconsistent" while c shows the first result on a key that no order explains, and ""
-// otherwise.
+// OfClient says what is wrong with the result that c shows, or returns "". The first result on a key that no order
+// explains is "stale" or "inconsistent". A write that was confirmed before it was committed is "too early", until it's
+// lost; see [Report.ShowsLostWrite].
 func (r Report) OfClient(c *cluster.ClientView) string {
 	if c.Busy || c.GaveUp { // it shows a later operation
 		return ""
 	}
 	for _, v := range r.violations() {
+		if isEarlyConfirmation(&v) && clientOfResult(r.view, &v) == c.ID && !r.ShowsLostWrite(c) {
+			return "too early"
+		}
 		wrong, ok := v.Evidence().(check.WrongResult)
 		if !ok || wrong.Client != c.ID || v.Event != c.LastEvent || wrong.Op != c.LastOp {
 			continue

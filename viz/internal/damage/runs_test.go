@@ -216,6 +216,9 @@ func (w *witness) checkClient(c *cluster.ClientView) {
 			}
 			w.marks[want]++
 		}
+		if v.Property == check.AckDurable && v.Key != "" && v.Event == w.returned[c.ID] && !w.report.ShowsLostWrite(&idle) {
+			want = "too early"
+		}
 	}
 	if got := w.report.OfClient(&idle); got != want {
 		w.errorf("%v's result is marked %q, want %q", c.ID, got, want)

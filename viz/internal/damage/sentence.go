@@ -133,10 +133,15 @@ func describeFacts(view *cluster.View, v *check.Violation, key string) string {
 		return describeResult(e)
 	}
 
-	if confirmedEarly := v.Property == check.AckDurable && v.Key != ""; confirmedEarly {
+	if isEarlyConfirmation(v) {
 		return names.Sentence(nameConfirmedWrite(view, v) + " was confirmed, but hadn't taken effect in the committed log")
 	}
 	return ""
+}
+
+// isEarlyConfirmation reports whether v is about a write that was confirmed to its client before it was committed.
+func isEarlyConfirmation(v *check.Violation) bool {
+	return v.Property == check.AckDurable && v.Key != ""
 }
 
 func describeResult(w check.WrongResult) string {
