@@ -62,12 +62,16 @@ func phraseOf(arg any) phrase {
 // length returns the number of characters.
 func (p phrase) length() int { return utf8.RuneCountInString(p.text) }
 
-// truncated cuts p to at most maxRunes characters, including an ellipsis.
+// truncated cuts p to at most maxRunes characters, including an ellipsis. It cuts after a whole word if there is one.
 func (p phrase) truncated(maxRunes int) phrase {
 	if p.length() <= maxRunes {
 		return p
 	}
-	p.text = string([]rune(p.text)[:maxRunes-1])
+	runes := []rune(p.text)
+	p.text = string(runes[:maxRunes-1])
+	if lastSpace := strings.LastIndexByte(string(runes[:maxRunes]), ' '); lastSpace > 0 {
+		p.text = p.text[:lastSpace]
+	}
 	p.marks = slices.DeleteFunc(slices.Clone(p.marks), func(m Mark) bool { return m.To > len(p.text) })
 	p.text += "\u2026"
 	return p

@@ -1,8 +1,6 @@
 package voice
 
 import (
-	"slices"
-
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/caption/voice/internal/query"
@@ -123,14 +121,11 @@ func (w proposalWriter) untargetedProposal(step Step) []string {
 }
 
 // withPlay returns f's caption followed by a prompt to press Play. No other caption will follow while the run is
-// paused, so it shortens f if necessary.
+// paused, so it takes a shorter wording of f if necessary. If none leaves room, only the button's highlight remains.
 func withPlay(f *fact) Caption {
-	const brief = "Press Play."
 	c, fits := f.Caption.withProposal(f.wordings[:1], []phrase{{text: "Press Play to see the effect."}})
 	if !fits {
-		// Leave space for a space and the brief proposal. Clip keeps append from writing into the fact's own slice.
-		shortest := f.wordings[len(f.wordings)-1].truncated(MaxCaptionLength - len(brief) - 1)
-		c, _ = c.withProposal(append(slices.Clip(f.wordings), shortest), []phrase{{text: brief}})
+		c, _ = c.withProposal(f.wordings, []phrase{{text: "Press Play."}})
 	}
 	c.Next = Play
 	return c

@@ -88,7 +88,7 @@ func tellRestartOfSeveral(run *diagnosis.Run, servers []raft.ID) fact {
 	}
 	const unaware = "They do not know yet how much is committed."
 	counted := compose("%v servers restarted with their logs from disk.", names.OpeningNumber(len(servers)))
-	return newsFact(rankMajor, actionTopic, compose("%v %v", restarted, unaware), compose("%v %v", counted, unaware))
+	return newsFact(rankMajor, actionTopic, compose("%v %v", restarted, unaware), compose("%v %v", counted, unaware), restarted)
 }
 
 // hasForgottenCommits reports whether a server's commit index hasn't advanced since it restarted, even though the

@@ -4,10 +4,13 @@
 package more
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
 )
 
 // Panel holds the scroll position and the state of any slider drag.
@@ -54,6 +57,24 @@ const (
 	revealMargin = 12 // below a newly expanded section
 )
 
+// panelID is the panel's node.
+const panelID = "panel"
+
+// FirstFocus returns the ID of the control in t that takes the focus when the panel opens, or "" if there is none. It
+// skips buttons such as "Start again", so that a second Enter can't change the run.
+func FirstFocus(t *ui.Tree) string {
+	start := slices.IndexFunc(t.Nodes, func(n ui.Node) bool { return n.ID == panelID })
+	if start < 0 {
+		return ""
+	}
+	for _, n := range t.Nodes[start:] {
+		if n.Focusable && !n.Rect.Empty() && !IsChoice(&n) {
+			return n.ID
+		}
+	}
+	return ""
+}
+
 // Reveal makes the next layout pass scroll as much of section into view as possible.
 func (p *Panel) Reveal(section string) { p.pendingReveal = section }
 
@@ -63,7 +84,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
 	all := controls{In: in, c: c, held: p.held}
 	first, sections := all.rows()
 
-	c.Panel(r, "panel", "More")
+	c.Panel(r, panelID, "More")
 
 	// ScrollContent needs the height up front, so it gets the previous pass's value. The callback updates the height
 	// and may scroll. Comparing the panel with this copy detects both.
