@@ -34,7 +34,7 @@ var course = []lesson{
 	{"session-table", []string{"without session-table", "without session-table"}},
 	{"confirm-before-read", []string{"without confirm-before-read"}},
 	{"joint-consensus", []string{"", "without both-majorities"}},
-	{"append-consistency-check", []string{"without append-consistency-check", "without truncate-only-on-conflict"}},
+	{"append-consistency-check", []string{"without append-consistency-check", "wipe s3"}},
 	{"send-snapshot", []string{"without send-snapshot", "without session-table"}},
 	{"step-down-on-higher-term", []string{"without majority-to-win", "without step-down-on-higher-term"}},
 	{"majority-to-win", []string{"without truncate-on-conflict", "without majority-to-win"}},
