@@ -15,7 +15,7 @@ import (
 func TestALinkHasTheNotesOnlyIfTheFlagsKeepTheRun(t *testing.T) {
 	for seed, wantsNotes := range map[string]bool{"30": true, "31": false} {
 		_, stdout, _ := clitest.Execute(t.Context(), clitest.Program(), "", false, "run", "election-restriction", "--seed", seed)
-		fragment := regexp.MustCompile(`#([^"\s]+)"`).FindStringSubmatch(stdout)
+		fragment := regexp.MustCompile(`http:\S+#(\S+)`).FindStringSubmatch(stdout)
 		if fragment == nil {
 			t.Fatalf("with seed %s, the output has no link, want one to the violation:\n%s", seed, stdout)
 		}
