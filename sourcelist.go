@@ -2048,6 +2048,7 @@ import "embed"
 //go:embed tests/exercises/lab/progress.go
 //go:embed tests/exercises/lab/progress_test.go
 //go:embed tests/exercises/lab/properties.go
+//go:embed tests/exercises/lab/properties_test.go
 //go:embed tests/exercises/lab/receivers.go
 //go:embed tests/exercises/lab/reduce.go
 //go:embed tests/exercises/lab/reduce_test.go
