@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/internal/plaintext/notation"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -82,7 +83,7 @@ func (e *logExam) question(ctx context.Context, about string) (Part, error) {
 
 // parse is like ParseQuestion, but also accepts the teacher's labels, as in "electable:b".
 func (e *logExam) parse(about string) (Question, error) {
-	bare := func(name string) string { return strings.ToLower(strings.Trim(name, " ().")) }
+	bare := func(name string) string { return strings.ToLower(strings.Trim(notation.Normalize(name), " ().")) }
 	kind, server, _ := strings.Cut(about, ":")
 	for i, row := range e.rows {
 		if bare(kind) == aboutElectable && bare(server) == bare(row.Name) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"raftarium/internal/plaintext/notation"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/script/internal/lex"
 )
@@ -29,6 +30,16 @@ type Error struct {
 	word   string
 	nth    int
 	header string
+
+	refusal *notation.Refusal // the cause, if the error lists unread lines
+}
+
+// Unwrap returns the *[notation.Refusal] of an error that lists unread lines, and otherwise nil.
+func (e *Error) Unwrap() error {
+	if e.refusal == nil {
+		return nil
+	}
+	return e.refusal
 }
 
 // Error returns the message prefixed with its position, such as

@@ -3,6 +3,7 @@ package script
 import (
 	"strings"
 
+	"raftarium/internal/plaintext/notation"
 	"raftarium/netsim/cluster/script/internal/lex"
 	"raftarium/netsim/cluster/script/internal/spelling"
 )
@@ -76,20 +77,14 @@ func (d *proseDetector) isProse(line string) bool {
 	return !valid || isBlank
 }
 
-// isBlankOrComment reports whether a line says nothing, even as a spreadsheet saves it.
-func isBlankOrComment(line string) bool {
-	content, _, _ := strings.Cut(line, "#")
-	return strings.TrimFunc(content, func(r rune) bool { return lex.IsGap(r) || strings.ContainsRune("\n\",;", r) }) == ""
-}
-
 // proseLines returns the lines that keepCodeBlocks has removed from s.
 func proseLines(s Source) (unread []UnreadLine) {
 	inBlock := false
-	for n, line := range (Source{Text: s.withProse}).numberedLines {
-		if isFence(line) {
+	for _, line := range notation.Lines(s.withProse) {
+		if isFence(line.Typed) {
 			inBlock = !inBlock
-		} else if !inBlock && !isBlankOrComment(line) {
-			unread = append(unread, UnreadLine{Line: n})
+		} else if text := line.Bare(); !inBlock && text != "" {
+			unread = append(unread, line.Unread(notation.Expected(text, "only the code block, or a comment")))
 		}
 	}
 	return unread

@@ -68,8 +68,7 @@ func (h *headerLines) finishRows() *Error {
 	}
 	for _, id := range FirstServers(len(h.config.Given.Logs)) {
 		if h.lineOf[headerKey{"log", id}] == 0 {
-			return &Error{Line: h.rows.lastLine, Column: 1,
-				Want: fmt.Sprintf("server %d has no row: if its log is empty, write a row like `S%[1]d: -`", id)}
+			return &Error{Line: h.rows.lastLine, Column: 1, Want: logrows.MissingRow(id).Error()}
 		}
 	}
 	h.set["servers"] = true

@@ -40,7 +40,7 @@ func logHeader(row logrows.Row) string {
 	return fmt.Sprintf("log %v %s", row.ID, strings.Trim(fmt.Sprint(row.Log), "[]"))
 }
 
-// rowLines collects valid rows so that they can be reparsed as a table.
+// rowLines collects valid rows so that their layout can be checked as a table's.
 type rowLines struct {
 	text     string // other lines are left blank, to preserve line numbers in errors
 	lastLine int    // the number of lines in text
@@ -53,17 +53,10 @@ func (r *rowLines) add(row string, line int) {
 	r.lastLine = line
 }
 
-// check rejects rows that would mean something different if read as a table. In a table, a gap in aligned columns is a
-// hole, and "S1: 112" may be three entries. Other table errors are ignored, because header lines may supply what's
-// missing, such as a server's log.
+// check rejects rows with two readings, such as a gap in aligned columns, and "S1: 112".
 func (r *rowLines) check() *Error {
-	table, err := logrows.Read(r.text)
-	if e, ok := errors.AsType[*logrows.Error](err); ok && errors.Is(e, logrows.ErrHole) {
-		return &Error{Line: e.Line, Column: 1, Want: e.Err.Error()}
-	}
-	if table.Digits {
-		return &Error{Line: r.lastLine, Column: 1,
-			Want: "digits without spaces could be one term or several: write `S1: 1 2`, or `S1: [12]`"}
+	if unread, found := logrows.CheckLayout(r.text); found {
+		return &Error{Line: unread.Line, Column: 1, Want: unread.Message}
 	}
 	return nil
 }

@@ -7,8 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/plaintext"
+	"raftarium/internal/plaintext/notation"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/netsim/cluster/script/internal/lex"
+	"raftarium/netsim/cluster/script/internal/spelling"
 	"raftarium/raft"
 )
 
@@ -23,7 +26,7 @@ import (
 // This file detects that format and converts it to a scenario, using package logrows to parse the rows.
 
 // maxRowsOnlyLines allows for table borders, an accompanying question and the header lines.
-const maxRowsOnlyLines = 6 * MaxServers
+const maxRowsOnlyLines = 12 * MaxServers
 
 // tableHeaders are the headers that a rows-only file may have.
 var tableHeaders = []string{"term", "committed", "servers"}
@@ -35,33 +38,45 @@ type rowsOnlyFile struct {
 	faults  faultLines
 }
 
-// splitRowsOnly separates a table from its header lines, keeping the line numbers of both. ok is false if text is too
-// long for a rows-only file, or if any other line starts like a scenario line.
-func splitRowsOnly(text string) (table, headers string, ok bool) {
+// tableLines sorts a text's lines by their readers.
+type tableLines struct {
+	rows, faults []notation.Line
+	headers      string // the other lines are left blank, to preserve line numbers in errors
+}
+
+// splitRowsOnly takes the premises' lines out of a table. ok is false if text is too long for a table, or if it has a
+// step or another setting.
+func splitRowsOnly(text string) (t tableLines, ok bool) {
 	if len(text) > logrows.MaxText || strings.Count(text, "\n") > maxRowsOnlyLines {
-		return "", "", false
+		return t, false
 	}
-	for line := range strings.Lines(text) {
-		line = strings.TrimRight(line, "\n")
-		name := headerName(line)
-		if words := strings.Fields(strings.ToLower(line)); name == "" && len(words) > 1 && resemblesHeader(words[0], words[1]) {
+	var headers strings.Builder
+	for _, line := range notation.Lines(text) {
+		bare := line.Bare()
+		name := headerName(bare)
+		if words := strings.Fields(strings.ToLower(bare)); name == "" && len(words) > 1 && resemblesHeader(words[0], words[1]) {
 			name = words[0] // a mistyped header gets its own error
 		}
 		switch {
-		case isFaultLine(line):
-			table += "#\n"
-			headers += "\n"
+		case isFaultLine(bare):
+			t.faults = append(t.faults, line)
 		case slices.Contains(tableHeaders, name):
-			table += "#\n" // an empty line could be an empty log
-			headers += line + "\n"
-		case isHeader(line), startsLikeScenarioLine(line):
-			return "", "", false
+			headers.WriteString(bare)
+		case name != "", beginsWithTime(bare), isDirective(line.Text):
+			return t, false
 		default:
-			table += line + "\n"
-			headers += "\n"
+			t.rows = append(t.rows, line)
 		}
+		headers.WriteByte('\n')
 	}
-	return table, headers, true
+	t.headers = headers.String()
+	return t, true
+}
+
+// isDirective reports whether a line names the format or begins a future, unlike the prose "future leaders".
+func isDirective(line string) bool {
+	d := asDirective(line)
+	return d != nil && (!d.beginsFuture() || strings.ContainsAny(line, "0123456789"))
 }
 
 // IsTableLine reports whether a line has a form that a table of logs may contain: a row of terms, a line about faults,
@@ -74,10 +89,17 @@ func IsTableLine(line string) bool {
 }
 
 // IsScenarioLine reports whether a line is a valid header, or begins like a step.
-func IsScenarioLine(line string) bool {
-	standard, _ := standardLine(line)
+func IsScenarioLine(line string) bool { return isHeader(line) || beginsWithTime(line) }
+
+// beginsWithTime reports whether a line begins like a step, as "at 1s crsh s1" does.
+func beginsWithTime(line string) bool {
+	form, _ := standardForm(line, spelling.InFile)
+	if form.Changed() {
+		line = form.Text()
+	}
 	var parsed parsedLine
-	return parsed.isValid(standard, startOfFile) || parsed.hasTime
+	parsed.isValid(line, startOfFile)
+	return parsed.hasTime
 }
 
 // startsLikeScenarioLine reports whether a line is a step, or has the form of a mistyped step or header: it begins with
@@ -95,42 +117,76 @@ func startsLikeScenarioLine(line string) bool {
 	return (keyword == "at" || setting) && (first.Text == keyword || hasNumber)
 }
 
-// parseRowsOnly parses a rows-only file. ok is false if text isn't one.
+// parseRowsOnly parses a rows-only file. ok is false if text is a scenario. A text that has no line of either kind
+// counts as a table, so that it gets the refusal for unread lines. err is about the header lines.
 func parseRowsOnly(text string) (f rowsOnlyFile, ok bool, err error) {
-	table, headers, ok := splitRowsOnly(text)
+	lines, ok := splitRowsOnly(text)
 	if !ok {
 		return f, false, nil
 	}
-	f.LogSet, err = logrows.Read(table)
-	ok = len(f.Logs) > 1
-	if err != nil || f.Named { // a scenario line with a misspelt keyword can also look like a row
-		ok = logrows.Resembles(table)
+	f.LogSet = logrows.Read(lines.rows)
+	hasHeaders := strings.TrimSpace(lines.headers) != ""
+	isBinary := len(f.Logs) == 0 && plaintext.CheckPrintable(text) != nil // the scenario's parser explains that
+	if isBinary || isMistypedScenario(f.LogSet, hasHeaders) {
+		return f, false, nil
 	}
 
 	// A scenario can have header lines and rows too, and its rows may skip servers. That reading comes first.
-	if ok && strings.TrimSpace(headers) != "" {
-		_, scenarioErr := readLines(Source{Text: text}, nil)
-		ok = scenarioErr != nil && (err == nil || !hasOnlyScenarioRows(table))
+	if hasHeaders || len(f.Logs) == 1 {
+		source, _ := scenarioSource("", text)
+		if _, err := readLines(source, nil); err == nil {
+			return f, false, nil
+		}
 	}
-	if !ok || err != nil {
-		return f, ok, err
+
+	// A run mustn't ignore a line that was meant as a step or a setting.
+	f.Incomplete = f.Incomplete || slices.ContainsFunc(f.Unread, func(u UnreadLine) bool { return startsLikeScenarioLine(u.Text) })
+	if !f.Incomplete { // otherwise a partition may name a server whose row is unread
+		faults, unread := readFaultLines(lines.faults, f.Rows)
+		f.faults = faults
+		f.Unread = append(f.Unread, unread...)
 	}
-	faults, unread := readFaultLines(text, f.Rows)
-	f.faults = faults
-	f.Unread = append(f.Unread, unread...)
-	f.headers, err = readLines(Source{Text: headers}, nil)
+	f.Unread = notation.Sorted(f.Unread)
+	f.headers, err = readLines(Source{Text: lines.headers}, nil)
 	return f, true, err
 }
 
-// hasOnlyScenarioRows reports whether each line of a table, apart from comments, has a label like "S1".
-func hasOnlyScenarioRows(table string) bool {
-	for line := range strings.Lines(table) {
-		content, _, _ := strings.Cut(line, "#")
-		if row, _ := logrows.Line(line); row.ID == raft.None && strings.TrimSpace(content) != "" {
-			return false
-		}
+// isMistypedScenario reports whether a text is better left to the scenario's parser, because it has no table to speak of,
+// and its lines begin like a scenario's.
+func isMistypedScenario(table logrows.LogSet, hasHeaders bool) bool {
+	if len(table.Logs) > 1 {
+		return false
 	}
-	return true
+	if len(table.Logs) == 1 { // "servrs: 3"
+		return len(table.Unread) == 0 && resemblesKeyword(table.Rows[0].Name)
+	}
+	startsLike := func(u UnreadLine) bool { return startsLikeScenarioLine(u.Text) }
+	isForeign := func(u UnreadLine) bool {
+		words := lex.New(u.Text)
+		return !resemblesKeyword(words.Next().Lower())
+	}
+	return (hasHeaders && !table.Incomplete) || slices.ContainsFunc(table.Unread, startsLike) || !slices.ContainsFunc(table.Unread, isForeign)
+}
+
+// resemblesKeyword reports whether a word is a time, or nearly the name of a setting or an action.
+func resemblesKeyword(word string) bool {
+	word = strings.ToLower(word)
+	return isTime(word) || lookup(verbs, word) != nil || suggestName(word, headers) != "" || suggestName(word, verbs) != ""
+}
+
+// refusal returns the error for a table that can't start a run, or nil. Without any row, the text may be of any kind.
+func (f rowsOnlyFile) refusal() *notation.Refusal {
+	switch {
+	case len(f.Logs) == 0:
+		return &notation.Refusal{Unread: f.Unread, Examples: []notation.Example{notation.LogsExample, notation.HistoryExample, notation.ScenarioExample}}
+	case f.Incomplete:
+		return logsRefusal(f.Unread)
+	}
+	return nil
+}
+
+func logsRefusal(unread []UnreadLine) *notation.Refusal {
+	return &notation.Refusal{Unread: unread, Examples: []notation.Example{notation.LogsExample}}
 }
 
 // remarks returns the notes on how the table was interpreted.
@@ -157,8 +213,17 @@ func readRowsOnlyFile(s Source) (*Scenario, error) {
 	if !ok {
 		return nil, nil
 	}
-	if err != nil {
-		return nil, inFile(s.Name, err)
+	if inHeaders, ok := errors.AsType[*Errors](err); ok {
+		for _, e := range inHeaders.List {
+			e.File = s.Name
+		}
+		return nil, inHeaders
+	}
+	if refusal := f.refusal(); refusal != nil {
+		return nil, &Errors{List: []*Error{{File: s.Name, Line: refusal.Unread[0].Line, Column: 1, Want: refusal.Error(), refusal: refusal}}}
+	}
+	if f.Only > 1 {
+		return nil, &Errors{List: []*Error{{File: s.Name, Line: 1, Column: 1, Want: logrows.MissingRow(1).Error()}}}
 	}
 
 	sc := f.headers
@@ -191,20 +256,6 @@ func readRowsOnlyFile(s Source) (*Scenario, error) {
 		sc.Steps = append(sc.Steps, Step{Action: partitionOf(f.faults.partition)})
 	}
 	return sc, nil
-}
-
-// inFile converts an error from parseRowsOnly to an error in the named file.
-func inFile(name string, err error) *Errors {
-	errs := &Errors{List: []*Error{{Line: 1, Column: 1, Want: err.Error()}}}
-	if inHeaders, ok := errors.AsType[*Errors](err); ok {
-		errs = inHeaders
-	} else if inRow, ok := errors.AsType[*logrows.Error](err); ok {
-		errs.List[0] = &Error{Line: inRow.Line, Column: 1, Want: inRow.Err.Error()}
-	}
-	for _, e := range errs.List {
-		e.File = name
-	}
-	return errs
 }
 
 func crashOf(servers []raft.ID) Action { return Crash{Target{IDs: servers}} }

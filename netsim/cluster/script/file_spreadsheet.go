@@ -1,15 +1,12 @@
 package script
 
 import (
-	"cmp"
 	"encoding/csv"
 	"errors"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 
-	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
 
@@ -24,31 +21,9 @@ func undoSpreadsheet(text string) (string, *Error) {
 		if !t.hasPadding() || !t.isTable() || !hasInvalidLine(text) {
 			continue
 		}
-		joined := t.join("")
-		if _, onlyLogs, _ := parseRowsOnly(joined); onlyLogs {
-			joined = keepLoneCell(t.join(separator), text) // an empty row can be an empty log, so it must stay visible
-		}
-		return joined, t.lostSemicolon()
+		return t.join(), t.lostSemicolon()
 	}
 	return text, nil
-}
-
-// keepLoneCell restores the padding of a table's first line if that shows it to be a title, as in "Raft logs,,,".
-func keepLoneCell(joined, typed string) string {
-	lines := strings.Split(joined, "\n")
-	first := slices.IndexFunc(lines, func(line string) bool { return !isBlankOrComment(line) })
-	if first < 0 {
-		return joined
-	}
-	lines[first] = strings.Split(typed, "\n")[first]
-	padded := strings.Join(lines, "\n")
-
-	without, _, _ := parseRowsOnly(joined)
-	with, _, _ := parseRowsOnly(padded)
-	if logrows.IsLoneCell(lines[first]) && slices.EqualFunc(with.Logs, without.Logs, slices.Equal) {
-		return padded
-	}
-	return joined
 }
 
 // sheet is text that may be CSV, with a single-byte separator.
@@ -89,14 +64,14 @@ func (s sheet) eachRow(visit func(sheetRow)) bool {
 	}
 }
 
-// join turns the rows back into lines, writing emptyRow for rows whose cells are all empty.
-func (s sheet) join(emptyRow string) string {
+// join turns the rows back into lines.
+func (s sheet) join() string {
 	var out strings.Builder
 	out.Grow(len(s.text) + 1)
 	lastLine := 0
 	s.eachRow(func(row sheetRow) {
 		out.WriteString(strings.Repeat("\n", row.line-lastLine-1)) // the reader skips empty lines
-		out.WriteString(cmp.Or(row.text, emptyRow) + "\n")
+		out.WriteString(row.text + "\n")
 		lastLine = row.line
 	})
 	return out.String()

@@ -2,10 +2,10 @@ package script
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
+	"raftarium/internal/plaintext/notation"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
@@ -26,9 +26,9 @@ type faultLines struct {
 	lasting   bool
 }
 
-// lineWords returns a line's words in lower case, without its comment. A bar is a word of its own.
+// lineWords returns a line's words without its comment. A bar is a word of its own.
 func lineWords(line string) []string {
-	line, _, _ = strings.Cut(strings.ToLower(line), "#")
+	line, _, _ = strings.Cut(line, "#")
 	return strings.Fields(punctuation.Replace(line))
 }
 
@@ -36,7 +36,7 @@ var punctuation = strings.NewReplacer("|", " | ", ",", " ", ";", " ", ":", " ", 
 
 // isFaultLine reports whether a line has the form of a line about faults. "Partition tolerance" doesn't.
 func isFaultLine(line string) bool {
-	words := lineWords(line)
+	words := lineWords(strings.ToLower(line))
 	if len(words) < 2 || words[0] != "partition" {
 		return strings.Join(words, " ") == faultsLast
 	}
@@ -47,22 +47,19 @@ func isFaultLine(line string) bool {
 
 // readFaultLines reads the lines about faults in a table with the given rows. A line with a mistake is unread, because
 // a stored table may have it as a remark, and must still run.
-func readFaultLines(text string, rows []logrows.Row) (f faultLines, unread []UnreadLine) {
-	for n, line := range (Source{Text: text}).numberedLines {
-		if !isFaultLine(strings.TrimSpace(line)) {
-			continue
-		}
+func readFaultLines(lines []notation.Line, rows []logrows.Row) (f faultLines, unread []UnreadLine) {
+	for _, line := range lines {
 		var err error
-		switch words := lineWords(line); {
-		case words[0] != "partition":
+		switch words := lineWords(line.Bare()); {
+		case !strings.EqualFold(words[0], "partition"):
 			f.lasting = true
 		case f.partition != nil:
-			err = fmt.Errorf("a table can have only one `partition` line, %s", partitionExample)
+			err = notation.Expected(words[0], "only one `partition` line")
 		default:
 			f.partition, err = readGroups(words[1:], rows)
 		}
 		if err != nil {
-			unread = append(unread, UnreadLine{Line: n, Advice: err.Error()})
+			unread = append(unread, line.Unread(err))
 		}
 	}
 	return f, unread
@@ -81,7 +78,7 @@ func adviseOnFaultLines(source Source, err error) {
 			continue
 		}
 		e.Want = "in a file with steps or `log` lines, a partition is a step, like `at 0s partition s1 s2 | s3`"
-		if lineWords(lines[e.Line-1])[0] != "partition" {
+		if !strings.EqualFold(lineWords(lines[e.Line-1])[0], "partition") {
 			e.Want = "`faults last` needs a table without steps or `log` lines: write rows like `S1 (crashed): 1 1`, and a line " + partitionExample
 		}
 	}
@@ -100,9 +97,9 @@ func readGroups(words []string, rows []logrows.Row) (groups [][]raft.ID, err err
 			group = nil
 			length = 1
 		case id == raft.None:
-			return nil, fmt.Errorf("%.30q isn't the label of one row: list each group's servers, %s", words[0], partitionExample)
+			return nil, notation.Expected(words[0], "the label of one row, "+partitionExample)
 		case slices.Contains(named, id):
-			return nil, fmt.Errorf("%.30q is already in a group: name each server only once, %s", words[0], partitionExample)
+			return nil, notation.Expected(words[0], "a server that isn't in a group yet")
 		default:
 			group = append(group, id)
 			named = append(named, id)
@@ -115,7 +112,7 @@ func readGroups(words []string, rows []logrows.Row) (groups [][]raft.ID, err err
 // rowNamed returns the server whose label or number words begin with, and how many words that takes. The longest label
 // wins. It returns raft.None if there is no such server, or if several rows have that label.
 func rowNamed(words []string, rows []logrows.Row) (id raft.ID, length int) {
-	bare := func(word string) string { return strings.Trim(word, "().") }
+	bare := func(word string) string { return strings.ToLower(strings.Trim(word, "().")) }
 	for _, row := range rows {
 		for _, name := range [][]string{lineWords(row.Name), {row.ID.String()}} {
 			matches := len(name) <= len(words) && slices.EqualFunc(name, words[:len(name)], func(a, b string) bool { return bare(a) == bare(b) })

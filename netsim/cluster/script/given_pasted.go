@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/plaintext"
+	"raftarium/internal/plaintext/notation"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
@@ -22,29 +24,28 @@ type PastedLogs struct {
 }
 
 // ReadTable parses either a scenario's header lines or a row of terms per server. Unlike [Parse], it accepts a single
-// row and arbitrary labels. It succeeds despite unread lines, which the caller must show.
+// row of any server. It succeeds despite unread lines, which the caller must show, unless one of them begins like a row.
+// The error then is a *[notation.Refusal], which has all the unread lines.
 func ReadTable(text string) (PastedLogs, error) {
 	if len(text) > logrows.MaxText {
 		return PastedLogs{}, logrows.ErrNoRows
 	}
+	if row, ok := readSingleRow(plaintext.Text([]byte(text))); ok {
+		return row, nil
+	}
+
 	sc, err := Parse(strings.NewReader(text), "")
-	isTable := err == nil && len(sc.Config.Given.Logs) > 0 && !isSingleRow(text)
+	if refusal, ok := errors.AsType[*notation.Refusal](err); ok {
+		return PastedLogs{}, refusal
+	}
 	first, hasLine := errors.AsType[*Error](err)
 	switch {
-	case isTable:
+	case err == nil && len(sc.Config.Given.Logs) > 0:
 		return pastedScenario(sc), nil
-	case !hasHeaders(text):
-		return readPastedRows(text)
-	case hasLine:
+	case hasLine && first.Line > 0 && slices.ContainsFunc(strings.Split(text, "\n"), describesLogs):
 		return PastedLogs{}, fmt.Errorf("line %w", first) // the error begins with the line number
 	}
 	return PastedLogs{}, logrows.ErrNoRows
-}
-
-// isSingleRow reports whether text has one server's row, and no header line.
-func isSingleRow(text string) bool {
-	p, _ := logrows.Read(text)
-	return len(p.Logs) == 1 && !hasHeaders(text)
 }
 
 func pastedScenario(sc *Scenario) PastedLogs {
@@ -61,24 +62,33 @@ func pastedScenario(sc *Scenario) PastedLogs {
 	return PastedLogs{Given: given, Premises: premises, Remarks: extras.remarks}
 }
 
-// readPastedRows parses rows of terms that aren't a valid file.
-func readPastedRows(text string) (PastedLogs, error) {
-	p, err := logrows.Read(text)
-	if err != nil {
-		return PastedLogs{}, err
+// readSingleRow parses a text that has one server's row, and no header line.
+func readSingleRow(text string) (row PastedLogs, ok bool) {
+	lines, ok := splitRowsOnly(text)
+	if !ok || strings.TrimSpace(lines.headers) != "" {
+		return row, false
 	}
+	p := logrows.Read(slices.Concat(lines.rows, lines.faults))
+	if len(p.Logs) != 1 || p.Incomplete {
+		return row, false
+	}
+
 	g := Given{Logs: p.Logs, Terms: p.Terms}
-	premises := newPremises(Source{Text: text}, g, len(g.Logs), rowExtras{conflict: logrows.CompareCommands(p.Rows, nil), unread: p.Unread})
+	premises := newPremises(Source{Text: text}, g, 1, rowExtras{unread: p.Unread})
 	premises.Leaders = p.Leaders
 	premises.OldLeaders = p.OldLeaders
 	premises.Down = p.Down
-	return PastedLogs{Given: g, Only: p.Only, Premises: premises, Remarks: slices.Concat(p.Remarks, sizeRemarks(len(p.Logs)))}, nil
+	return PastedLogs{Given: g, Only: p.Only, Premises: premises, Remarks: p.Remarks}, true
 }
 
 // ReadLogs is like [ReadTable], for a caller that keeps only the result's exported fields. It returns an error if the
-// text gets no answer for a reason that those can't hold, such as two commands in one entry.
+// text gets no answer for a reason that those can't hold, such as two commands in one entry. Its errors fit in a status
+// line, so they name only one unread line.
 func ReadLogs(text string) (PastedLogs, error) {
 	pasted, err := ReadTable(text)
+	if refusal, ok := errors.AsType[*notation.Refusal](err); ok {
+		return PastedLogs{}, firstMistake(refusal.Unread)
+	}
 	refusals := pasted.Premises.refusals
 	if pasted.Premises.Unread != nil {
 		refusals = refusals[1:] // the caller shows those lines
@@ -89,15 +99,20 @@ func ReadLogs(text string) (PastedLogs, error) {
 	return pasted, err
 }
 
-// hasHeaders reports whether text contains a scenario header that describes the logs.
-func hasHeaders(text string) bool {
-	for line := range strings.Lines(strings.ToLower(text)) {
-		words := strings.Fields(line)
-		if len(words) >= 2 && resemblesHeader(words[0], words[1]) {
-			return true
+// firstMistake returns the error for the first unread line that has a number, since a line without one can't be a row.
+func firstMistake(unread []UnreadLine) error {
+	for _, u := range unread {
+		if strings.ContainsAny(u.Text, "0123456789") {
+			return errors.New(u.String())
 		}
 	}
-	return false
+	return logrows.ErrNoRows
+}
+
+// describesLogs reports whether a line is a row, or resembles a header about the logs.
+func describesLogs(line string) bool {
+	words := strings.Fields(strings.ToLower(line))
+	return logrows.IsRow(line) || (len(words) > 1 && resemblesHeader(words[0], words[1]))
 }
 
 // resemblesHeader guesses whether a line is a header from its first two words. Table headings such as "log index 1 2 3"

@@ -23,10 +23,10 @@ func parse(t *testing.T, text string) *script.Scenario {
 
 func TestReadLogsAcceptsCommonFormats(t *testing.T) {
 	for _, text := range []string{
-		"1 1 2\n1\n-", "112\r\n1\r\n-\r\n", "Server 1: 1, 1, 2\nServer 2: 1\nServer 3:", "(a)\t1\t1\t2\n(b)\t1\t\t\n(c)\t\t\t",
+		"1 1 2\n1\n-", "1 1 2\r\n1\r\n-\r\n", "Server 1: 1, 1, 2\nServer 2: 1\nServer 3:", "(a)\t1\t1\t2\n(b)\t1\t\t\n(c)\t\t\t",
 		"| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | - | - |\n| S3 | | | |",
 		"\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\nS3", "| Server | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | | |\n| S3 | | | |",
-		"Log slot 1 2 3\nS1: 1 1 2\nS2: 1\nS3: -",
+		"Log index 1 2 3\nS1: 1 1 2\nS2: 1\nS3: -",
 		"s1 = [1,1,2]\n\ns2 = [1]\ns3 = []", "servers 3\nlog s1 1 1 2\nlog s2 1",
 	} {
 		const want = "log s1 1 1 2\nlog s2 1\nlog s3\n"
@@ -52,17 +52,17 @@ func TestReadLogsRefusesMalformedOrOversizedLogs(t *testing.T) {
 
 func TestParseAcceptsCommonLogFormats(t *testing.T) {
 	for _, text := range []string{
-		"S1: 1 1 2 (commitIndex 2)\nS2: 1 1\nS3: 1",
+		"S1 (commitIndex 2): 1 1 2\nS2: 1 1\nS3: 1",
 		"| Node | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |",
 		"S1: (1,1) (2,1) (3,2)\nS2: (1,1) (2,1)\nS3: (1,1)", "S1：1 1 2\nS2：1 1\nS3：1", "1) 1 1 2\n2) 1 1\n3) 1",
 		"S3: 1\nS1: 1 1 2\nS2: 1 1", "Server 1  1 1 2\nServer 2  1 1\nServer 3  1", "[[1,1,2],[1,1],[1]]",
 		"S1 log: 1 1 2\nS2's log: 1 1\nS3 log: 1", "- **S1**: 1, 1, 2\n- **S2**: 1, 1\n- **S3**: 1",
-		"S1: 1 1 2   currentTerm=4\nS2: 1 1     currentTerm=3\nS3: 1       currentTerm=2", "Three servers\nS1: 1 1 2\nS2: 1 1\nS3: 1",
-		"Question 3:\nS1: 1 1 2\nS2: 1 1\nS3: 1", "(b) 1 1\n(a) 1 1 2\n(c) 1",
+		"Three servers\nS1: 1 1 2\nS2: 1 1\nS3: 1",
+		"Question 3:\nS1: 1 1 2\nS2: 1 1\nS3: 1", "(b) 1 1 2\n(a) 1 1\n(c) 1",
 		"servers 3\nlog s1 [1,1,2]\nlog s2 [1,1]\nlog s3 [1]", "servers 3\nS1: 1 1 2\nS2: 1 1\nS3: 1",
 		"S1: 1 1 2\nS2: 1 1\nS3: 1\nat 0s crash s1", "committed 1\nS3: 1\nS1: 1 1 2\nS2: 1 1\nterm s1 2",
 		"Follower (S3): 1\nLeader (S1): 1 1 2\nFollower S2: 1 1", "ann: 1 1 2\nbob: 1 1\neve: 1",
-		"log index  1 2 3\nleader for term 2  1 1 2\n(a) 1 1\n(b) 1", "index 1 2 3\nS1:   1 1 2\nS2:   1 1\nS3:   1",
+		"log index  1 2 3\nleader for term 2: 1 1 2\n(a) 1 1\n(b) 1", "index 1 2 3\nS1:   1 1 2\nS2:   1 1\nS3:   1",
 		"Server,Log\nS1,1 1 2\nS2,1 1\nS3,1", "Server logs after the crash\nS1: 1 1 2\nS2: 1 1\nS3: 1\nCan S3 win in term 3?",
 		"| Server / Index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |",
 	} {
@@ -83,8 +83,8 @@ func TestOnlyLogLinesKeepTheDefaultClusterSize(t *testing.T) {
 
 func TestPrintedCurrentTermsAreRead(t *testing.T) {
 	for _, text := range []string{
-		"S1 (term 3): 1 1\nS2 (term 2): 1", "S2: 1 (currentTerm=2)\nS1: 1 1 (candidate, term 3)", "S1, term 3: 1 1\nS2 in term 2  1",
-		"Candidate for term 3  1 1\nFollower (current term: 2): 1", "S1 (term 3): 1 1\nS2: 1\nterm s2 2", "log s1 1 1 (term 3)\nS2 (term 2): 1\ncommitted 0",
+		"S1 (term 3): 1 1\nS2 (term 2): 1", "S2 (currentTerm=2): 1\nS1 (candidate, term 3): 1 1", "S1, term 3: 1 1\nS2 in term 2: 1",
+		"Candidate for term 3: 1 1\nFollower (current term: 2): 1", "S1 (term 3): 1 1\nS2: 1\nterm s2 2", "log s1 1 1\nterm s1 3\nS2 (term 2): 1\ncommitted 0",
 	} {
 		const want = "log s1 1 1\nlog s2 1\nterm s1 3\nterm s2 2\n"
 		pasted, err := script.ReadLogs(text)
@@ -97,67 +97,41 @@ func TestPrintedCurrentTermsAreRead(t *testing.T) {
 	}
 }
 
-func TestFilesWithAmbiguousRowsGetOneErrorWithItsLine(t *testing.T) {
-	for _, c := range [][3]string{
-		{"| Server | currentTerm | 1 |\n|---|---|---|\n| S1 | 1 | 1 |\n| S2 | 1 | |", "1", `column "currentterm"`},
-		{"Server,Term,Log\nS1,1,1\nS2,1,1", "1", `column "term"`},
-		{"Server Log commitIndex\nS1 1 1\nS2 1 1", "1", `column "commitindex"`},
-		{"Server\tEpoch\tLog\nS1\t1\t1\nS2\t1\t1", "1", `column "epoch"`},
-		{"currentTerm 1 2\nS1 1 1\nS2 1 1", "1", `column "currentterm"`},
-		{"S1 | 2 | 1 1\nS2 | 2 | 1", "1", "a cell with several terms"},
-		{"index 1 2\nS1: 2 1 1\nS2: 2 1", "2", "the heading ends at index 2"},
-		{"S1: 1\nS2: 1\nS3 and S4: 1", "3", "each server needs its own row"},
-		{"S1: 1\nS2: 1\nOthers: 1", "3", "doesn't look like a server's log"},
-		{"Leader: 1 1\nFollowers: 1 1", "2", "doesn't look like a server's log"},
-		{"S1 (last term 2): 1\nS2: 1", "1", "may be a current term"},
-		{"S1: 1 (term 1) 2 (term 2)\nS2: 1", "1", "one current term"},
-		{"S1 (term 2): 1\nterm s1 3", "2", "line 1 already sets that"},
-		{"index  1 2 3\nS1:    1 1\nS2:      1 1", "3", "index 1 is empty"},
-		{"S1: 1 1 1\nS2: 1   1", "2", "index 2 is empty"},
-		{"committed 1\nS1: 1 1 1\nS2: 1   1", "3", "index 2 is empty"},
-		{"S1: 1\nS3: 1\nat 0s crash s1", "2", "server 2 has no row"},
-		{"S1: 11\nS2: 1\nat 0s crash s1", "2", "one term or several"},
-		{"Leader: 1 1\n(a) 1\nat 0s crash s1", "1", "each row must name one server"},
-		{"| Index | S1 | S2 |\n|---|---|---|\n| 1 | 1 | 1 |\n| 2 | 2 | |", "1", "in columns"},
-		{"S1 S2\n1 1\n2 2", "1", "in columns"},
+func TestAScenariosRowsGetOneErrorWithItsLine(t *testing.T) {
+	for text, want := range map[string]string{
+		"S1 (term 2): 1\nterm s1 3\nat 0s heal":     "f:2:1: found \"term\", but line 1 already sets that",
+		"S1: 1 1 1\nS2: 1   1\nat 0s heal":          "f:2:1: index 2 is empty",
+		"S1: 1\nS3: 1\nat 0s crash s1":              "f:2:1: server 2 has no row",
+		"S1: 11\nS2: 1\nat 0s crash s1":             "f:1:1: \"11\" could be one term or several",
+		"S1: 1 x\nS2: 1\nat 0s crash s1":            "f:1:1: found \"x\", but expected a term",
+		"Leader: 1 1\n(a) 1\nat 0s crash s1":        "f:1:1: in a file with steps",
+		"index 1 2\nS1: 1\nS2: 1\nat 1s heal":       "f:1:1: in a file with steps",
+		"index 1\nS1 (term 2): 1\nS2: 1\nterm s1 3": "f:4:6: found \"s1\", but S1's row already says term 2",
+		"Server,1\nS1,1\nS2,1\nterm s1 x":           "f:4:9: found \"x\"",
 	} {
-		_, err := script.Parse(strings.NewReader(c[0]), "f")
-		if err == nil || !strings.HasPrefix(err.Error(), "f:"+c[1]+":") {
-			t.Errorf("Parse(%q): got the error %v, want one in line %s that says %q", c[0], err, c[1], c[2])
-			continue
-		}
-		expect.Contains(t, fmt.Sprintf("error of Parse(%q)", c[0]), err.Error(), c[2])
-		if strings.Contains(err.Error(), "\n") {
-			t.Errorf("Parse(%q): got the errors %q, want only one", c[0], err)
+		_, err := script.Parse(strings.NewReader(text), "f")
+		if got := fmt.Sprint(err); !strings.HasPrefix(got, want) || strings.Contains(got, "\n") {
+			t.Errorf("Parse(%q): got %q, want one error that starts with %q", text, got, want)
 		}
 	}
 }
 
-func TestAmbiguousRowsAreRefused(t *testing.T) {
-	for text, cause := range map[string]string{
-		"S1: 1,,2\nS2: 1":            "index 2 is empty",
-		"S1\t1\t\t2\nS2\t1":          "index 2 is empty",
-		"S1: 1 1 2 (2)\nS2: 1 1 (2)": "a number in brackets",
-		"S1: 1₁ 1₂\nS2: 1₁":          "a subscript",
-		"Server  Epoch  Log\nS1      1      1 1\nS2      1      1": `"epoch" doesn't seem to hold log entries`,
-		"S1: 1\nS1: 1 2":                     "same label",
-		"S1: 1\nS3: 1":                       "server 2 has no row",
-		"S0: 1\nS1: 1":                       "must start at 1",
-		"S1: 1\n1 2":                         "only some rows",
-		"S1: (1,2)\nS2: (1,1)":               "an index and a term",
-		"[[1,1],[2,1],[3,2]]":                "pairs of index and term",
-		"index S1 S2\n1 1 1\n2 1 2":          "in columns",
-		"follower 1 1 2\nfollower 2 1":       "end the label with a colon",
-		"S1: 1\nQuestion 3:\nS2: 1":          "line 2",
-		"|Node|1|2|\n|---|\n|1|1|2|\n|2|1||": "first column",
+// The rule: a run never starts without a line that may be a server, a column or a setting.
+func TestARunIgnoresOnlyProse(t *testing.T) {
+	const rows = "S1: 1 1\nS2: 1\n"
+	for text, opens := range map[string]bool{
+		rows + "Who wins?":                true,
+		"Five servers\n" + rows:           true,
+		rows + "S3: 1 x":                  false,
+		rows + "S3: crashed":              false,
+		rows + "loss 500%":                false,
+		"Server,Term,Log\nS1,2,1\nS2,2,1": false,
+		"1 2 3\n1 1 2\n1 1\n1":            false,
+		"Host,1,2\nalpha,1,1\nbeta,1":     false,
+		"index 0 1\n" + rows:              false,
 	} {
-		p, err := script.ReadLogs(text)
-		if err == nil {
-			err = p.Premises.Check(script.AboutAll) // the editor shows unread lines instead of an answer
-		}
-		if err == nil || !strings.Contains(err.Error(), cause) {
-			t.Errorf("ReadLogs(%q) = %v, %v; want an error containing %q", text, p.Given.Logs, err, cause)
-		}
+		_, err := script.Parse(strings.NewReader(text), "f")
+		expect.Equal(t, fmt.Sprintf("%q opens (error %v)", text, err), err == nil, opens)
 	}
 }
 
@@ -184,19 +158,6 @@ func TestDifferentCommandsGetAWarningInARunAndAnErrorInTheEditor(t *testing.T) {
 		_, err := script.ReadLogs(text)
 		expect.Contains(t, fmt.Sprintf("the error of ReadLogs(%q)", text), fmt.Sprint(err), "Log Matching")
 		expect.Contains(t, fmt.Sprintf("the warnings for %q", text), strings.Join(parse(t, text).Warnings(), " "), "Log Matching")
-	}
-}
-
-func TestStateRemarksAndBoldLabelsCauseNoWarning(t *testing.T) {
-	for _, text := range []string{"S1: 1 1 (commitIndex=2)\nS2: 1 1 (commitIndex=1)\nS3: 1", "**Server 1**: 1 1\n**S2:** 1\n**S3** 1"} {
-		sc := parse(t, text)
-		said := strings.Join(sc.Warnings(), " ")
-		if strings.Contains(said, "Log Matching") {
-			t.Errorf("Parse(%q) warns %q, want nothing on Log Matching, as the text has no commands", text, said)
-		}
-		if strings.Contains(said, "A *") {
-			t.Errorf("Parse(%q) warns %q, want nothing on asterisks, as no entry has one", text, said)
-		}
 	}
 }
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"raftarium/internal/plaintext/notation"
 	"raftarium/internal/words"
-	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
 
@@ -26,7 +26,7 @@ const (
 )
 
 // UnreadLine is a line that is neither notation nor a comment, or that has two readings.
-type UnreadLine = logrows.Unread
+type UnreadLine = notation.Unread
 
 // Premises hold what a text says about its logs beyond a [Given]. The zero value says nothing, and allows all answers.
 type Premises struct {
@@ -59,13 +59,13 @@ func newPremises(source Source, g Given, n int, extras rowExtras) Premises {
 	p := Premises{
 		Leaders: extras.leaders, OldLeaders: extras.oldLeaders, Down: extras.down,
 		Partition: extras.faults.partition, Lasting: extras.faults.lasting,
-		Unread: quoteLines(source, slices.Concat(extras.unread, proseLines(source))),
+		Unread: notation.Sorted(slices.Concat(extras.unread, proseLines(source))),
 		Title:  extras.title,
 		file:   source.Name,
 	}
 	p.refuse(AboutAll, extras.damage)
 	if p.Unread != nil {
-		p.refuse(AboutAll, unreadMessage(p.Table(g, n), p.Unread))
+		p.refuse(AboutAll, "there is no answer, because "+logsRefusal(p.Unread).Error())
 	}
 	if extras.digitsHint != "" {
 		p.refuse(AboutAll, extras.digitsHint+" For one entry, also state the server's term, in a line like `term s1 12`.")
@@ -209,44 +209,6 @@ func (p Premises) label(g Given, id raft.ID) string {
 		return words.Name(id)
 	}
 	return words.Name(id) + " (" + strings.Join(keywords, ", ") + ")"
-}
-
-// quoteLines sorts unread lines, keeps the first advice for each, and adds their text.
-func quoteLines(source Source, unread []UnreadLine) []UnreadLine {
-	if len(unread) == 0 {
-		return nil
-	}
-	slices.SortStableFunc(unread, func(a, b UnreadLine) int { return a.Line - b.Line })
-	unread = slices.CompactFunc(unread, func(a, b UnreadLine) bool { return a.Line == b.Line })
-	lines := strings.Split(cmp.Or(source.withProse, source.Text), "\n")
-	for i, u := range unread {
-		unread[i].Text = strings.TrimSpace(lines[max(u.Line-1, 0)])
-	}
-	return unread
-}
-
-func describeUnread(u UnreadLine) string {
-	return fmt.Sprintf("line %d, %.80q: %s", u.Line, u.Text, cmp.Or(u.Advice, "this isn't notation"))
-}
-
-// unreadMessage explains why a question gets no answer, and how to get one.
-func unreadMessage(table string, unread []UnreadLine) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "there is no answer, because raftarium didn't read %s:\n", words.ByCount(len(unread), "this line", "these lines"))
-	for _, u := range unread {
-		fmt.Fprintf(&b, "  %s\n", describeUnread(u))
-	}
-	b.WriteString("It read this table:\n")
-	for line := range strings.Lines(table) {
-		b.WriteString("  " + line)
-	}
-	b.WriteString(`A # marks a comment, so put one before a title, a question or a remark. Write any premise in this notation:
-  S1 (crashed): 1 1 2
-  S2 (leader, term 3): 1 1 2
-  committed 2
-  partition S1 S2 | S3 S4 S5
-  faults last`)
-	return b.String()
 }
 
 // leaderAdvice asks for the term of a labelled leader that has none, and can't be the leader of the latest term or the

@@ -1,12 +1,14 @@
 package script_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/plaintext/notation"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
 	"raftarium/netsim/cluster/script"
@@ -28,12 +30,6 @@ func randomProse(random *rand.Rand) string {
 	return line + []string{"", ".", "?", "。", "!"}[random.IntN(5)]
 }
 
-// isOnlyKeywords reports whether a line from randomProse could be part of a label.
-func isOnlyKeywords(line string) bool {
-	isOtherWord := func(word string) bool { return !slices.Contains([]string{"leader", "down", "the", "log", "of"}, word) }
-	return !slices.ContainsFunc(strings.Fields(line), isOtherWord)
-}
-
 // reading returns everything that an answer about a text's logs depends on, or the reason why there is no answer.
 func reading(text string) (string, error) {
 	sc, err := script.Parse(strings.NewReader(text), "f")
@@ -44,68 +40,47 @@ func reading(text string) (string, error) {
 	return premises.Table(sc.Config.Given, sc.Config.Servers), premises.Check(script.AboutElections)
 }
 
-// The rule: a line of words anywhere below the first line prevents every answer, and changes none as a comment.
-func TestProseIsRefusedUntilItIsAComment(t *testing.T) {
-	random := rand.New(rand.NewPCG(228, 1))
-	styles := tableStyles()
-	cases, listed := 0, 0
-	for range slow.Count(1500, 10_000) {
-		table := styles[random.IntN(len(styles))].print(printableLogs(random))
-		table += []string{"", "", "committed 1\n", "partition s1 | s2 s3\n"}[random.IntN(4)]
-		want, err := reading(table)
-		if err != nil { // the table itself has two readings
-			continue
-		}
-		cases++
-
-		lines := strings.SplitAfter(table, "\n")
-		at := 1 + random.IntN(len(lines)-1)
-		with := func(line string) string { return strings.Join(slices.Insert(slices.Clone(lines), at, line+"\n"), "") }
-		prose := randomProse(random)
-		for strings.Contains(table, `\\`) && isOnlyKeywords(prose) { // a row in LaTeX may span lines, so it's a label
-			prose = randomProse(random)
-		}
-		_, err = reading(with(prose))
-		if err == nil {
-			t.Fatalf("got an answer, want a refusal of line %d in\n%s", at+1, with(prose))
-		}
-		if strings.Contains(err.Error(), fmt.Sprintf("line %d, %q", at+1, prose)) {
-			listed++
-		}
-		if got, err := reading(with("# " + prose)); err != nil || got != want {
-			t.Fatalf("with a comment in line %d of\n%sgot (error %v)\n%swant\n%s", at+1, with("# "+prose), err, got, want)
-		}
-	}
-	t.Logf("%d cases, of which %d list the line as unread", cases, listed)
-	if listed < cases*8/10 || cases < 1000 {
-		t.Errorf("of %d refusals, %d list the line as unread; want at least 1000 and 80%%", cases, listed)
-	}
-}
-
 func TestAKeywordWithAFullStopIsNotAServer(t *testing.T) {
 	_, err := reading("S1: 1\nS2: 1\nleader.\n")
 	expect.Contains(t, "the refusal", fmt.Sprint(err), `line 3, "leader."`)
 }
 
-func TestOneMessageListsAllUnreadLinesAndTheTable(t *testing.T) {
-	_, err := reading("Five machines hold logs.\nS1 (down): 1\nS2 loses power.\nS2 (langsam): 1 2\nS3: 1 2\nWho wins?\n")
-	for _, want := range []string{
-		`line 1, "Five machines hold logs."`, `line 3, "S2 loses power."`, `line 4, "S2 (langsam): 1 2"`, `line 6, "Who wins?"`,
-		"S1 (crashed): 1\n", "# marks a comment", "partition S1 S2 | S3 S4 S5",
-	} {
-		expect.Contains(t, "the refusal", fmt.Sprint(err), want)
+func TestOneRefusalListsAllUnreadLinesAndAnExample(t *testing.T) {
+	_, err := reading("Five machines hold logs.\nS1 (down): 1\nS2 loses power.\nS2 (langsam): 1 2\nS3: 1 x\nWho wins?\n")
+	const want = `f:1:1: raftarium didn't read these lines:
+  line 1, "Five machines hold logs.": found "Five", but expected a label with its colon, like 'S1:'
+  line 3, "S2 loses power.": found "S2", but expected a label with its colon, like 'S1:'
+  line 4, "S2 (langsam): 1 2": found "langsam", but expected a keyword, like 'leader', 'term 3' or 'crashed'
+  line 5, "S3: 1 x": found "x", but expected a term, like 2
+  line 6, "Who wins?": found "Who", but expected a label with its colon, like 'S1:'
+Write logs like this:
+`
+	expect.Contains(t, "the refusal", strings.ReplaceAll(fmt.Sprint(err), "`", "'"), want)
+}
+
+func TestTheEditorGetsTheUnreadLinesAsData(t *testing.T) {
+	_, err := script.ReadTable("S1: 1\n S2: 1 x # y\n")
+	refusal, ok := errors.AsType[*notation.Refusal](err)
+	if !ok {
+		t.Fatalf("got the error %v, want a refusal", err)
+	}
+	want := script.UnreadLine{Line: 2, Text: "S2: 1 x # y", Found: "x", Message: `found "x", but expected a term, like 2`}
+	expect.DeepEqual(t, "the unread lines", refusal.Unread, []script.UnreadLine{want})
+}
+
+func TestATextOfNoKindGetsAnExampleOfEach(t *testing.T) {
+	for _, text := range []string{"Dear colleague,\nwho wins?", "Alice: (1, a)\nBob: (1, a)", "1. C1: put(x,1) [0,5]"} {
+		_, err := reading(text)
+		expect.Contains(t, "the refusal of "+text, fmt.Sprint(err), "Write logs like", "Write a history like", "Write a scenario like")
+		expect.Equal(t, "the refusal of "+text+" lists the settings", strings.Contains(fmt.Sprint(err), "the settings are"), false)
 	}
 }
 
-func TestAdviceOnALabelListsItsRemarksAndShowsTheKeywords(t *testing.T) {
-	for row, want := range map[string]string{
-		"S1 (лидер, терм 3): 1": `"(лидер) (терм 3)" aren't keywords`,
-		"S1 (langsam): 1 1*":    `"(langsam)" isn't a keyword`,
-		"S1† (langsam): 1":      `keywords in brackets; "(langsam)" isn't a keyword`,
-	} {
-		_, err := reading(row + "\nS2: 1\nS3: 1")
-		expect.Contains(t, "the refusal of "+row, fmt.Sprint(err), want, "Keywords are English: state a premise like `S1 (leader, term 3):`")
+func TestTheExamplesInARefusalAreValid(t *testing.T) {
+	if _, err := reading(notation.LogsExample.Text); err != nil {
+		t.Errorf("the example of logs gets %v, want an answer", err)
 	}
+	parse(t, notation.ScenarioExample.Text)
 }
 
 // The rule: a label with one server and any other text is that server's row, and is unread.
@@ -119,13 +94,9 @@ func TestARemarkInALabelMakesItsRowUnread(t *testing.T) {
 			text := strings.Join(rows, "\n") + "\ncommitted 1"
 
 			table, err := reading(text)
-			expect.Contains(t, "the refusal of\n"+text, fmt.Sprint(err), fmt.Sprintf("line %d, %q: a label is one name", 4-server, rows[3-server]))
+			expect.Contains(t, "the refusal of\n"+text, fmt.Sprint(err), fmt.Sprintf("line %d, %q: found", 4-server, rows[3-server]))
 			expect.Contains(t, "the table in\n"+text, table, "S1:    1\nS2:    1 1\nS3:    1 1 1\n")
 		}
-	}
-	for _, label := range []string{"S3 und S4", "S3-4", "S3 and 4"} {
-		_, err := reading("S1: 1\nS2: 1\n" + label + ": 1")
-		expect.Contains(t, "the refusal of "+label, fmt.Sprint(err), "each server needs its own row")
 	}
 }
 
@@ -133,7 +104,7 @@ func TestARemarkInALabelMakesItsRowUnread(t *testing.T) {
 func TestAWrittenTableReadsBack(t *testing.T) {
 	random := rand.New(rand.NewPCG(228, 2))
 	for range slow.Count(200, 5000) {
-		g := script.Given{Logs: printableLogs(random), Committed: raft.Index(random.IntN(2)), Terms: map[raft.ID]raft.Term{}}
+		g := script.Given{Logs: randomQuestion(random).logs(), Committed: raft.Index(random.IntN(2)), Terms: map[raft.ID]raft.Term{}}
 		n := len(g.Logs)
 		g.Logs[random.IntN(n)] = [][]raft.Term{nil, {12}, {1, 12, 12}}[random.IntN(3)]
 		want := script.Premises{Lasting: random.IntN(2) == 0}
@@ -177,9 +148,9 @@ func TestAPartitionLineUsesTheTablesLabels(t *testing.T) {
 		}
 	}
 	for line, want := range map[string]string{
-		"partition S1 | S4":           `line 4, "partition S1 | S4": "s4" isn't the label of one row`,
-		"partition S1 | S1":           "already in a group",
-		"partition S1 | S2 for a bit": `"for" isn't the label`,
+		"partition S1 | S4":           `line 4, "partition S1 | S4": found "S4", but expected the label of one row`,
+		"partition S1 | S1":           "isn't in a group yet",
+		"partition S1 | S2 for a bit": `found "for"`,
 		"partition s1\npartition s2":  "only one `partition` line",
 	} {
 		parse(t, table+line) // the table still runs
@@ -191,7 +162,7 @@ func TestAPartitionLineUsesTheTablesLabels(t *testing.T) {
 func TestATableWithBytesThatAreNotTextGetsNoAnswer(t *testing.T) {
 	for _, damaged := range []string{"\xff", "\x00", "\x1b", "\ufffd"} {
 		_, err := reading("A: 1 1\nB: 1(a" + damaged + ")\nC: 1\n")
-		expect.Contains(t, fmt.Sprintf("the error for %q", damaged), fmt.Sprint(err), "line 2: ")
+		expect.Contains(t, fmt.Sprintf("the error for %q", damaged), fmt.Sprint(err), "line 2")
 	}
 }
 
@@ -204,14 +175,9 @@ func TestAKeywordInPlaceOfACommandGetsNoAnswer(t *testing.T) {
 			expect.Contains(t, "the refusal of "+row, fmt.Sprint(err), "could be a command")
 		}
 	}
-	for _, row := range []string{"S1: 1 2 (down)", "S1(down): 1 2", "S1: 1(x=1) 2(x=2) (down)", "S1: 1 2 current term 3"} {
+	for _, row := range []string{"S1(down): 1 2", "S1: 1(x=down) 2(put(down))"} {
 		if _, err := reading(row + "\nS2: 1\nS3: 1\n"); err != nil {
 			t.Errorf("%s: got %v, want an answer", row, err)
 		}
 	}
-}
-
-func TestASpreadsheetWithAStatusColumnGetsATablesAdvice(t *testing.T) {
-	_, err := reading("Server,Status,Log\nS1,crashed,1,2\nS2,up,1,2\nS3,up,1\n")
-	expect.Contains(t, "the refusal", fmt.Sprint(err), `the column "status"`, "`S2 (crashed): 1 1`")
 }

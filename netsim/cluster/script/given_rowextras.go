@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftarium/internal/plaintext"
+	"raftarium/internal/plaintext/notation"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
@@ -62,15 +63,19 @@ func headerRowExtras(source Source, g Given) (extras rowExtras) {
 		if errors.Is(err, logrows.ErrHole) && extras.hole == "" { // Parse reads "log s1 1,,2" as two entries
 			extras.hole = fmt.Sprintf("In S%d's log, %v.", row.ID, err)
 		}
+		typed := notation.Line{Number: n, Typed: line}
 		if errors.Is(err, logrows.ErrHole) && strings.Contains(line, "\t\t") {
-			const advice = "its tabs could be a gap, or only align the terms: write it like `log s1 1 1 2`"
-			extras.unread = append(extras.unread, UnreadLine{Line: n, Advice: advice})
+			const choice = "a log with a gap, or one whose tabs only align the terms: write it like `log s1 1 1 2`"
+			extras.unread = append(extras.unread, typed.Unread(notation.TwoReadings("", choice)))
 		}
-		if row.ID == raft.None {
+		if row.ID != raft.None && err != nil && strings.Contains(line, "[") { // Parse reads "log s1 [1][1]" without its marks
+			extras.unread = append(extras.unread, typed.Unread(err))
+		}
+		if row.ID == raft.None || err != nil {
 			continue
 		}
-		if err == nil && row.WhyUnread != "" {
-			extras.unread = append(extras.unread, UnreadLine{Line: n, Advice: row.WhyUnread})
+		if row.Doubt != nil {
+			extras.unread = append(extras.unread, typed.Unread(row.Doubt))
 		}
 		if row.OldLeader {
 			extras.oldLeaders = append(extras.oldLeaders, row.ID)
@@ -81,7 +86,6 @@ func headerRowExtras(source Source, g Given) (extras rowExtras) {
 		if row.Down {
 			extras.down = append(extras.down, row.ID)
 		}
-		extras.remarks = append(extras.remarks, row.Remarks...)
 		extras.rows = append(extras.rows, row)
 	}
 

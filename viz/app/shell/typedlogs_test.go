@@ -106,7 +106,7 @@ func TestTypingAQuestionGivesTheSameLogsAsPastingIt(t *testing.T) {
 			if logs, err := script.ReadLogs(question); err != nil || logs.Premises.Unread != nil { // the first row may look like a heading
 				status := typed.node("editor/status").Label
 				isRefused := strings.HasPrefix(status, "Not a set") || strings.HasPrefix(status, "Some text wasn't read")
-				expect.Equal(t, when+": refused like the paste, unless it has no labels", isRefused, strings.Contains(question, ":"))
+				expect.Equal(t, when+": refused like the paste, unless it has no labels", isRefused, strings.ContainsAny(question, ":("))
 				continue
 			}
 			expect.Equal(t, when+": the draft", typed.editor.String(), pasted.editor.String())
@@ -181,7 +181,7 @@ func TestEnterStaysInARowWithAMistake(t *testing.T) {
 		r := open(t, laptop)
 		r.key("@")
 		r.typeRows(rows + "\n")
-		expect.Contains(t, "the status", r.node("editor/status").Label, `"q"`, "like “S1: 1 1 2”, or with commands and a remark “S1: 1(x=3) 2(y=1) # slow”.")
+		expect.Contains(t, "the status", r.node("editor/status").Label, `found "q", but expected a term`)
 		r.enterKeys("<<<1")
 		expect.Equal(t, fmt.Sprintf("the draft after correcting %q", rows), r.editor.String(), "log s1 1 1 2\nlog s2 1 1\n")
 	}

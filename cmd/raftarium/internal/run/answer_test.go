@@ -149,7 +149,7 @@ func TestQuestionsOnGivenLogsGetAnAnswerOrAdvice(t *testing.T) {
 		{crashed, "--at 0s --about electable:s2", 0, "Yes with the servers that are up, and also"},
 		{crashed, "--at 0s --about safe:2", 0, "No with the servers that are up. Yes after"},
 		{figure8c, "--at 0s --about committable:2:3", 0, "Yes. S5 has the entry"},
-		{"124\n124\n124\n1\n13\n", "--at 0s --about committable:2:3", 0, "No. No log can have both"},
+		{"1 2 4\n1 2 4\n1 2 4\n1\n1 3\n", "--at 0s --about committable:2:3", 0, "No. No log can have both"},
 		{figure8c, "--at 0s --about committable:2", 2, "like committable:2:2"},
 	} {
 		t.Run(c.args, func(t *testing.T) {

@@ -6,60 +6,41 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/internal/plaintext/notation"
 	"raftarium/internal/words"
 )
 
 // People often write an entry's command after its term, as in "S1: 1(x=2) 1(y=3)". The logs keep only the terms, but we
 // still compare the commands, because different commands with the same index and term violate Log Matching.
 
-// annotation is ignored text in parentheses after an entry. "S1: 1(x=2) 1 2 (slow)" has two:
-//
-//	{text: "x=2", entriesAfter: 2, inline: true}
-//	{text: "slow", entriesAfter: 0, inline: false}
-type annotation struct {
-	text         string
-	entriesAfter int  // counted from the end, because the label may contain a number
-	inline       bool // false if detached at the row's end, where it may describe the server
-}
+// assignmentOrCall matches the start of "x=2" and "put(x,2)".
+var assignmentOrCall = regexp.MustCompile(`^(\pL[\pN_]* *(=|←|<-|:=)|[\pL_]+\()`)
 
-// newAnnotation builds an annotation from its text and the rest of the line on either side. pairs means that entries
-// are index-term pairs.
-func newAnnotation(before, text, after string, pairs bool) annotation {
-	numbers := slices.DeleteFunc(splitWords(after), func(word string) bool { return !hasDigit(word) })
-	entries := len(numbers)
-	if pairs {
-		entries /= 2
-	}
-	touchesEntry := strings.TrimRight(before, digits) != before
-	return annotation{text: text, entriesAfter: entries, inline: touchesEntry || entries > 0}
-}
-
-var (
-	// normalizeCommand makes different spellings of a command compare equal.
-	normalizeCommand = strings.NewReplacer(" ", "", "←", "=", "<-", "=", ":=", "=").Replace
-	assignment       = regexp.MustCompile(`^[a-z] *(=|←|<-|:=) *[^ ,;]+$`)
-)
-
-// commandsOf returns the command of each of the row's entries, or "" where it has none. An assignment such as "x=2" is
-// always a command. Other text counts only if every entry has some, as in "1(add) 2(mov)", because "1 2(committed)" is
-// a remark.
-func commandsOf(r *row, entries int) []string {
-	commands := make([]string, entries)
-	for _, a := range r.annotations {
-		if i := entries - 1 - a.entriesAfter; i >= 0 && commands[i] == "" {
-			commands[i] = a.text
+// checkCommands rejects a command that could be a remark, as in "1 2(lost)" and "1 (slow)". An assignment or a call is
+// always a command. Other text is one if every entry of the row has some, unless it begins with a keyword.
+func checkCommands(entries []entry) error {
+	lacksCommand := slices.ContainsFunc(entries, func(e entry) bool { return e.command == "" })
+	for _, e := range entries {
+		if e.command == "" || assignmentOrCall.MatchString(e.command) {
+			continue
+		}
+		isAssignment := !e.isDetached && strings.ContainsAny(e.command, "=←")
+		mayBeRemark := (lacksCommand && !isAssignment) || (e.isDetached && len(entries) == 1)
+		if mayBeRemark || beginsWithKeyword(e.command) {
+			return notation.TwoReadings("("+e.command+")",
+				"a command or a remark: write a command like `1(x=2)`, a keyword in the label, and a remark after a #")
 		}
 	}
-
-	isInline := slices.ContainsFunc(r.annotations, func(a annotation) bool { return a.inline })
-	isComplete := isInline && !slices.Contains(commands, "")
-	for i, text := range commands {
-		if !assignment.MatchString(text) && (!isComplete || namesVariable(text) || strings.ContainsAny(text, ",;")) {
-			commands[i] = ""
-		}
-	}
-	return commands
+	return nil
 }
+
+func beginsWithKeyword(command string) bool {
+	parts := letterRuns(command)
+	return len(parts) > 0 && oneOf(parts[0], downWords+" "+roleWords+" term currentterm committed uncommitted commit commitindex")
+}
+
+// normalizeCommand makes different spellings of a command compare equal.
+var normalizeCommand = strings.NewReplacer(" ", "", "←", "=", "<-", "=", ":=", "=").Replace
 
 // CompareCommands describes the first two entries that have the same index and term, but different commands. It returns
 // "" if there are none.

@@ -6,132 +6,217 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
+	"raftarium/internal/plaintext/notation"
 	"raftarium/raft"
 )
 
-// This file parses a row's cells, the text after its label, into terms.
+// form is the shape of an entry's numbers.
+type form uint8
 
-// termsOfPairs parses index-term pairs in either order. Both "(1,5) (2,7)" and "(5,1) (7,2)" yield 5 and 7.
-func termsOfPairs(text string) ([]string, error) {
-	groups := strings.Split(text, "(")
-	if len(splitWords(groups[0])) > 0 {
-		return nil, notAPairError(groups[0])
-	}
+const (
+	single form = iota // "2"
+	dotted             // "2.1"
+	paired             // "(1,2)"
+)
 
-	var left, right []string
-	for _, group := range groups[1:] {
-		pair := splitWords(group)
-		if len(pair) != 2 {
-			return nil, notAPairError("(" + group)
-		}
-		left = append(left, pair[0])
-		right = append(right, pair[1])
-	}
+// entry is a log entry as it's written.
+type entry struct {
+	text        string
+	form        form
+	left, right int // right is 0 in the form single
+	command     string
+	isDetached  bool // a space precedes the command
 
-	switch {
-	case countsUp(left):
-		return right, nil
-	case countsUp(right):
-		return left, nil
-	}
-	return nil, errPairs
+	// The entry's place in a plain line, in characters. Both are 0 in a cell.
+	column, spacesBefore int
 }
 
-func notAPairError(text string) error {
-	return fmt.Errorf("%.30q isn't a pair of an index and a term: write pairs like `(1,1) (2,1) (3,2)`, or only the terms, like `S1: 1 1 2`",
-		strings.Trim(text, " "+tableDelimiters))
-}
-
-var errPairs = errors.New("the indexes in these pairs must count up from 1, like `(1,1) (2,1) (3,2)`")
-
-// checkParentheses accepts parentheses around a whole log, as in "(1 1 2)". It refuses "(1,2)" and "1 1 (2)".
-func checkParentheses(text string) error {
-	words := splitWords(text)
-	mayBePair := strings.Count(text, "(") == 1 && len(words) == 2 && slices.Contains(words, "1")
-	if mayBePair {
-		return errors.New("this could be two terms, or an index and a term: write only the terms, like `1 1`")
-	}
-
-	_, afterOpening, _ := strings.Cut(text, "(")
-	inside, _, _ := strings.Cut(afterOpening, ")")
-	if len(splitWords(inside)) < len(words) {
-		return errors.New("a number in brackets might not be an entry: remove it, or put a current term in the label, " + termExample)
-	}
-	return nil
-}
+const (
+	wantTerm = "a term, like 2"
+	marks    = "an entry with a mark for a commit, or a plain one: remove the mark, and state any commit in a line like `committed 2`"
+)
 
 // ErrHole is the error for an empty cell before an entry.
 var ErrHole = errors.New("a log can't have gaps (Log Matching, §5.3)")
 
-// entriesOfCells parses a plain list of entries. Trailing empty cells are padding, so "1,2,," has two entries, whereas
-// "1,,2" has a hole.
-func entriesOfCells(text string) (words []string, err error) {
-	filledCells := 0
-	for _, cell := range splitCells(text) {
-		cellWords := splitWords(cell)
-		if len(cellWords) == 0 {
-			cellWords = []string{"-"}
-		}
-		if hasDigit(cell) {
-			filledCells++
-		}
-		words = append(words, cellWords...)
-	}
-
-	for len(words) > 0 && isEmptyCell(words[len(words)-1]) {
-		words = words[:len(words)-1]
-	}
-	if i := slices.IndexFunc(words, isEmptyCell); i >= 0 {
-		return nil, fmt.Errorf("index %d is empty, but %w", i+1, ErrHole)
-	}
-
-	logBesideOtherCells := filledCells > 1 && len(words) > filledCells // "3 | 1 1 2"
-	if logBesideOtherCells && visibleDelimiter.MatchString(text) && !slices.ContainsFunc(words, hasLetter) {
-		return nil, errors.New("a cell with several terms seems to be the whole log, so the other cells may not be entries: write only the terms, like `S1: 1 1 2`")
-	}
-	return words, nil
+// piece is an entry's text, or "" for an empty cell.
+type piece struct {
+	text                 string
+	column, spacesBefore int
 }
 
-var visibleDelimiter = regexp.MustCompile(`[,;|]`)
+// splitLog splits a log at spaces, commas, semicolons and bars, and removes the brackets around a list. column is the
+// position of text in its line.
+func splitLog(text string, column int) (pieces []piece, isList bool) {
+	trimmed := strings.TrimSpace(text)
+	isOneGroup := notation.IndexOutside(trimmed, func(rune) bool { return true }) < 0 && !strings.Contains(trimmed, "][")
+	isList = isOneGroup && strings.HasPrefix(trimmed, "[") && strings.HasSuffix(trimmed, "]")
+	if isList {
+		text = trimmed[1 : len(trimmed)-1]
+	}
 
-// splitCells splits text at commas, semicolons and bars, or failing that at tabs. It keeps empty cells.
-func splitCells(text string) []string {
-	if visibleDelimiter.MatchString(text) {
-		return visibleDelimiter.Split(text, -1)
+	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|", r) }
+	for {
+		start := strings.IndexFunc(text, func(r rune) bool { return !isSeparator(r) })
+		if start < 0 {
+			return pieces, isList
+		}
+		gap := text[:start]
+		length := notation.IndexOutside(text[start:], isSeparator)
+		if length < 0 {
+			length = len(text) - start
+		}
+
+		cellEnds := strings.Count(gap, ",") + strings.Count(gap, ";") + strings.Count(gap, "|")
+		if cellEnds > 1 || (len(pieces) > 0 && strings.Contains(gap, "\t\t")) {
+			pieces = append(pieces, piece{})
+		}
+		p := piece{text: text[start : start+length], column: column + utf8.RuneCountInString(gap)}
+		if !isList && strings.Trim(gap, " ") == "" {
+			p.spacesBefore = len(gap)
+		}
+		pieces = append(pieces, p)
+		column = p.column + utf8.RuneCountInString(p.text)
+		text = text[start+length:]
 	}
-	log := strings.TrimSpace(text)
-	if strings.Contains(log, " ") && !strings.Contains(log, "\t") {
-		return []string{log} // the terms are space-separated, so leading tabs are just indentation
-	}
-	return strings.Split(text, "\t")
 }
 
-func isEmptyCell(word string) bool { return strings.Trim(word, "-_") == "" || word == "empty" }
+func isEmptyPiece(text string) bool {
+	return strings.Trim(text, "-") == "" || oneOf(text, "empty (empty)")
+}
 
-// parseTerms converts words to terms, enforcing MaxEntries and MaxTerm.
-func parseTerms(words []string) (log []raft.Term, err error) {
-	if len(words) > MaxEntries {
-		return nil, fmt.Errorf("a log can have at most %d entries", MaxEntries)
+// parseEntries parses a log. Empty pieces at its end are padding.
+func parseEntries(pieces []piece) (entries []entry, err error) {
+	for len(pieces) > 0 && isEmptyPiece(pieces[len(pieces)-1].text) {
+		pieces = pieces[:len(pieces)-1]
 	}
-	for _, word := range words {
-		n, ok := parseNumber(word)
+
+	hole := 0 // the first empty index
+	for _, p := range pieces {
+		last := len(entries) - 1
+		command, isCommand := cutBrackets(p.text)
+		if isCommand && last >= 0 && entries[last].command == "" && hasLetter(command) && !startsWithDigit(command) {
+			entries[last].command = command
+			entries[last].isDetached = true
+			continue
+		}
+		if isEmptyPiece(p.text) {
+			if hole == 0 {
+				hole = len(entries) + 1
+			}
+			continue
+		}
+
+		e, err := parseEntry(p)
+		switch {
+		case err != nil:
+			return nil, err
+		case hole > 0:
+			return nil, fmt.Errorf("index %d is empty, but %w", hole, ErrHole)
+		case len(entries) == MaxEntries:
+			return nil, notation.Expected(p.text, fmt.Sprintf("the end of the row, because a log can have at most %d entries", MaxEntries))
+		}
+		entries = append(entries, e)
+	}
+	return entries, checkCommands(entries)
+}
+
+func startsWithDigit(text string) bool { return strings.IndexAny(text, digits) == 0 }
+
+// cutBrackets returns the text within a pair of parentheses that enclose all of it.
+func cutBrackets(text string) (inside string, ok bool) {
+	depth := 0
+	for i, r := range text {
+		if r == '(' {
+			depth++
+		} else if r == ')' {
+			depth--
+		}
+		if depth == 0 && i < len(text)-1 {
+			return "", false
+		}
+	}
+	if depth != 0 || len(text) < len("()") {
+		return "", false
+	}
+	return strings.TrimSpace(text[1 : len(text)-1]), true
+}
+
+// entryPattern captures a term, the two parts of a dotted entry or of a pair, and the rest.
+var entryPattern = regexp.MustCompile(`^(?:(\d+)(?:\.(\d+))?|\( *(\d+) *, *(\d+) *\))(.*)$`)
+
+func parseEntry(p piece) (entry, error) {
+	hasMarks := strings.ContainsAny(p.text, "*[]") && strings.ContainsAny(p.text, digits)
+	if hasMarks && strings.Trim(p.text, digits+"*^[], ") == "" {
+		return entry{}, notation.TwoReadings(p.text, marks)
+	}
+	m := entryPattern.FindStringSubmatch(p.text)
+	if m == nil {
+		return entry{}, notation.Expected(p.text, wantTerm)
+	}
+	command, hasCommand := cutBrackets(m[5])
+	if m[5] != "" && !hasCommand {
+		return entry{}, notation.Expected(p.text, wantTerm+", or a term with its command, like 2(x=1)")
+	}
+
+	e := entry{text: p.text, command: command, column: p.column, spacesBefore: p.spacesBefore}
+	numbers := []string{m[1]}
+	if m[2] != "" {
+		e.form = dotted
+		numbers = m[1:3]
+	} else if m[3] != "" {
+		e.form = paired
+		numbers = m[3:5]
+	}
+	for i, text := range numbers {
+		n, ok := parseNumber(text)
 		if !ok || n < 1 || n > MaxTerm {
-			return nil, fmt.Errorf("%.20q isn't a term: terms are numbers from 1 to %d, like `S1: 1 1 2`, "+
-				"or with commands and a remark `S1: 1(x=3) 2(y=1) # slow`", word, MaxTerm)
+			return entry{}, notation.Expected(p.text, fmt.Sprintf("a term from 1 to %d", MaxTerm))
 		}
-		log = append(log, raft.Term(n))
+		if i == 0 {
+			e.left = n
+		} else {
+			e.right = n
+		}
 	}
-	return log, nil
+	return e, nil
 }
 
-// splitDigits splits rows such as "112" into one entry per digit, in place.
-func splitDigits(words [][]string) (found bool) {
-	for i, row := range words {
-		if len(row) == 1 && len(row[0]) > 1 && !hasLetter(row[0]) {
-			words[i] = strings.Split(row[0], "")
-			found = true
+// spelling is one meaning of the numbers in an entry.
+type spelling struct {
+	name string
+	form form
+	// term returns log[i]'s term, and whether its other number matches its position. That number must be implied, or
+	// dropping it could hide a difference between two entries with the same index and term.
+	term func(log []entry, i int) (term int, fits bool)
+}
+
+func termFirst(log []entry, i int) (int, bool)  { return log[i].left, log[i].right == i+1 }
+func indexFirst(log []entry, i int) (int, bool) { return log[i].right, log[i].left == i+1 }
+
+var spellings = []spelling{
+	{"TERM", single, func(log []entry, i int) (int, bool) { return log[i].left, true }},
+	{"TERM.NUMBER", dotted, func(log []entry, i int) (int, bool) {
+		firstOfTerm := slices.IndexFunc(log, func(e entry) bool { return e.left == log[i].left })
+		return log[i].left, log[i].right == i-firstOfTerm+1
+	}},
+	{"TERM.INDEX", dotted, termFirst},
+	{"INDEX.TERM", dotted, indexFirst},
+	{"(INDEX,TERM)", paired, indexFirst},
+	{"(TERM,INDEX)", paired, termFirst},
+}
+
+// read returns a log's terms, or an error for the first entry that doesn't fit the spelling.
+func (s spelling) read(log []entry) (terms []raft.Term, err error) {
+	for i, e := range log {
+		term, fits := s.term(log, i)
+		if e.form != s.form || !fits {
+			return nil, notation.Expected(e.text, fmt.Sprintf("entry %d as %s, like the others", i+1, s.name))
 		}
+		terms = append(terms, raft.Term(term))
 	}
-	return found
+	return terms, nil
 }

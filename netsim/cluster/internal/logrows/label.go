@@ -1,130 +1,279 @@
 package logrows
 
 import (
+	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
+
+	"raftarium/internal/plaintext/notation"
+	"raftarium/internal/words"
+	"raftarium/raft"
 )
 
-// The functions in this file expect lowercase text.
+// style is the way in which a label names its server.
+type style uint8
 
-// label is the text before a row's entries, such as "s2", "(b)" or "leader for term 8".
+const (
+	unlabelled style = iota
+	numbered         // "S2", "Server 2", "2)"
+	lettered         // "(b)", "Follower B", "F1", "Follower 1"
+	role             // "Leader", "Crashed follower"
+	named            // "Alice", "node-a", "Host 2"
+)
+
+// The keywords of a label. docs/reference/notation.md lists them.
+const (
+	downWords   = "crashed down dead failed offline stopped"
+	roleWords   = "leader follower candidate"
+	oldWords    = "old former previous stale"
+	serverNouns = "server node replica peer log"
+)
+
+const (
+	wantLabel   = "a label, like `S1:`"
+	wantKeyword = "a keyword, like `leader`, `term 3` or `crashed`"
+)
+
+// label is the parsed text before a row's entries. Row.ID is set only for the style numbered.
 type label struct {
-	text      string // without the term; "" if the row has no label
-	term      string // the digits of a stated current term, or ""
-	delimited bool   // ends in a colon, a delimiter or the term
+	Row
+	style       style
+	hasKeywords bool
+	saysEmpty   bool
+	suffix      string // the 2 of "Host 2"
 }
 
-// cutLabel splits a line without remarks into its label and the rest. The first matching form wins, so the order
-// matters:
-//
-//	form          line                 label        must precede
-//	with a term   s1, term 2: 1 1      s1           the colon, which would leave the term in the label
-//	colon         (a) leader: 1 1      (a) leader   the list marker
-//	list marker   2. 1 1               2.           "no label", because it begins with no letter
-//	no label      1 | 1                             the first cell
-//	several words new leader 1 1       new leader   the bare label, which would be "new"
-//	first cell    follower 1 | 1 | 1   follower 1   the bare label, which would be "follower"
-//	CSV cell      server, 1, 2         server       the bare label, which would be "server, 1"
-//	bare label    s1 1 1               s1
-func cutLabel(line string) (l label, rest string) {
-	line = strings.TrimPrefix(strings.Trim(line, " "), "|")
-	text := strings.TrimLeft(line, " \t")
-
-	if l, rest, ok := cutLabelWithTerm(expandShortTerm(text)); ok {
-		return l, rest
-	}
-	if colon := strings.IndexAny(text, ":="); colon > 0 { // "s1: 1 1"
-		return label{text: text[:colon], delimited: true}, text[colon+1:]
-	}
-	if marker, rest, ok := cutListMarker(text); ok {
-		return label{text: marker, delimited: true}, rest
-	}
-	if strings.IndexFunc(text, unicode.IsLetter) != 0 { // "1 1"
-		return label{}, line // keep leading tabs, which may be empty cells
-	}
-	if l, rest, ok := cutMultiwordLabel(text); ok {
-		return l, rest
-	}
-	if cell := beforeAny(text, "|\t["); cell != text && len(strings.Fields(cell)) <= 2 { // "server 1 | 1 | 1"
-		return label{text: cell, delimited: true}, text[len(cell):]
-	}
-	if match := csvLabel.FindStringSubmatch(text); match != nil {
-		return label{text: match[1], delimited: true}, text[len(match[1]):]
-	}
-	end := bareLabelEnd(text)
-	return label{text: text[:end]}, text[end:]
+// labelWord is a word of a label.
+type labelWord struct {
+	text       string
+	end        int  // its offset in the label, after any closing bracket
+	inBrackets bool // not counting brackets at the label's start, as in "(a)"
 }
 
-// csvCells matches the rest of a CSV row after its label.
-const csvCells = ` *[,;] *(\d\d?|-)? *([,;]\PL*)?$`
+var (
+	labelWordPattern = regexp.MustCompile(`([^\s\pZ(),;:=]+)\)?`)
+	// serverName matches "S2" and "node-2", and captures the number.
+	serverName = regexp.MustCompile(`^(?i:[snpr]|server|node|replica|peer|log)[_-]?(\d+)$`)
+	// letterName matches "b" and "F1". One Chinese character is a word, not a letter.
+	letterName = regexp.MustCompile(`^[\p{Latin}\p{Greek}\p{Cyrillic}]\d*$`)
+)
 
-// csvLabel matches "server, 1, 2" and "alice,1,", but not a title such as "midterm, 2024".
-var csvLabel = regexp.MustCompile(`^(\pL+\d*)` + csvCells)
-
-// csvHostName matches "node-a,1,2" and "db.example.com,1". See delimitHostNames.
-var csvHostName = regexp.MustCompile(`^\pL[\pL\d_]*([-.][\pL\d_]+)+` + csvCells)
-
-// labelWithTerm matches "leader for term 8  1 1" and "s1, current term 2: 1 1".
-var labelWithTerm = regexp.MustCompile(`^(?P<name>.*?)(?P<preposition> for| of| in| at)? *(?:current *)?` +
-	`term[ =]*(?P<term>\d+) *(?P<colon>:?)(?P<rest>.*)`)
-
-// cutLabelWithTerm needs the preposition or the colon, because the numbers in "s1 term 2 2 3" may all be entries.
-func cutLabelWithTerm(text string) (l label, rest string, ok bool) {
-	match := labelWithTerm.FindStringSubmatch(text)
-	if match == nil {
-		return label{}, "", false
+// parseLabel parses one name with its keywords. A word that doesn't fit sets Doubt, and only a label that names no
+// server at all is an error.
+func parseLabel(text string) (label, error) {
+	text = strings.TrimPrefix(strings.TrimSpace(strings.ReplaceAll(text, "**", "")), "- ") // Markdown
+	text = strings.TrimSuffix(text, ":")
+	if open := strings.LastIndex(text, "("); open > strings.LastIndex(text, ")") {
+		return label{}, notation.Expected(text[open:], "a closing bracket")
 	}
-	part := func(name string) string { return match[labelWithTerm.SubexpIndex(name)] }
 
-	nameKind, _ := classifyLabel(part("name"))
-	isServer := nameKind != freeform || describedRole.MatchString(strings.TrimRight(part("name"), " ,"))
-	namesServer := isServer && !containsAny(part("name"), ":", "term")
-	endIsCertain := part("preposition") != "" || part("colon") != ""
-	l = label{text: strings.TrimRight(part("name"), " ,"), term: part("term"), delimited: true}
-	return l, part("rest"), namesServer && endIsCertain
+	p := labelParser{words: splitLabel(text)}
+	for len(p.words) > 0 {
+		if err := p.readWord(); err != nil {
+			return p.label, err
+		}
+	}
+	p.readNames()
+	if p.style == unlabelled {
+		return p.label, notation.Expected(text, wantLabel)
+	}
+	if p.style == numbered && p.ID == raft.None {
+		return label{}, notation.Expected(text, "a server's number from 1, like `S1:`")
+	}
+
+	p.Name = printable(text[:p.nameEnd])
+	p.OldLeader = p.OldLeader && p.HasTerm
+	return p.label, nil
 }
 
-// wordsAndNumbers matches two to four words, a gap, and numbers or a dash.
-var wordsAndNumbers = regexp.MustCompile(`^(\pL[\pL'/-]*(?: [\pL/][\pL'/-]*){1,3})([ \t|,;\[]+)[-\d]\PL*$`)
-
-// cutMultiwordLabel splits off a multi-word label that has no colon. To rule out titles such as "final exam 2", the
-// label must end in "leader", look like "follower a", or be separated from the log by a delimiter or a wide gap.
-func cutMultiwordLabel(text string) (l label, rest string, ok bool) {
-	match := wordsAndNumbers.FindStringSubmatch(text)
-	if match == nil {
-		return label{}, "", false
+func splitLabel(text string) (list []labelWord) {
+	depth, offset := 0, 0
+	for _, at := range labelWordPattern.FindAllStringSubmatchIndex(text, -1) {
+		gap := text[offset:at[2]]
+		depth += strings.Count(gap, "(") - strings.Count(gap, ")")
+		word := strings.TrimSuffix(text[at[2]:at[3]], "'s")
+		list = append(list, labelWord{text: word, end: at[1], inBrackets: depth > 0 && at[2] > 1})
+		offset = at[3]
 	}
-	words, gap := match[1], match[2]
-	rest = text[len(words):]
-
-	first, second, _ := strings.Cut(words, " ")
-	isLetteredRole := slices.Contains(roleWords, first) && len(second) == 1
-	hasClearEnd := isLetteredRole || strings.HasSuffix(words, " leader")
-	isShortCSVRow := csvLabel.MatchString(first+rest) && !isNonServerLabel(words)
-	precedesLog := gap != " " && (describesServer(words) || len(tokens(rest)) > 1 || isShortCSVRow)
-	return label{text: words, delimited: true}, rest, hasClearEnd || precedesLog
+	return list
 }
 
-// cutListMarker splits "(a) 1 1" or "2. 1 1" after its first word.
-func cutListMarker(text string) (marker, rest string, ok bool) {
-	marker = beforeAny(text, " \t")
-	rest = text[len(marker):]
-	endsLikeMarker := strings.HasSuffix(marker, ")") || strings.HasSuffix(marker, ".")
-	mayBeEntry := strings.ContainsAny(marker, ",;") || strings.Contains(rest, "(") // "(1,1) (2,1)"
-	return marker, rest, endsLikeMarker && !mayBeEntry
+// printable quotes a name that is long, or that could disturb a terminal.
+func printable(name string) string {
+	const maxRunes = 30
+	if strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsGraphic(r) }) {
+		return notation.Quote(name)
+	}
+	return words.Head(name, maxRunes)
 }
 
-// bareLabelEnd returns the length of a label without punctuation. The label has one word in "s1 1 1", and
-// two in "server 1 1 1".
-func bareLabelEnd(text string) int {
-	first := beforeAny(text, " ,;")
-	words := strings.Fields(text)
-	needsNumber := len(first) > 1 && slices.Contains(serverWords, first)
-	if !needsNumber || len(words) < 2 {
-		return len(first)
+// labelParser reads a label's keywords, and sets the other words aside as its names.
+type labelParser struct {
+	label
+	words   []labelWord // still to be read
+	names   []labelWord
+	nameEnd int // the length of Name
+
+	hasRole, hasNoun bool
+	// takesName is the first role or filler outside the brackets. It serves as the name, so "Isolated leader" has a word
+	// too many.
+	takesName string
+}
+
+func (p *labelParser) peek(n int) string {
+	if n >= len(p.words) {
+		return ""
 	}
-	secondStart := len(first) + strings.Index(text[len(first):], words[1])
-	return secondStart + len(beforeAny(words[1], ",;"))
+	return strings.ToLower(p.words[n].text)
+}
+
+func (p *labelParser) readWord() error {
+	if number, length := p.termPhrase(); length > 0 {
+		p.words = p.words[length:]
+		return p.setTerm(number)
+	}
+
+	word, lower := p.words[0], p.peek(0)
+	length := 1
+	switch {
+	case oneOf(lower, downWords):
+		p.Down = true
+	case lower == "empty":
+		p.saysEmpty = true
+	case oneOf(lower, oldWords) && p.peek(1) == "leader":
+		length = 2
+		p.OldLeader = true
+		p.hasRole = true
+	case oneOf(lower, roleWords):
+		p.Leader = p.Leader || lower == "leader"
+		p.Candidate = p.Candidate || lower == "candidate"
+		p.hasRole = true
+	case oneOf(lower, serverNouns):
+		p.hasNoun = true
+	case oneOf(lower, "the of"), oneOf(lower, "new current") && p.peek(1) == "leader":
+	default:
+		p.names = append(p.names, word)
+		if !word.inBrackets {
+			p.nameEnd = word.end
+		}
+		p.words = p.words[1:]
+		return nil
+	}
+
+	p.hasKeywords = true
+	if !word.inBrackets {
+		p.nameEnd = p.words[length-1].end
+		if !oneOf(lower, downWords) {
+			p.takesName = cmp.Or(p.takesName, word.text)
+		}
+	}
+	p.words = p.words[length:]
+	return nil
+}
+
+// termPhrase returns the number in a phrase like "for term 3" or "t3" at the next word, and the phrase's length in
+// words. The length is 0 if there is no such phrase.
+func (p *labelParser) termPhrase() (number string, length int) {
+	if oneOf(p.peek(0), "for of in at") {
+		length++
+	}
+	if short, ok := strings.CutPrefix(p.peek(length), "t"); ok && p.hasRole && isNumber(short) {
+		return short, length + 1
+	}
+	if p.peek(length) == "current" {
+		length++
+	}
+	if oneOf(p.peek(length), "term currentterm") {
+		return p.peek(length + 1), min(length+2, len(p.words))
+	}
+	return "", 0
+}
+
+func (p *labelParser) setTerm(text string) error {
+	n, ok := parseNumber(text)
+	if !ok || n > MaxTerm || p.HasTerm {
+		return notation.Expected(text, fmt.Sprintf("one current term up to %d, like `term 3`", MaxTerm))
+	}
+	p.Term = raft.Term(n)
+	p.HasTerm = true
+	p.hasKeywords = true
+	return nil
+}
+
+// readNames sets the style from the words that aren't keywords.
+func (p *labelParser) readNames() {
+	if p.hasRole {
+		p.style = role
+	}
+	if len(p.names) == 0 {
+		return
+	}
+
+	// A server's number counts wherever it is, so that a run puts "Isolated S2" in the right place.
+	first := max(slices.IndexFunc(p.names, func(w labelWord) bool { return serverName.MatchString(w.text) }), 0)
+	name := p.names[first]
+	others := slices.Delete(slices.Clone(p.names), first, first+1)
+	if !p.readName(name) {
+		p.style = cmp.Or(p.style, named)
+		others = p.names
+	} else if p.style == named && len(others) > 0 && isSuffix(others[0]) {
+		p.suffix = others[0].text
+		others = others[1:]
+	} else {
+		p.nameEnd = max(p.nameEnd, name.end) // "Leader (S1)"
+	}
+
+	if len(others) > 0 {
+		p.Doubt = notation.Expected(others[0].text, wantKeyword)
+	}
+}
+
+func isSuffix(w labelWord) bool {
+	return !w.inBrackets && (isNumber(w.text) || letterName.MatchString(w.text))
+}
+
+// readName reports whether the word can name a server.
+func (p *labelParser) readName(w labelWord) bool {
+	text := strings.TrimSuffix(w.text, ".")
+	if match := serverName.FindStringSubmatch(text); match != nil {
+		p.setNumber(match[1])
+		return true
+	}
+
+	switch {
+	case isNumber(text) && !w.inBrackets && (p.hasNoun || !p.hasRole):
+		p.setNumber(text)
+	case w.inBrackets && p.takesName == "":
+		return false
+	case isNumber(text) && !w.inBrackets, letterName.MatchString(text):
+		p.style = lettered
+	case w.inBrackets || p.takesName != "" || !isName(text):
+		return false
+	default:
+		p.style = named
+	}
+	return true
+}
+
+func (p *labelParser) setNumber(text string) {
+	n, ok := parseNumber(text)
+	if !ok {
+		n = raft.MaxServers + 1
+	}
+	p.style = numbered
+	p.ID = raft.ID(min(n, raft.MaxServers+1))
+}
+
+// isName reports whether a word is like "Alice" or "node-a". It mustn't hide a keyword, as "old-leader" does.
+func isName(word string) bool {
+	isSign := func(r rune) bool {
+		return !unicode.In(r, unicode.L, unicode.M, unicode.N) && !strings.ContainsRune("-_.", r)
+	}
+	isKeyword := func(part string) bool { return oneOf(part, downWords+" leader") }
+	first, _ := utf8.DecodeRuneInString(word)
+	return unicode.IsLetter(first) && !strings.ContainsFunc(word, isSign) && !slices.ContainsFunc(letterRuns(word), isKeyword)
 }

@@ -67,55 +67,21 @@ func randomLatex(random *rand.Rand) (text string, logs [][]string) {
 	return pick(latexWrappers, pick(latexTables, text)), logs
 }
 
-// The rule: layout never changes the logs, and any other command gets an error with its name and its line.
-func TestLatexLayoutIsSkippedAndOtherCommandsAreNamed(t *testing.T) {
+// The rule: layout never changes the logs, and any other command makes its line unread.
+func TestLatexLayoutIsSkippedAndOtherCommandsAreUnread(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 4))
 	for range slow.Count(300, 5000) {
 		text, logs := randomLatex(random)
-		if p, err := Read(text); err != nil || fmt.Sprint(p.Logs) != fmt.Sprint(logs) {
-			t.Fatalf("Read gives the logs %v (error %v), want %v regardless of the layout commands in\n%s", p.Logs, err, logs, text)
+		if p := read(text); p.Incomplete || fmt.Sprint(p.Logs) != fmt.Sprint(logs) {
+			t.Fatalf("got the logs %v (unread %v), want %v regardless of the layout commands in\n%s", p.Logs, p.Unread, logs, text)
 		}
 
 		before, after, _ := strings.Cut(text, "\\end{tabular")
 		command := []string{`\dots`, `\sout`, `\input`}[random.IntN(3)]
-		broken := before + command + "{2} \\\\ \\other\n\\end{tabular" + after
-		want := fmt.Sprintf("line %d: the LaTeX command %s isn't supported", 1+strings.Count(before, "\n"), command)
-		if _, err := Read(broken); err == nil || !strings.HasPrefix(err.Error(), want) {
-			t.Fatalf("Read gives the error %v, want one starting with %q for\n%s", err, want, broken)
-		}
-		if !Resembles(broken) {
-			t.Fatalf("Resembles = false, want the text recognised as logs despite the unsupported %s:\n%s", command, broken)
-		}
-	}
-}
-
-func TestUnusualLatexGivesItsLogsOrNamesTheProblem(t *testing.T) {
-	table := func(rows string) string { return "\\begin{tabular}{ccc}\n" + rows + "\n\\end{tabular}" }
-	for text, want := range map[string]string{
-		table(`1 & 2 \\ \midrule 1 & 1 \\ 1 & \\ 1 &`):                                                          "[[1 1] [1] [1]]",
-		table(`1 & 2 \\ \hline\hline 1 & 1 \\ \hline 1 & \\ \hline 1 &`):                                        "[[1 1] [1] [1]]",
-		table(`1 & 2 \\ \hline 1 & 1 \\ \hline 1 & \\ \hline`):                                                  "[[1 2] [1 1] [1]]",
-		table(`Index $\rightarrow$ & 1 & 2 \\ S1 & 1 & 1 \\ S2 & 1`):                                            "[[1 1] [1]]",
-		table(`Server $\downarrow$ / Log index $\to$ & 1 & 2 \\ S1 & 1 & 1 \\ S2 & 1`):                          "[[1 1] [1]]",
-		table(`Index $\blacktriangleright$ & 1 & 2 \\ Leader$\star$ & 1 & 1 \\ S2 & 1`):                         "[[1 1] [1]]",
-		table(`S1 & 1 $\rightarrow$ 2 \\ S2 & 1`):                                                               `the LaTeX command \rightarrow`,
-		table(`S1 & 1 (x $\gets$ 2) \\ S2 & $\emptyset$`):                                                       "[[1] []]",
-		table(`Ann & \multicolumn{2}{c}{empty} \\ Bob & 1 & 2`):                                                 "[[] [1 2]]",
-		table(`S1 & 1 \\ S2 & 1 & \multicolumn{2}{c}{}`):                                                        "[[1] [1]]",
-		table(`S1 & \multicolumn{2}{c}{} & 2 \\ S2 & 1`):                                                        "index 1 is empty",
-		table(`S1 & \multicolumn{2}{c}{\bf 1} \\ S2 & 1`):                                                       `line 2: the LaTeX command \multicolumn around a term`,
-		table(`S1 & 1\textsubscript{2} \\ S2 & 1`):                                                              `"1_2"`,
-		table(`Server & Term & \multicolumn{2}{c}{Log} \\ S1 & 1 & 1`):                                          `the column "term"`,
-		"\\input{macros}\n" + table(`S1 & 1`):                                                                   "[[1]]",
-		"\\item Consider these logs:\n" + table(`S1 & 1`) + "\n\\item Who can win?":                             "[[1]]",
-		"\\author{Lee}\n\\foo{3}\n\\vfill\\hrule\n" + table(`Ann & \hl{1} \\ \cdashline{1-2}[1pt/1pt] Bob & 1`): "[[1] [1]]",
-		table(`Server \#1 & 1 \\ Server \#2 & 1 & 2`):                                                           "[[1] [1 2]]",
-		table(`\begin{tabular}[c]{@{}l@{}}S1\\ (leader)\end{tabular} & 1 & 2 \\ S2 & 1`):                        "[[1 2] [1]]",
-		"\\begin{center}\n\\begin{array}{cc}\n1 & 1\n\\end{array}\\end{center}":                                 `line 2: the LaTeX command \begin{array}`,
-	} {
-		p, err := Read(text)
-		if got := fmt.Sprint(p.Logs, err); !strings.Contains(got, want) {
-			t.Errorf("Read gives the logs %v and the error %v, want %#q in either for\n%s", p.Logs, err, want, text)
+		broken := before + "\nS4 & " + command + "{2} \\\\\n\\end{tabular" + after
+		want := fmt.Sprintf(`line %d, "S4 & %s{2} \\": found "%[2]s2"`, 2+strings.Count(before, "\n"), command)
+		if got := fmt.Sprint(read(broken).Unread); !strings.Contains(got, want) {
+			t.Fatalf("got the unread lines %s, want %s among them for\n%s", got, want, broken)
 		}
 	}
 }

@@ -168,8 +168,8 @@ func (e *Editor) status(th *ui.Theme) status {
 	case e.typing.err != nil:
 		return status{heading: "Not a set of logs yet.", detail: words.Capitalize(e.typing.err.Error()) + ".", color: th.Text}
 	case len(e.premises.Unread) > 0:
-		advice := cmp.Or(e.premises.Unread[0].Advice, "if it says who leads, who is down or what is committed, mark that in the logs")
-		return status{heading: "Some text wasn't read.", detail: names.Sentence(advice) + " Then dismiss it.", color: th.Warning}
+		const advice = " If the line says who leads, who is down or what is committed, mark that in the logs. Then dismiss it."
+		return status{heading: "Some text wasn't read.", detail: names.Sentence(e.premises.Unread[0].Message) + advice, color: th.Warning}
 	case o.Impossible:
 		s = status{heading: "Impossible.", detail: o.Reason, color: th.Danger}
 	case e.contradiction != nil:

@@ -39,7 +39,8 @@ func (t *typing) takesEnter() bool {
 		return t.row == 0 && !t.lineIsBlank()
 	}
 	_, err := (&typing{text: t.line()}).read()
-	return err == nil || !resemblesRow.MatchString(t.line())
+	_, errAboveRow := script.ReadLogs(t.line() + "\nS1: 1") // nil for a heading
+	return err == nil || errAboveRow == nil || !resemblesRow.MatchString(t.line())
 }
 
 var resemblesRow = regexp.MustCompile(`^ *\d|:.*\d`)
