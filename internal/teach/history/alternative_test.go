@@ -78,7 +78,7 @@ func TestTextThatCannotChangeTheAnswerIsNoReasonToRefuse(t *testing.T) {
 		"|-Wx1-| |-Rx0-|":                                            check.No,
 		"c1 0 1 put x ok\nc2 2 3 get x ok":                           check.Yes,
 		"c1 0 1 put j pending\nc1 2 3 put j done\nc2 4 5 get j -> ?": check.Yes,
-		"c1 0 1 Put(x,1,0) -> OK\nc2 2 3 Put(x,2,0) -> OK":           check.No,
+		"c1 0 1 Put(x,1,v0) -> OK\nc2 2 3 Put(x,2,v0) -> OK":         check.No,
 		"c1 0 1 put x 50%\nc2 2 3 get x ?":                           check.Yes,
 	} {
 		a := answer(t, text)
@@ -108,7 +108,7 @@ func TestASloppyNotationNeverGetsTheOppositeVerdict(t *testing.T) {
 				exact += fmt.Sprintf("c%d %d %d %s %d\n", i, start, start+1, verb, value)
 			}
 			withStatuses += fmt.Sprintf("c%d %d %d %s %d %s\n", i, start, start+1, verb, value, status)
-			withRemarks += fmt.Sprintf("C%d: %s|-%cx%d-|%s\n", i, strings.Repeat(" ", 10*start), verb[0], value, remark)
+			withRemarks += fmt.Sprintf("C%d: %s|-%cx%d-|%s\n", i, strings.Repeat(" ", 10*start), strings.ToUpper(verb)[0], value, remark)
 		}
 
 		want := answer(t, exact).Linearizable

@@ -1,131 +1,68 @@
 package history
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+
+	"raftarium/internal/plaintext/notation"
 )
 
-// columnNames lists the accepted names for each table column, separated by spaces, in the usual order of the columns.
-var columnNames = [...]string{
+// The columns of a table, in their usual order. The operation's parts may have columns of their own.
+const (
+	clientColumn = iota
+	startColumn
+	endColumn
+	operationColumn
+	keyColumn
+	oldColumn
+	valueColumn
+	versionColumn
+	resultColumn
+	columnCount
+
+	unknownColumn = -1
+)
+
+// usualColumns are the columns of a table without a heading.
+var usualColumns = []int{clientColumn, startColumn, endColumn, operationColumn}
+
+// columnNames lists the accepted names for each column, separated by spaces.
+var columnNames = [columnCount]string{
 	clientColumn:    "client process thread who",
 	startColumn:     "start begin call invoke invoked invocation sent from",
 	endColumn:       "end finish return returned response received to",
 	operationColumn: "operation op type action request",
-	// The parts of the operation may have columns of their own.
-	"key", "old expected", "value new argument arguments", "version", "result output reply",
+	keyColumn:       "key",
+	oldColumn:       "old expected",
+	valueColumn:     "value new",
+	versionColumn:   "version",
+	resultColumn:    "result output reply",
 }
 
-// unknownColumn stands for a name that isn't in columnNames.
-const unknownColumn = -1
+// unitWords may follow a column's name.
+const unitWords = "time id at s ms us ns"
 
-// heading is a table's first row, which names its columns. The zero value means that there is none.
-type heading struct {
-	columns   []int // an index in columnNames for each column, from left to right
-	separator rune  // between the cells; 0 for spaces
+// columnNamed returns the column for a name such as "Start", "Start time (ms)", "start_ms" or "StartTime".
+func columnNamed(name string) int {
+	words := strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	if len(words) == 0 || slices.ContainsFunc(words[1:], func(word string) bool { return !oneOf(word, unitWords+" value") }) {
+		return unknownColumn
+	}
+	first := strings.TrimSuffix(words[0], "time")
+	return slices.IndexFunc(columnNames[:], func(names string) bool { return oneOf(first, names) })
 }
 
-// parseHeading accepts a line of column names, which must include the client, start, end and operation.
-func parseHeading(line string) (h heading, ok bool) {
-	h.columns = columnsOf(line)
-	for column := range operationColumn + 1 {
-		if !slices.Contains(h.columns, column) {
-			return heading{}, false
+// isHeading reports whether a line by itself is a table's heading.
+func isHeading(line notation.Line) bool {
+	if line.Text == "" || strings.ContainsAny(line.Text, "0123456789") { // rules out the rows cheaply
+		return false
+	}
+	lines := []notation.Line{line}
+	for _, row := range notation.FormatOf(lines).Split(lines) {
+		if ok, _ := new(tableReader).readHeading(row); ok {
+			return true
 		}
 	}
-	if i := strings.IndexAny(line, "|\t;,"); i >= 0 {
-		h.separator = rune(line[i])
-	}
-	return h, !slices.Contains(h.columns, unknownColumn)
-}
-
-// resemblesHeading reports whether a line has several names of columns, and no digits.
-func resemblesHeading(line string) bool {
-	columns := columnsOf(line)
-	known := slices.DeleteFunc(slices.Clone(columns), func(column int) bool { return column == unknownColumn })
-	return 2*len(known) > len(columns) && !hasDigit(line)
-}
-
-// columnsOf returns the column for each name in a line. "Start time (ms)", "start_ms" and "StartTime" are one name each.
-func columnsOf(line string) (columns []int) {
-	words, _ := split(strings.ReplaceAll(line, "_", " "))
-	for _, w := range words {
-		if w.isAnyOf("time id at s ms us ns") {
-			continue
-		}
-		name, _, _ := strings.Cut(w.text, " ") // of a quoted cell
-		name = strings.TrimSuffix(strings.ToLower(name), "time")
-		columns = append(columns, slices.IndexFunc(columnNames[:], func(names string) bool { return oneOf(name, names) }))
-	}
-	return columns
-}
-
-func (h heading) isReordered() bool { return !slices.IsSorted(h.columns) }
-
-// arrange returns a row with its cells in the usual order. fits is false if the cells don't match the columns.
-func (h heading) arrange(row string) (arranged string, fits bool) {
-	if !h.isReordered() {
-		return row, true
-	}
-	cells := h.cellsOf(row)
-	if len(cells) != len(h.columns) {
-		return "", false
-	}
-
-	var inOrder []string
-	for column := range columnNames {
-		for i, cell := range cells {
-			if h.columns[i] == column {
-				inOrder = append(inOrder, cell)
-			}
-		}
-	}
-	lacksCell := slices.ContainsFunc(inOrder[:operationColumn], func(cell string) bool { return strings.TrimSpace(cell) == "" })
-	return strings.Join(inOrder, "\t"), !lacksCell
-}
-
-var wideGap = regexp.MustCompile(`\s{2,}|\t`)
-
-// cellsOf splits a row at the heading's separator.
-func (h heading) cellsOf(row string) []string {
-	row, _, _ = strings.Cut(row, " #")
-	if h.separator == '|' {
-		row = strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(row), "|"), "|")
-	}
-	if h.separator != 0 {
-		return splitOutsideBrackets(row, h.separator)
-	}
-	if cells := wideGap.Split(strings.TrimSpace(row), -1); len(cells) == len(h.columns) {
-		return cells
-	}
-
-	// With single spaces, the operation gets the words that the client and the times leave. If there were more
-	// columns, an empty cell would shift the others unnoticed.
-	words := strings.Fields(row)
-	first := slices.Index(h.columns, operationColumn)
-	end := first + 1 + len(words) - len(h.columns)
-	if len(h.columns) > operationColumn+1 || end <= first {
-		return nil
-	}
-	return slices.Concat(words[:first], []string{strings.Join(words[first:end], " ")}, words[end:])
-}
-
-// splitOutsideBrackets splits a row at each separator that is neither in quotes nor in parentheses.
-func splitOutsideBrackets(row string, separator rune) (cells []string) {
-	start, depth, inQuotes := 0, 0, false
-	for i, r := range row {
-		switch {
-		case r == '"':
-			inQuotes = !inQuotes
-		case inQuotes:
-		case r == '(':
-			depth++
-		case r == ')':
-			depth--
-		case r == separator && depth <= 0:
-			cells = append(cells, row[start:i])
-			start = i + 1
-		}
-	}
-	return append(cells, row[start:])
+	return false
 }

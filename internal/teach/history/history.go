@@ -41,16 +41,8 @@ type History struct {
 	onPaper   bool // see ForPaper
 
 	// The parser's assumptions, which become the answer's notes, or its reason to give no verdict.
-	readingNotes    []string
-	alternatives    []alternative
-	firstPunctuated excerpt // the first word with leading or trailing punctuation
-	firstGrouped    excerpt // the first value and version that could be one number, such as "1,500"
-	firstDashed     excerpt // the first value in a diagram that has strokes inside it
-}
-
-type excerpt struct {
-	line int
-	text string
+	readingNotes []string
+	alternatives []alternative
 }
 
 // Generated reports whether h is a practice question.

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"raftarium/internal/plaintext/notation"
+
 	"raftarium/netsim/cluster/check"
 )
 
@@ -12,7 +14,7 @@ import (
 
 // DrawnRows returns a diagram's rows as they were drawn, with a name before each, and without comments.
 func DrawnRows(h *History) string {
-	lines := strings.Split(h.Text, "\n")
+	lines := notation.Lines(h.Text)
 	firstColumn, nameWidth := Never, 0
 	for _, o := range h.Ops {
 		firstColumn = min(firstColumn, o.Start)
@@ -24,7 +26,7 @@ func DrawnRows(h *History) string {
 		if i > 0 && h.Ops[i-1].Line == o.Line {
 			continue
 		}
-		line := withoutComment(lines[o.Line-1])
+		line := lines[o.Line-1].Text
 		column := int(o.Start/unit) - 1
 		drawn := strings.Repeat(" ", int((o.Start-firstColumn)/unit))
 		for _, r := range line[strings.IndexFunc(line, isBar):] {

@@ -2,11 +2,18 @@ package history
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"raftarium/internal/plaintext"
+	"raftarium/internal/plaintext/notation"
 )
+
+// A history is read in two steps. The first finds each operation's client, times and words (source.go), in a table
+// (table.go) or a diagram (diagram.go). The second parses those words (reading.go), and may run more than once, because
+// some texts have two readings (ambiguity.go).
 
 // MaxText is the size limit for [Read], in bytes.
 const MaxText = 128 << 10
@@ -14,16 +21,17 @@ const MaxText = 128 << 10
 // MaxLongText is the size limit for [ReadLong], in bytes.
 const MaxLongText = 4 << 20
 
-// Limits on operations per history and bytes per line.
+// Limits on operations and lines per history, and bytes per line.
 const (
 	maxOps     = 256
 	maxLongOps = 10_000 // for ReadLong
+	maxLines   = 10 * maxLongOps
 	maxLine    = 2000
 )
 
-// Read parses a history written as a table or diagram, in any encoding that package plaintext supports. Syntax errors
-// include the line number. If the text is ambiguous, Read picks the likeliest meaning, and [History.Check] finds out
-// whether the choice matters. Text that isn't notation is no error: it's listed in [History.Unread].
+// Read parses a history written as a table or diagram, in any encoding that package plaintext supports. Lines that
+// aren't notation are listed in [History.Unread], or in a *[notation.Refusal] if that leaves no operation. If the text is
+// ambiguous, Read picks the likeliest meaning, and [History.Check] finds out whether the choice matters.
 func Read(text string) (*History, error) { return readWithin(text, MaxText, maxOps) }
 
 // ReadLong is like [Read], but accepts 10,000 operations instead of 256, which is too many to draw.
@@ -33,86 +41,78 @@ func readWithin(text string, byteLimit, opLimit int) (*History, error) {
 	if len(text) > byteLimit {
 		return nil, fmt.Errorf("the file is too large: a history can have at most %d kB", byteLimit>>10)
 	}
-	for i, line := range strings.Split(plaintext.Text([]byte(text)), "\n") {
+	text = plaintext.Text([]byte(text))
+	number := 0
+	for line := range strings.Lines(text) {
+		number++
+		if number > maxLines {
+			return nil, fmt.Errorf("the file is too long: a history can have at most %d lines", maxLines)
+		}
 		if err := plaintext.Check(line); err != nil {
-			return nil, fmt.Errorf("line %d: %w", i+1, err)
+			return nil, fmt.Errorf("line %d: %w", number, err)
 		}
 	}
-	all := decodeLines(text)
-
-	// The first two steps pick a reading, and the others add variants of it.
-	best := readWithOrWithoutKeys(all, opLimit) // is the a of "Rab" a key?
-	if best.err != nil {
-		return nil, best.err
+	lines := notation.Lines(text)
+	for _, line := range lines {
+		if len(line.Text) > maxLine {
+			return nil, fmt.Errorf("line %d: a line can have at most %d bytes", line.Number, maxLine)
+		}
 	}
-	h := resolvePunctuation(best.history, all, best.options) // is the full stop of "1." in the value?
-	addStatusAlternatives(h, all)
-	addThousandsAlternative(h)
-	addDashAlternative(h)
-	h.Text = strings.Join(all, "\n")
+
+	s := newSource(lines)
+	if len(s.calls) > opLimit {
+		return nil, fmt.Errorf("line %d: a history can have at most %d operations", s.calls[opLimit].line.Number, opLimit)
+	}
+	h, err := chooseReading(s)
+	if err != nil {
+		return nil, err
+	}
+	if len(h.Ops) == 0 {
+		refusal := &notation.Refusal{Unread: h.Unread, Examples: []notation.Example{notation.HistoryExample}}
+		if !Is(text) {
+			refusal.Examples = append(refusal.Examples, notation.LogsExample)
+		}
+		return nil, refusal
+	}
+	h.Text = notation.Normalize(text)
 	return h, nil
 }
 
-// Is reports whether text has the form of a history, though not necessarily a valid one.
+// Is reports whether some line of text has the form of a history's row or heading, though not necessarily a valid one.
 func Is(text string) bool {
-	lines := decodeLines(text[:min(len(text), MaxText)])
-	isHeading := func(line string) bool {
-		_, ok := parseHeading(line[:min(len(line), maxLine)])
-		return ok
-	}
-	return slices.ContainsFunc(lines, isRowWithOperation) || slices.ContainsFunc(lines, isHeading) || lacksOnlyTimes(lines)
+	lines := linesOfHead(text)
+	hasForm := func(l notation.Line) bool { return isDiagramRow(l.Text) || isTableRow(l.Text) }
+	return slices.ContainsFunc(lines, hasForm) || slices.ContainsFunc(lines, isHeading)
 }
 
-// lacksOnlyTimes reports whether there are labelled rows, and all begin with an operation, like "P1: W(x)1".
-func lacksOnlyTimes(lines []string) (lacks bool) {
-	for _, s := range statementsOf(lines) {
-		label, rest, isLabelled := strings.Cut(s.text, ":")
-		if !isLabelled || !plainName.MatchString(strings.TrimSpace(label)) {
-			continue
-		}
-		words, _ := split(rest)
-		hasArguments := strings.ContainsAny(rest, "(0123456789?") // unlike "Hint: read the logs"
-		if !isVerb(wordAt(words, 0)) || !hasArguments {
-			return false
-		}
-		lacks = true
+// HasHeading reports whether text names the columns of a history.
+func HasHeading(text string) bool { return slices.ContainsFunc(linesOfHead(text), isHeading) }
+
+func linesOfHead(text string) []notation.Line {
+	lines := notation.Lines(plaintext.Text([]byte(text[:min(len(text), MaxText)])))
+	for i, line := range lines {
+		lines[i].Text = line.Text[:min(len(line.Text), maxLine)]
 	}
-	return lacks
+	return lines
 }
 
-// isRowWithOperation reports whether a line begins like "c1 0 4 put" or "C1: |-Wx1".
-func isRowWithOperation(line string) bool {
-	line = withTimesFirst(line[:min(len(line), maxLine)])
-	if checkTimeNotation(line) != nil {
+// labelledCall matches the start of "C1: write(x,1)", "C1: put x 1 [0,5]" and "C1: Wx1".
+var labelledCall = regexp.MustCompile(`^[^:(]{1,40}: *(?:(\pL+)(?:\(| .*\[ *\d)|([WRA]\pL[\d?]))`)
+
+// isTableRow reports whether a line has an operation after two times, or directly after a label.
+func isTableRow(text string) bool {
+	if m := labelledCall.FindStringSubmatch(text); m != nil && (m[2] != "" || isVerb(m[1])) {
 		return true
 	}
-	if words, _ := cells(line); isTableRow(words) && !beginsWithDrawing(line) {
-		if isEnd(wordAt(words, operationColumn)) { // a number too many, which the reader explains
-			words = words[1:]
+
+	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|[]\"`", r) })
+	for i := operationColumn; i < len(words); i++ {
+		verb, _, isCall := strings.Cut(words[i], "(")
+		isClearVerb := isVerb(verb) && (isCall || len(verb) >= len("put")) // unlike the word "a"
+		hasTimes := startsWithDigit(words[i-2]) && (startsWithDigit(words[i-1]) || oneOf(words[i-1], neverWords))
+		if hasTimes && (isClearVerb || keyedParts(verb) != nil || keylessParts(verb) != nil) {
+			return true
 		}
-		return beginsOperation(wordAt(words, operationColumn))
 	}
-	if !isDiagramRow(line) {
-		return false
-	}
-
-	words, _ := split(blankOut(blankOut(line, isStroke), isBar))
-	labelAndVerb := words[:min(len(words), maxLabelWords+1)]
-	if slices.ContainsFunc(labelAndVerb, isVerb) {
-		return true
-	}
-	// "|-R1-|" reads 1, but "| R1 | 1 | 2 |" is a replica's log.
-	return strings.ContainsFunc(line, isStroke) && slices.ContainsFunc(labelAndVerb, isKeylessShortForm)
-}
-
-// decodeLines splits text into lines and strips invisible characters.
-func decodeLines(text string) []string {
-	return strings.Split(strings.Map(dropInvisible, plaintext.Text([]byte(text))), "\n")
-}
-
-func dropInvisible(r rune) rune {
-	if strings.ContainsRune("\ufeff\u200b\u200e\u200f\u2060", r) {
-		return -1
-	}
-	return r
+	return false
 }

@@ -6,8 +6,7 @@ import (
 )
 
 // A short form is an operation in one word: "Wx1" writes 1 to x, "Rx1" reads 1 from x, and "Ax1" appends 1. In a
-// history without keys, they are "W1", "R1" and "A1". Many ordinary words begin with these letters too, so this
-// file says which shapes count. A word can have both meanings:
+// history without keys, they are "W1", "R1" and "A1". A word can have both meanings:
 //
 //	word   keyedParts   keylessParts
 //	Wx1    W x 1        nil
@@ -16,57 +15,48 @@ import (
 //	wait   nil          nil
 
 // cutVerbLetter splits a leading W, R or A from the non-empty rest of a word. ok is false for other words, and for full
-// verbs such as "Read".
-func cutVerbLetter(w word) (verb, rest string, ok bool) {
-	_, wholeVerb := verbs[strings.ToLower(w.text)]
-	if wholeVerb || len(w.text) < 2 || !strings.Contains("WRAwra", w.text[:1]) {
+// verbs such as "Read". A small letter counts only if the word has a digit or a ?, because ordinary words don't.
+func cutVerbLetter(text string) (verb, rest string, ok bool) {
+	if isVerb(text) || len(text) < 2 {
 		return "", "", false
 	}
-	return w.text[:1], w.text[1:], true
+	verb, rest = text[:1], text[1:]
+	return verb, rest, strings.Contains("WRA", verb) || (strings.Contains("wra", verb) && !isLettersOnly(rest))
 }
 
-// cutKey splits off the first character, which is a short form's key.
-func cutKey(rest string) (key, value string) {
+// isShortValue reports whether text is a value like "12", "ab" or "?", which can stand in a short form.
+func isShortValue(text string) bool {
+	return isDigits(text) || isLettersOnly(text) || text == "?" || oneOf(text, emptyWords)
+}
+
+// keyedParts splits a short form such as "Wx1" into verb, key and optional value, or returns nil.
+func keyedParts(text string) []word {
+	verb, rest, ok := cutVerbLetter(text)
 	_, size := utf8.DecodeRuneInString(rest)
-	return rest[:size], rest[size:]
-}
-
-// isPlainValue reports whether text is a value like "1", "?" or "nil", which keyed and keyless short forms both accept.
-func isPlainValue(text string) bool { return isDigits(text) || text == "?" || oneOf(text, emptyWords) }
-
-// keyedParts splits a short form such as "Wx1" into verb, key and optional value, or returns nil. It rejects values of
-// several lowercase letters, which look just like a misspelt verb such as "Apend".
-func keyedParts(w word) []word {
-	verb, rest, ok := cutVerbLetter(w)
-	key, value := cutKey(rest)
-	if !ok || !isLettersOnly(key) {
-		return nil
-	}
-	unlikeWord := isLettersOnly(value) && (utf8.RuneCountInString(value) == 1 || strings.ToUpper(value) == value)
-	switch {
-	case value == "": // "Rx"
+	switch key, value := rest[:size], rest[size:]; {
+	case !ok || !isLetter(key):
+	case value == "":
 		return []word{{text: verb}, {text: key}}
-	case isPlainValue(value), unlikeWord: // "Rx12", "Rxa" or "RxAB"
+	case isShortValue(value):
 		return []word{{text: verb}, {text: key}, {text: value}}
 	}
 	return nil
 }
 
 // keylessParts returns the verb and the value of a short form such as "W1", "Ryx" or "R?", or nil.
-func keylessParts(w word) []word {
-	verb, value, ok := cutVerbLetter(w)
-	namedValue := isLettersOnly(value) && strings.ToUpper(verb) == verb // unlike "wait"
-	if ok && (isPlainValue(value) || namedValue) {
+func keylessParts(text string) []word {
+	if verb, value, ok := cutVerbLetter(text); ok && isShortValue(value) {
 		return []word{{text: verb}, {text: value}}
 	}
 	return nil
 }
 
-func isKeylessShortForm(w word) bool { return keylessParts(w) != nil }
-
-func isShortForm(w word) bool { return keyedParts(w) != nil || isKeylessShortForm(w) }
-
-// isUnmistakableShortForm reports whether w is a short form that can't be an ordinary word: "Wx1", but not "Was".
-func isUnmistakableShortForm(w word) bool {
-	return keyedParts(w) != nil && strings.ContainsAny(w.text, "0123456789?")
+// couldBeWord reports whether a short form with a key is also spelt like an ordinary word, as "Rxab" and "Abort" are.
+func couldBeWord(text string) bool {
+	parts := keyedParts(text)
+	if len(parts) < 3 {
+		return false
+	}
+	value := parts[2].text
+	return isLettersOnly(value) && !isLetter(value) && value != strings.ToUpper(value) && !oneOf(value, emptyWords)
 }

@@ -25,7 +25,7 @@ func removeReply(o *Op) {
 }
 
 func failureAdvice(h *History) string {
-	return "Delete an operation that had no effect. If it may have taken effect, as after a timeout, " + noReplyAdvice(h) + "."
+	return "Delete an operation that had no effect. If it may have taken effect, as after a timeout, " + noReplyAdvice(h.Diagram) + "."
 }
 
 // The usual statuses, in addition to errorWords.
@@ -44,7 +44,7 @@ func statusOf(o *Op) word {
 
 // addStatusAlternatives adds the readings of a log as test tools such as Jepsen write it: with a single variable, and a
 // status after each value. In our notation, "write 5 timeout" writes the value "timeout" to the key 5.
-func addStatusAlternatives(h *History, lines []string) {
+func addStatusAlternatives(h *History, s *source) {
 	first := slices.IndexFunc(h.Ops, func(o Op) bool { return statusOf(&o).text != "" })
 	if first < 0 || h.Keys[0] == noKey || len(h.initial) > 0 {
 		return
@@ -52,7 +52,8 @@ func addStatusAlternatives(h *History, lines []string) {
 	for i := range h.Ops {
 		status := statusOf(&h.Ops[i])
 		isStatus := status.text == "" || status.isAnyOf(statusWords) || namesError(status)
-		if words, _ := split(lines[h.Ops[i].Line-1]); !isStatus || slices.ContainsFunc(words, isArrow) {
+		c := &s.calls[i]
+		if !isStatus || slices.ContainsFunc(c.words, word.isArrow) || c.parts[keyColumn].exists() {
 			return
 		}
 	}

@@ -2,9 +2,10 @@ package history
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"raftarium/internal/plaintext/notation"
 )
 
 // Unix times in milliseconds or finer units can overflow a [Time], so the reader first stores a table's times as
@@ -42,28 +43,23 @@ func (t timestamp) since(origin uint64, timeUnit Time) Time {
 func (t timestamp) needsFineUnit() bool { return t.fraction%(fineUnit/unit) != 0 }
 
 // isTime reports whether a word is a decimal number. It may have too many digits for parseTimestamp.
-func isTime(w word) bool {
-	whole, fraction, _ := strings.Cut(w.text, ".")
+func isTime(text string) bool {
+	whole, fraction, _ := strings.Cut(text, ".")
 	return isDigits(whole) && isDigits(fraction+"0")
 }
 
-// withExponent matches "1.7E+12", which is how spreadsheets abbreviate Unix times.
-var withExponent = regexp.MustCompile(`^\d+(\.\d+)?[eE]\+?\d+$`)
+// isEnd reports whether a word is a time, or means that there was no reply.
+func isEnd(text string) bool { return isTime(text) || oneOf(text, neverWords) }
 
 // parseTimestamp reads a word for which isTime is true.
-func parseTimestamp(w word) (timestamp, error) {
-	whole, fraction, _ := strings.Cut(w.text, ".")
+func parseTimestamp(text string) (timestamp, error) {
+	whole, fraction, _ := strings.Cut(text, ".")
 	fraction = strings.TrimRight(fraction, "0")
-	if len(strings.TrimLeft(whole, "0")) > maxWholeDigits {
-		return timestamp{}, fmt.Errorf("the time %s has more than %d digits: subtract the earliest time from every time, like `c1 0 4 put x 1`",
-			quoteExcerpt(w.text), maxWholeDigits)
-	}
-	if len(fraction) > maxDecimals {
-		return timestamp{}, fmt.Errorf("the time %s has more than %d decimals, and rounding could change the answer: "+
-			"write all times in a smaller unit, like 1500.0000001 for 1.5000000001", quoteExcerpt(w.text), maxDecimals)
+	if len(strings.TrimLeft(whole, "0")) > maxWholeDigits || len(fraction) > maxDecimals {
+		return timestamp{}, notation.Expected(text, fmt.Sprintf("a time with at most %d digits and %d decimals", maxWholeDigits, maxDecimals))
 	}
 
-	// The checks above rule out parse errors.
+	// The check above rules out parse errors.
 	units, _ := strconv.ParseUint(whole, 10, 64)
 	billionths, _ := strconv.Atoi(fraction + strings.Repeat("0", maxDecimals-len(fraction)))
 	return timestamp{units, Time(billionths)}, nil
@@ -75,19 +71,8 @@ type interval struct {
 	pending    bool // if set, end equals start
 }
 
-// readInterval parses a row's START and END columns.
-func readInterval(start, end word) (times interval, err error) {
-	for _, w := range []word{start, end} {
-		if withExponent.MatchString(w.text) {
-			return times, fmt.Errorf("the time %s has an exponent, and may have been rounded: write all its digits, like 1700000000001", quoteExcerpt(w.text))
-		}
-	}
-	if !isTime(start) {
-		return times, fmt.Errorf("the start is %s, but expected a number without a unit or separators, like 1300 or 4.5", quoteExcerpt(start.text))
-	}
-	if !isEnd(end) {
-		return times, fmt.Errorf("the end is %s, but expected a number without a unit or separators, like 1300 or 4.5, or - for no reply", quoteExcerpt(end.text))
-	}
+// readInterval parses a start for which isTime is true, and an end for which isEnd is.
+func readInterval(start, end string) (times interval, err error) {
 	if !isTime(end) {
 		times.pending = true
 		end = start
@@ -100,43 +85,41 @@ func readInterval(start, end word) (times interval, err error) {
 		return times, err
 	}
 	if times.end.before(times.start) {
-		return times, fmt.Errorf("the end %v is before the start %v: write it like `c1 0 4 put x 1`", times.end, times.start)
+		return times, notation.Expected(end, "an end that isn't before the start "+start)
 	}
 	return times, nil
 }
 
-// setTimes chooses a table's origin and resolution, and converts its written times. intervals is keyed by line number.
-func setTimes(h *History, intervals map[int]interval) error {
-	if err := checkUnixUnits(h.Ops, intervals); err != nil {
+// setTimes chooses a history's origin and resolution, and converts its written times. intervals is like h.Ops.
+func setTimes(h *History, intervals []interval) error {
+	if err := checkUnixUnits(h.Ops, intervals); err != nil || len(h.Ops) == 0 {
 		return err
 	}
 
-	firstLine := h.Ops[0].Line
-	lastLine := firstLine
-	for _, o := range h.Ops {
-		times := intervals[o.Line]
+	first, last := 0, 0
+	for i, times := range intervals {
 		h.fine = h.fine || times.start.needsFineUnit() || times.end.needsFineUnit()
-		if times.start.before(intervals[firstLine].start) {
-			firstLine = o.Line
+		if times.start.before(intervals[first].start) {
+			first = i
 		}
-		if intervals[lastLine].end.before(times.end) {
-			lastLine = o.Line
+		if intervals[last].end.before(times.end) {
+			last = i
 		}
 	}
 
-	earliest, latest := intervals[firstLine].start, intervals[lastLine].end
+	earliest, latest := intervals[first].start, intervals[last].end
 	if latest.whole >= firstLargeTime || h.fine {
 		h.origin = earliest.whole
 	}
 	if limit := uint64(maxSpan / h.timeUnit()); latest.whole-h.origin > limit {
 		return fmt.Errorf("line %d: the time %v is too long after %v in line %d. Times are never rounded, so they can span at most "+
 			"%d units: check that they all have the same unit, or use a larger one",
-			lastLine, latest, earliest, firstLine, limit)
+			h.Ops[last].Line, latest, earliest, h.Ops[first].Line, limit)
 	}
 
 	for i := range h.Ops {
 		o := &h.Ops[i]
-		times := intervals[o.Line]
+		times := intervals[i]
 		o.Start = times.start.since(h.origin, h.timeUnit())
 		if !o.Pending() {
 			o.End = times.end.since(h.origin, h.timeUnit())
@@ -150,11 +133,11 @@ func setTimes(h *History, intervals map[int]interval) error {
 //
 // A clock that counts nanoseconds from a program's start passes through both ranges too. What gives the mixture away
 // is a jump by a factor of about 1,000, with no time in between.
-func checkUnixUnits(ops []Op, intervals map[int]interval) error {
+func checkUnixUnits(ops []Op, intervals []interval) error {
 	var seconds, millis timestamp // the closest times on either side of firstLargeTime
 	var secondsLine, millisLine int
-	for _, o := range ops {
-		for _, t := range [...]timestamp{intervals[o.Line].start, intervals[o.Line].end} {
+	for i, o := range ops {
+		for _, t := range [...]timestamp{intervals[i].start, intervals[i].end} {
 			isLarge := t.whole >= firstLargeTime
 			if !isLarge && seconds.before(t) {
 				seconds, secondsLine = t, o.Line

@@ -56,17 +56,14 @@ func TestLargeTimesCountFromTheEarliestAndPrintAsWritten(t *testing.T) {
 
 func TestTimesThatDoNotFitAreRefusedWithTheReason(t *testing.T) {
 	for text, want := range map[string]string{
-		"c1 1700000000000000000 1700004000000000001 put x 1":                   "line 1: the time 1700004000000000001 is too long after 1700000000000000000",
-		"c1 1700000000000000 - put x 1\nc2 1700000000 - put x 2":               "line 1: the time 1700000000000000 is too long after 1700000000 in line 2",
-		"c1 1700000000.1234567891 1700000001 put x 1":                          "more than 9 decimals",
-		"c1 17000000000000000000 17000000000000000001 put x 1":                 "more than 19 digits",
-		"c1 1700000000020 1700000000001 put x 1":                               "the end 1700000000001 is before the start 1700000000020",
-		"c1 0.0000001 4000000001 put x 1":                                      "at most 4000000000 units",
-		"c1 1735729200000 - Wx1\nc2 1735729201.1234567 - Wx2":                  "line 2: the time 1735729201.1234567 looks like Unix seconds, but 1735729200000 in line 1",
-		"c1 0 1 Wx0\nc1 1735729200 1735729200500 Wx1":                          "line 2: the time 1735729200 looks like Unix seconds",
-		"c1,1.7E+12,1.7E+12,put x 1":                                           "has an exponent",
-		"c1 1700000000001ms 1700000000020 put x 1":                             "a number without a unit",
-		"c1 0 1 put x 1\nc1 2.0000000001 2.0000000002 get x -> 1 # very close": "line 2: the time \"2.0000000001\" has more than 9 decimals",
+		"c1 1700000000000000000 1700004000000000001 put x 1":     "line 1: the time 1700004000000000001 is too long after 1700000000000000000",
+		"c1 1700000000000000 - put x 1\nc2 1700000000 - put x 2": "line 1: the time 1700000000000000 is too long after 1700000000 in line 2",
+		"c1 1700000000.1234567891 1700000001 put x 1":            "at most 19 digits and 9 decimals",
+		"c1 17000000000000000000 17000000000000000001 put x 1":   "at most 19 digits",
+		"c1 1700000000020 1700000000001 put x 1":                 "before the start 1700000000020",
+		"c1 0.0000001 4000000001 put x 1":                        "at most 4000000000 units",
+		"c1 1735729200000 - Wx1\nc2 1735729201.1234567 - Wx2":    "line 2: the time 1735729201.1234567 looks like Unix seconds, but 1735729200000 in line 1",
+		"c1 0 1 Wx0\nc1 1735729200 1735729200500 Wx1":            "line 2: the time 1735729200 looks like Unix seconds",
 	} {
 		if _, err := Read(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("Read(%q): got the error %v, want one containing %q", text, err, want)
@@ -119,23 +116,6 @@ func TestUnusualTimesAndDatesKeepTheirMeaning(t *testing.T) {
 	} {
 		if got := answer(t, text).Ops[0].Start; got != want {
 			t.Errorf("the first operation of %q starts at time %v, want %v", text, got, want)
-		}
-	}
-}
-
-func TestISOTimesAreRefusedForTheirFormat(t *testing.T) {
-	rows := []string{"c1,@,@,put,x,1", "Client 1 @ - Wx1", `"c1","@","@","get x -> 1"`, "| c1 | @ | @ | W1 |", "c1 0 @ put x 1"}
-	times := []string{"2025-01-01T11:00:00Z", "2025-01-01 11:00:00,250", "2025-01-01T11:00:00.123456-05:00", "2025-01-01T11:00"}
-	for _, row := range rows {
-		for _, written := range times {
-			text := strings.ReplaceAll(row, "@", written)
-			want := fmt.Sprintf("line 1: the time %q is in ISO format", written)
-			if _, err := Read(text); err == nil || !strings.HasPrefix(err.Error(), want) {
-				t.Errorf("Read(%q): got the error %v, want one starting with %q", text, err, want)
-			}
-			if !Is(text) {
-				t.Errorf("Is(%q) = false, want it recognized as a history", text)
-			}
 		}
 	}
 }

@@ -49,7 +49,7 @@ func TestALineOfWordsIsRefusedUntilItIsAComment(t *testing.T) {
 			if h, err := Read(with(sentence)); err == nil {
 				a := h.Check()
 				expect.Equal(t, "a refusal of\n"+h.Text, a.Refused, true)
-				expect.Contains(t, "the refusal of\n"+h.Text, a.Reason, fmt.Sprintf("line %d: %q", at+1, sentence))
+				expect.Contains(t, "the refusal of\n"+h.Text, a.Reason, fmt.Sprintf("line %d, %q", at+1, sentence))
 				expect.Len(t, "the operations of\n"+h.Text, h.Ops, len(p.ops))
 			} else {
 				expect.Contains(t, "the error in\n"+with(sentence), err.Error(), fmt.Sprint("line ", at+1))
@@ -67,11 +67,9 @@ func TestARemarkAfterAnOperationIsRefusedUntilItIsAComment(t *testing.T) {
 	for range 100 {
 		for _, row := range []string{"c1 0 4 put x 1", "c1 0 4 Wx1", "c1 0 4 read() -> ?", "C1: write(x,1) [0,4]", "C1: |--Wx1--|", "C1: |--Wx1--..."} {
 			remark := "(" + randomWords(r) + ")"
-			a := answer(t, row+" "+remark)
-			expect.Equal(t, "a refusal of "+a.Text, a.Refused, true)
-			expect.Contains(t, "the refusal of "+a.Text, a.Reason, remark)
+			expect.Contains(t, "the response", response(row+" "+remark), fmt.Sprintf("line 1, %q: found", row+" "+remark))
 
-			a = answer(t, row+" # "+remark)
+			a := answer(t, row+" # "+remark)
 			expect.Equal(t, "the verdict on "+a.Text, a.Linearizable, check.Yes)
 		}
 	}
@@ -98,7 +96,7 @@ func TestOnlyTwoFormsOfTitleAreSkipped(t *testing.T) {
 	}
 }
 
-// The rule: a history that an earlier release opened still shows its operations.
+// The rule: a line is read or unread, so the history keeps just the operations of its other lines.
 func TestTextThatResemblesNotationIsUnread(t *testing.T) {
 	const table, diagram = "c1 0 4 put x 1\nc2 5 6 get x -> 1\n", "C1: |-Wx1-|\nC2: |-Rx1-|\n"
 	for text, wantUnread := range map[string]string{
@@ -114,9 +112,10 @@ func TestTextThatResemblesNotationIsUnread(t *testing.T) {
 	} {
 		a := answer(t, text)
 		expect.Equal(t, "a refusal of\n"+text, a.Refused, true)
+		expect.Len(t, "the operations in\n"+text, a.Ops, 2)
 		expect.Contains(t, "the unread text in\n"+text, fmt.Sprint(a.Unread), wantUnread)
 	}
-	for _, text := range []string{"```text\n" + table + "```", "c1 0 4 wxa\nc2 5 6 rxa", "Initial x 1\n" + table} {
+	for _, text := range []string{"```text\n" + table + "```", "c1 0 4 wx1\nc2 5 6 rx1", "Initial x 1\n" + table} {
 		expect.Equal(t, "the verdict on\n"+text, answer(t, text).Linearizable, check.Yes)
 	}
 }

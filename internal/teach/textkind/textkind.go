@@ -43,6 +43,10 @@ func Of(text string) Kind {
 		return Recording
 	}
 
+	if history.HasHeading(text) { // its rows may have any order of columns
+		return History
+	}
+
 	counts := map[Kind]int{}
 	lines := 0
 	for line := range strings.Lines(plaintext.Text([]byte(text))) {

@@ -16,7 +16,7 @@ var samples = map[string]Kind{
 	"| S1 | 1(put) | 1(get) |\n| S2 | 1(put) | |":             Logs,
 	"Alice: 1\nBob: 1\npartition Alice | Bob\nfaults last":    Logs,
 	"S1: 1\nS2: 1\nC1: write(x,1) [0,5]":                      Logs,
-	"S1: (1,1,a) (2,2,b)\nS2: (1,1,a)":                        Logs,
+	"S1: (1,1,a) (2,2,b)\nS2: (1,1)":                          Logs,
 	"[[1,1,2],[1]]":                                           Logs,
 	"S1: 1\nS2: 1\nat 1s crash s1":                            Scenario,
 	"servers 3\nat 1s crsh s1":                                Scenario,

@@ -21,7 +21,7 @@ func TestALinkToAnAmbiguousHistoryOpensWithoutAVerdict(t *testing.T) {
 func TestALinkToAHistoryWithProseShowsItsOperationsButNoAnswer(t *testing.T) {
 	r := open(t, laptop)
 
-	r.OpenAddress(link.Start{History: "Anfangs ist x 1.\nC1: |-Rx1-| (slow)\n"}.Encode(), true)
+	r.OpenAddress(link.Start{History: "Anfangs ist x 1.\nC1: |-Rx1-|\n"}.Encode(), true)
 	r.tick(1)
 
 	expect.Contains(t, "the operation", r.node("written/operation/1").Label, "Get(x)=1")

@@ -22,10 +22,10 @@ func TestHistoryHasAStatusForEachAnswer(t *testing.T) {
 		"linearizable":         {"C1: |-Wx1-| |-Rx1-|", "Yes, this history", cli.StatusOK},
 		"unwritten value read": {"C1: |-Wx1-| |-Rx0-|", "No, this history", cli.StatusNotLinear},
 		"ambiguous line":       {"C1: |-Wx1-|\nC2:  |-Rx0-|", `Line 2 is "C2: |-Rx0-|"`, cli.StatusMisuse},
-		"unread lines":         {"Zuerst ist x 1.\nC1: |-Rx1-| (alt)", "line 1: \"Zuerst ist x 1.\"\n  line 2: \"(alt)\"", cli.StatusMisuse},
+		"unread lines":         {"Zuerst ist x 1.\nC1: |-Rx1-| (alt)", `line 2, "C1: |-Rx1-| (alt)": found "(alt)"`, cli.StatusMisuse},
 		"40 concurrent puts":   {crowd + "c 10 11 get x -> 1\nc 12 13 get x -> 2", "It is unknown", cli.StatusLinearUnsure},
 		"Unix times":           {"c1 1700000000001 1700000000003 put x 1", "At time 1700000000002,", cli.StatusOK},
-		"syntax error":         {"c1 0 4 put x", "standard input: line 1: an argument is missing", cli.StatusMisuse},
+		"syntax error":         {"c1 0 4 put x 1 2", `line 1, "c1 0 4 put x 1 2": found "2"`, cli.StatusMisuse},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := clitest.Invoke(t, c.text, "history", "-")

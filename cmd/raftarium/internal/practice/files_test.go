@@ -161,7 +161,7 @@ func TestOnlyTheTeacherIsToldOfASkippedTitle(t *testing.T) {
 		for _, flags := range [][]string{{"--students", "2"}, {"--sheet", sheet}} {
 			r := clitest.Invoke(t, "", slices.Concat([]string{"practice"}, flags, files)...)
 			r.WantStatus(cli.StatusOK)
-			expect.Equal(t, "warnings about "+title, strings.Count(r.Stderr, fmt.Sprintf("q1.txt: %q is skipped as a title", title)), 1)
+			expect.Equal(t, "warnings about "+title, strings.Count(r.Stderr, fmt.Sprintf("q1.txt: %q is skipped as a title", strings.TrimRight(title, ","))), 1)
 		}
 		text, page := printExam(t, "Quiz", title+"\n"+rest)
 		expect.Equal(t, "the exam shows "+title, strings.Contains(text+page, title), false)
@@ -172,7 +172,7 @@ func TestOneRefusalCoversAllFaultyFiles(t *testing.T) {
 	files, _ := questionFiles(t, labelledRows, "# about: safe\n"+labelledRows, "c1 5 3 put x 1")
 	r := clitest.Invoke(t, "", slices.Concat([]string{"practice", files[0] + ".missing"}, files)...)
 	r.WantStatus(2)
-	expect.Contains(t, "the refusal", r.Stderr, "q1.txt.missing", "q1.txt:1: these logs have no question", "q3.txt: line 1")
+	expect.Contains(t, "the refusal", r.Stderr, "q1.txt.missing", "q1.txt:1: these logs have no question", `line 1, "c1 5 3 put x 1"`)
 	expect.Equal(t, "the output", r.Stdout, "")
 }
 
@@ -224,28 +224,28 @@ func TestABadQuestionFileIsNamedAndStopsTheSheet(t *testing.T) {
 		{"# about: safe\n# text: r\xe9seau\n" + labelledRows, "q2.txt:2: only text in UTF-8"},
 		{"# about: safe\n# text: \x1b[2J\n" + labelledRows, "q2.txt:2: found the control character U+001B"},
 		{"# text: caf\ufffd\nc1 0 1 put x 1", "q2.txt:1: a character is damaged"},
-		{"# about: possible\nA: [1] [1]\nB: [1]\nC: [1]", `line 2, "A: [1] [1]": its marks`},
-		{"# about: possible\nA: [1] [1] 1\nB: [1] 1\nC: 1", `line 3, "B: [1] 1": its marks`},
-		{"# about: safe\nA: 1\nB: [1 1] 2\nC: 1", `line 3, "B: [1 1] 2": its marks`},
-		{"# about: possible\nA: [1]\nB: 2\nC: 2", `line 2, "A: [1]": its marks`},
-		{"# about: safe\nservers 3\nlog s1 [1][1]", `line 3, "log s1 [1][1]": its marks`},
-		{"Ann:         |--Wx1--|\nBob (stale):           |--Rx1--|", `line 2: "Bob (stale)": a label is one name`},
-		{"Bob(wrong): |--Wx1--|", "a label is one name"},
-		{"Bob: wrong |--Wx1--|", "a label is one name"},
-		{"# about: electable\nA (partitioned): 1 1 3\nB: 1 1\nC: 1", `line 2, "A (partitioned): 1 1 3": "(partitioned)" isn't a keyword`},
+		{"# about: possible\nA: [1] [1]\nB: [1]\nC: [1]", `line 2, "A: [1] [1]": "[1]" could be an entry with a mark`},
+		{"# about: possible\nA: [1] [1] 1\nB: [1] 1\nC: 1", `line 3, "B: [1] 1": "[1]" could be`},
+		{"# about: safe\nA: 1\nB: [1 1] 2\nC: 1", `line 3, "B: [1 1] 2": "[1 1]" could be`},
+		{"# about: possible\nA: [1]\nB: 2\nC: 2", `line 2, "A: [1]": "1" could be`},
+		{"# about: safe\nservers 3\nlog s1 [1][1]", `line 3, "log s1 [1][1]": "[1][1]" could be`},
+		{"Ann:         |--Wx1--|\nBob (stale):           |--Rx1--|", `found "Bob (stale)", but expected a client's name`},
+		{"Bob(wrong): |--Wx1--|", "expected a client's name"},
+		{"Bob: wrong |--Wx1--|", "expected a client's name"},
+		{"# about: electable\nA (partitioned): 1 1 3\nB: 1 1\nC: 1", `line 2, "A (partitioned): 1 1 3": found "partitioned", but expected a keyword`},
 		{"# about: electable\nA: 1 1\nB (candidate, term 4): 1 1\nC: 1", "q2.txt: a figure can't show that B is a candidate"},
 		{"# about: electable\nA (candidate in term 4): 1\nB: 1", "q2.txt: a figure can't show that A is a candidate"},
 		{"# about: electable\nA: 1\nB: 1\nC (voted for B): 1", `line 4, "C (voted for B): 1"`},
 		{"# about: electable\nservers 3\nS1: 1 (disk lost)", `line 3, "S1: 1 (disk lost)"`},
 		{"# about: possible\nLeader: 1 1\nFollower A: 1 2\nFollower B: 1", `q2.txt:1: the key needs the term of the leader "Leader"`},
-		{"# about: electable\nA: 1 1 3   <- answer\nB: 1 1\nC: 1", "q2.txt:2:1: a log can hold only terms"},
-		{"# about: electable\nA: 1\nB: 1 1\nC: 1 1 3 <- answer", `line 4, "C: 1 1 3 <- answer": a log can hold only terms`},
+		{"# about: electable\nA: 1 1 3   <- answer\nB: 1 1\nC: 1", `found "<-", but expected a term`},
+		{"# about: electable\nA: 1\nB: 1 1\nC: 1 1 3 <- answer", `line 4, "C: 1 1 3 <- answer": found "<-"`},
 		{"# about: possible\nA: 1\nB: 1 1\nC: 1\nB was just elected.", `line 5, "B was just elected."`},
 		{"# about: safe\nc1 0 1 put x 1", "q2.txt:1: a history is a question by itself"},
 		{"# about: safe\n" + labelledRows + "Who wins?", "begin it with `# text:`"},
 		{"c1 0 1 put x 1\nIs this linearizable?", "begin it with `# text:`"},
-		{"Клиент 1 0 2 get(x) → 5", `more than two numbers after the client "Клиент"`},
-		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", "q2.txt: line 2"},
+		{"Клиент 1 0 2 get(x) → 5", `found "0", but expected an end`},
+		{"c1 0 1 put x 1\nc2 5 3 get x -> 1", `line 2, "c2 5 3 get x -> 1"`},
 	} {
 		t.Run(c.want, func(t *testing.T) {
 			files, sheet := questionFiles(t, "# about: possible\n"+labelledRows, c.file)
