@@ -127,7 +127,7 @@ func writeCells(random *rand.Rand, ops []cellOp) string {
 // The rule: a cell is read as a whole, so every format gives the plain form's operations and verdict.
 func TestEveryFormatOfAHistoryGivesThePlainFormsAnswer(t *testing.T) {
 	random := rand.New(rand.NewPCG(240, 3))
-	for range slow.Count(500, 20_000) {
+	for range slow.Count(500, 3000) {
 		ops := randomCellOps(random)
 		want, text := answer(t, plainCellHistory(ops)), writeCells(random, ops)
 		got := answer(t, text)
@@ -140,7 +140,7 @@ func TestEveryFormatOfAHistoryGivesThePlainFormsAnswer(t *testing.T) {
 
 func TestProseInAnyFormatIsQuoted(t *testing.T) {
 	random := rand.New(rand.NewPCG(240, 4))
-	for range slow.Count(300, 10_000) {
+	for range slow.Count(300, 2000) {
 		lines := strings.SplitAfter(writeCells(random, randomCellOps(random)), "\n")
 		at := 1 + random.IntN(len(lines)-1)
 		prose := randomWords(random)

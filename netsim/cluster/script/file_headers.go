@@ -37,7 +37,8 @@ func (h *headerLines) addRow(row logrows.Row, typed string, number int) *Error {
 	if err := checkEncoding(beforeComment); err != nil {
 		return err
 	}
-	if firstWord := strings.Fields(typed)[0]; !strings.EqualFold(firstWord, "log") {
+	words := append(strings.Fields(strings.ToLower(typed)), "")
+	if isLogLine := words[0] == "log" && words[1] != "of"; !isLogLine { // "Log of server 1" is a label
 		h.rows.add(typed, number)
 	}
 

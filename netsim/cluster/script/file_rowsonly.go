@@ -54,7 +54,9 @@ func splitRowsOnly(text string) (t tableLines, ok bool) {
 	for _, line := range notation.Lines(text) {
 		bare := line.Bare()
 		name := headerName(bare)
-		if words := strings.Fields(strings.ToLower(bare)); name == "" && len(words) > 1 && resemblesHeader(words[0], words[1]) {
+		words := strings.Fields(bare)
+		hasHeadersForm := (len(words) == 2 || len(words) == 3) && resemblesHeader(words[0], strings.ToLower(words[1]))
+		if name == "" && hasHeadersForm && slices.Contains(tableHeaders, words[0]) {
 			name = words[0] // a mistyped header gets its own error
 		}
 		switch {

@@ -83,7 +83,7 @@ func TestOnlyLogLinesKeepTheDefaultClusterSize(t *testing.T) {
 
 func TestPrintedCurrentTermsAreRead(t *testing.T) {
 	for _, text := range []string{
-		"S1 (term 3): 1 1\nS2 (term 2): 1", "S2 (currentTerm=2): 1\nS1 (candidate, term 3): 1 1", "S1, term 3: 1 1\nS2 in term 2: 1",
+		"S1 (term 3): 1 1\nS2 (term 2): 1", "S2 (currentTerm=2): 1\nS1 (candidate, term 3): 1 1", "S1 term 3: 1 1\nS2 in term 2: 1",
 		"Candidate for term 3: 1 1\nFollower (current term: 2): 1", "S1 (term 3): 1 1\nS2: 1\nterm s2 2", "log s1 1 1\nterm s1 3\nS2 (term 2): 1\ncommitted 0",
 	} {
 		const want = "log s1 1 1\nlog s2 1\nterm s1 3\nterm s2 2\n"

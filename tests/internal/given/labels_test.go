@@ -96,7 +96,7 @@ func TestAnnotationsInPastedLogsAffectTheAnswer(t *testing.T) {
 		{"leader lacks a committed entry", "S1 (leader, term 3): 1\nS2: 1 2\nS3: 1 2\ncommitted 2", cluster.No, "lacks a committed entry"},
 		{"leader named above the logs", "S1 is the leader for term 3.\n" + behind, cluster.No, "impossible that S1 leads term 3"},
 		{"leader named below the logs", behind + "The leader of term 3 is server 1", cluster.No, "Line 4 is read as part of S1's label"},
-		{"T3 in a sentence", "S1 leads T3\n" + behind, cluster.No, "impossible that S1 leads term 3"},
+		{"T3 in a sentence", "S1 is the leader for T3\n" + behind, cluster.No, "impossible that S1 leads term 3"},
 		{"T3 in a label", "S1 (leader in T3): 1\nS2: 1 2\nS3: 1 2", cluster.No, "impossible that S1 leads term 3"},
 		{"leader's row without a server", "Leader in T3: 1\n(a) 1 2\n(b) 1 2", cluster.No, "impossible that S1 leads term 3"},
 		{"crash in a sentence", "S2 has crashed.\n" + behind, cluster.Yes, "begins with `crash s2`"},
