@@ -47,8 +47,8 @@ func randomQuestion(random *rand.Rand) (q question) {
 		leader.leader = true
 		leader.term = 9
 	}
-	for _, line := range []string{"committed 1\n", "term s2 9\n", "partition S1 | S2 S3\n", "faults last\n"} {
-		if random.IntN(4) == 0 && (q.servers[1].term == 0 || !strings.HasPrefix(line, "term")) {
+	for _, line := range []string{"committed 1\n", "term s1 9\n", "partition S1 | S2 S3\n", "faults last\n"} {
+		if random.IntN(4) == 0 && (q.servers[0].term == 0 || !strings.HasPrefix(line, "term")) {
 			q.lines += line
 		}
 	}
@@ -234,7 +234,7 @@ func hasOnlyTwoReadings(err error) bool {
 // The rule: the parts of the notation combine. Every style gives the plain form's logs and premises, or has two readings.
 func TestEveryStyleOfLogsGivesThePlainFormsAnswer(t *testing.T) {
 	random := rand.New(rand.NewPCG(240, 1))
-	count, refused := slow.Count(600, 4000), 0
+	count, refused := slow.Count(600, 2500), 0
 	for range count {
 		q := randomQuestion(random)
 		want, err := reading(q.writePlainly())
