@@ -37,7 +37,8 @@ func (h *headerLines) addRow(row logrows.Row, typed string, number int) *Error {
 	if err := checkEncoding(beforeComment); err != nil {
 		return err
 	}
-	if firstWord := strings.Fields(typed)[0]; !strings.EqualFold(firstWord, "log") {
+	words := append(strings.Fields(strings.ToLower(typed)), "")
+	if isLogLine := words[0] == "log" && words[1] != "of"; !isLogLine { // "Log of server 1" is a label
 		h.rows.add(typed, number)
 	}
 
@@ -68,8 +69,7 @@ func (h *headerLines) finishRows() *Error {
 	}
 	for _, id := range FirstServers(len(h.config.Given.Logs)) {
 		if h.lineOf[headerKey{"log", id}] == 0 {
-			return &Error{Line: h.rows.lastLine, Column: 1,
-				Want: fmt.Sprintf("server %d has no row: if its log is empty, write a row like `S%[1]d: -`", id)}
+			return &Error{Line: h.rows.lastLine, Column: 1, Want: logrows.MissingRow(id).Error()}
 		}
 	}
 	h.set["servers"] = true

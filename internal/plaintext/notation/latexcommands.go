@@ -1,8 +1,7 @@
-package logrows
+package notation
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -15,9 +14,10 @@ type latexCommand struct {
 	text    string // replaces the command
 }
 
-var latexCommands = []latexCommand{
+// latexCommands maps a name to its command.
+var latexCommands = byName([]latexCommand{
 	// Rules and spacing.
-	{names: "toprule bottomrule hdashline addlinespace pagebreak linebreak", skipped: "["},
+	{names: "hline toprule midrule bottomrule hdashline addlinespace pagebreak linebreak", skipped: "["},
 	{names: "cline hhline noalign vspace Xhline", skipped: "{"},
 	{names: "cdashline", skipped: "{["},
 	{names: "cmidrule", skipped: "[({"},
@@ -35,6 +35,8 @@ var latexCommands = []latexCommand{
 	{names: "rotatebox parbox", skipped: "[{"},
 	{names: "resizebox", skipped: "{{"},
 	{names: "diagbox backslashbox slashbox", skipped: "["},
+	{names: "multirow", skipped: "[{{["},
+	{names: "caption", skipped: "["},
 
 	// Colours.
 	{names: "color textcolor colorbox cellcolor rowcolor arrayrulecolor", skipped: "[{"},
@@ -50,7 +52,7 @@ var latexCommands = []latexCommand{
 		"tiny scriptsize footnotesize small normalsize large Large LARGE huge Huge"},
 	{names: "fontsize", skipped: "{{"},
 
-	// Settings. A definition changes nothing by itself, and using a new command is an error.
+	// Settings. A definition changes nothing by itself, and a new command is unknown.
 	{names: "documentclass usepackage captionsetup pagestyle thispagestyle label", skipped: "[{"},
 	{names: "setlength addtolength def", skipped: "{{"},
 	{names: "newcommand renewcommand providecommand newcolumntype", skipped: "{[[{"},
@@ -61,15 +63,19 @@ var latexCommands = []latexCommand{
 	{names: "textbackslash backslash slash", text: "/"},
 	{names: "%", text: "%"},
 	{names: "&", text: "&"},
-	{names: "{ } $ #"}, // a # would begin a comment
-}
+	{names: "gets leftarrow", text: "←"},
+	{names: "to rightarrow", text: "→"},
+	{names: "{ } $ #"},
+})
 
-func findLatexCommand(name string) (c latexCommand, found bool) {
-	i := slices.IndexFunc(latexCommands, func(c latexCommand) bool { return inList(name, c.names) })
-	if i < 0 {
-		return latexCommand{}, false
+func byName(commands []latexCommand) map[string]latexCommand {
+	named := map[string]latexCommand{"": {}, " ": {text: " "}} // a backslash before a line break or a space
+	for _, command := range commands {
+		for name := range strings.FieldsSeq(command.names) {
+			named[name] = command
+		}
 	}
-	return latexCommands[i], true
+	return named
 }
 
 // tableArguments maps each kind of table to the arguments of its \begin.
@@ -80,23 +86,24 @@ const latexLength = `\s*-?[\d.]*\s*\\?[a-zA-Z]+` // "1.5ex" or "2\baselineskip"
 // argumentPatterns match the arguments that have no nested braces, at the start of a text.
 var argumentPatterns = map[rune]*regexp.Regexp{
 	'{': regexp.MustCompile(`^\s*(\\[a-zA-Z]+|[^\s{])`),       // a required argument, if it lacks its braces
-	'[': regexp.MustCompile(`^ *\[[^\]]*\]`),                  // an optional argument
+	'[': regexp.MustCompile(`^ *\[[^\]\n]*\]`),                // an optional argument
 	'(': regexp.MustCompile(`^\([a-z]*\)`),                    // the trimming of a rule
 	'=': regexp.MustCompile(`^\s*=?` + latexLength),           // a length
 	'+': regexp.MustCompile(`^\s*\[` + latexLength + `\s*\]`), // the space below a row
 }
 
-// cutArgument removes one argument of the given kind from the start of text, if it's there.
-func cutArgument(text string, kind rune) (argument, rest string) {
-	trimmed := strings.TrimLeft(text, " \t\r\n")
-	if kind != '{' || !strings.HasPrefix(trimmed, "{") {
-		argument = argumentPatterns[kind].FindString(text)
-		return argument, text[len(argument):]
+// argumentLength returns the length of the argument of the given kind at the start of text, or 0 if there is none.
+func argumentLength(text string, kind rune) int {
+	const maxBytes = 2000 // so that many unclosed braces take linear time
+	text = text[:min(len(text), maxBytes)]
+	start := len(text) - len(strings.TrimLeft(text, " \t\n"))
+	if kind != '{' || !strings.HasPrefix(text[start:], "{") {
+		return len(argumentPatterns[kind].FindString(text))
 	}
 
 	depth := 0
-	for i := 0; i < len(trimmed); i++ {
-		switch trimmed[i] {
+	for i := start; i < len(text); i++ {
+		switch text[i] {
 		case '\\':
 			i++
 		case '{':
@@ -105,8 +112,8 @@ func cutArgument(text string, kind rune) (argument, rest string) {
 			depth--
 		}
 		if depth == 0 {
-			return trimmed[1:i], trimmed[i+1:]
+			return i + 1
 		}
 	}
-	return trimmed[1:], ""
+	return start // the brace isn't closed, so the rest of the text stays visible
 }
