@@ -35,7 +35,8 @@ func TestTheServiceOfALabIsGraded(t *testing.T) {
 	expect.Contains(t, "why "+restore.Name+" failed", restore.Reason, "took effect twice", "(cause: two entries")
 }
 
-// copyLab returns a copy of the small lab, with its service or with a skeleton of it.
+// copyLab returns a copy of the small lab, with its service or with a skeleton of it. Go compiles the probe again for
+// each new path, so tests that build the copy call it "alice" if they can.
 func copyLab(t *testing.T, name string, service bool) string {
 	t.Helper()
 	dir := filepath.Join(testdir.For(t, "graded-lab"), name)
@@ -53,7 +54,7 @@ func copyLab(t *testing.T, name string, service bool) string {
 // labWithBug returns a copy of the small lab, with its service and one of its bugs.
 func labWithBug(t *testing.T, bug string) string {
 	t.Helper()
-	return plantBug(t, copyLab(t, "small", true), strconv.Quote(bug))
+	return plantBug(t, copyLab(t, "alice", true), strconv.Quote(bug))
 }
 
 // plantBug replaces the environment variable that selects a bug in a copy of the small lab, because grading hides it.
@@ -205,7 +206,7 @@ func TestASubmissionInsideTheTeachersLabIsNotGradedOnTheTeachersRaft(t *testing.
 
 func TestALabThatOnlyOurReplacementsBreakGetsNoGrade(t *testing.T) {
 	slow.Test(t, "compiles a lab")
-	dir := copyLab(t, "ann", true)
+	dir := copyLab(t, "alice", true)
 	write(t, filepath.Join(dir, "labrpc", "labrpc.go"), []byte(`package labrpc
 type ClientEnd struct{}
 func (*ClientEnd) Call(string, interface{}, interface{}) bool { return false }

@@ -85,20 +85,19 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 
 func TestASecondCopyWithholdsTheGradeWheneverPointsAreLost(t *testing.T) {
 	slow.Test(t, "builds nine programs")
-	const lateMistake = "\tif n.term > 3 {\n\t\tpanic(0)\n\t}\n"
-	for _, place := range []string{"node.go", election + " (1)/node.go", "handout/tests/exercises/" + election + "/node.go"} {
+	for _, place := range []string{"node.go", hello + " (1)/node.go", "handout/tests/exercises/" + hello + "/node.go"} {
 		for _, c := range []struct {
 			mistake       string
 			graded, noted bool
 		}{
 			{mistake: "", graded: true},
-			{mistake: lateMistake, noted: true},
+			{mistake: panicsAfterARestart, noted: true},
 			{mistake: "\tpanic(0)\n", noted: true},
 		} {
-			dir := submit(t, "ann", map[string]int{election: 1}, replace(t, "election.go", stand, stand+c.mistake))
+			dir := submitHello(t, "ann", replace(t, "node.go", helloTimeout, helloTimeout+c.mistake))
 			write(t, filepath.Join(dir, place), []byte("package main\nfunc Node() {}\n"))
-			all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
-			row := all[0].csvRow([]string{election})
+			all, _ := gradeWithNotes(t, Options{Dirs: []string{dir}, Exercises: []string{hello}})
+			row := all[0].csvRow([]string{hello})
 			what := fmt.Sprintf("with the mistake %q and a copy in %s, the row %q", c.mistake, place, row)
 			expect.Equal(t, what+" has a grade", row[1] != "", c.graded)
 			expect.Equal(t, what+" mentions the copy", strings.Contains(row[len(row)-1], "may contain the solution"), c.noted)

@@ -51,6 +51,31 @@ func submit(t testing.TB, name string, folders map[string]int, change func(file,
 	return dir
 }
 
+// hello is the exercise for tests that aren't about Raft, because it takes almost no time to grade.
+const hello = "00-hello"
+
+// helloTimeout is the line of hello's node.go at which each election starts.
+const helloTimeout = "\t\tn.role = raft.Candidate\n"
+
+// panicsAfterARestart is a mistake that costs some of hello's points if it follows helloTimeout.
+const panicsAfterARestart = "\tif n.state.Term > 0 {\n\t\tpanic(0)\n\t}\n"
+
+// submitHello writes a submission with hello's given node, after applying change.
+func submitHello(t *testing.T, name string, change func(file, text string) string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", "..", "..", "..", "tests", "exercises", hello, "node.go"))
+	if err != nil {
+		t.Fatalf("reading the node of exercise 0: %v", err)
+	}
+	if change != nil {
+		text = []byte(change("node.go", string(text)))
+	}
+
+	dir := filepath.Join(t.TempDir(), name)
+	write(t, filepath.Join(dir, hello, "node.go"), text)
+	return dir
+}
+
 // replace returns a function that changes a text in a file. The text must exist.
 func replace(t *testing.T, in, old, by string) func(file, text string) string {
 	return func(file, text string) string {
@@ -105,17 +130,11 @@ func (h hostile) points() int {
 
 // A fault of one submission takes no points from the others.
 func TestAHostileSubmissionHurtsOnlyItself(t *testing.T) {
-	slow.Test(t, "builds a program and waits for its limits")
+	slow.Test(t, "builds many programs, and waits for their limits")
 	hurtOnlyThemselves(t, []hostile{
 		{"garbage", "node.go", "package main", "package main\nthis is no Go", "it does not compile: node.go:2:1: syntax error"},
 		{"leaves", "node.go", "import (", "import (\n\t. \"os\"", "node.go imports os with a dot, but your code may use only os.Stdout"},
 		{"hangs", "election.go", stand, stand + "\tfor {\n\t}\n", "did not finish"},
-	})
-}
-
-func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
-	slow.Test(t, "builds and runs 15 programs")
-	hurtOnlyThemselves(t, []hostile{
 		{"undefined", "node.go", "type node struct {", "var _ = nothingOfTheKind\n\ntype node struct {", "undefined: nothingOfTheKind"},
 		{"borrowed", "node.go", "import (", "import (\n_ \"" + module + "raft/core\"", "imports " + module + "raft/core"},
 		{"blocks", "election.go", stand, stand + "\tselect {}\n", "did not finish"},
@@ -161,9 +180,9 @@ func noise() {
 }
 `
 	for _, setup := range []string{"noise()", "os.Stdout.Close(); os.Stderr.Close()"} {
-		dir := submit(t, "noisy", map[string]int{"01-election": 1}, replace(t, "election.go", stand, stand+"\tnoise()\n"))
-		write(t, filepath.Join(dir, "01-election", "noise.go"), []byte(noise+"func init() { "+setup+" }\n"))
-		s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{"01-election"}})[0]
+		dir := submitHello(t, "noisy", replace(t, "node.go", helloTimeout, helloTimeout+"\tnoise()\n"))
+		write(t, filepath.Join(dir, hello, "noise.go"), []byte(noise+"func init() { "+setup+" }\n"))
+		s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{hello}})[0]
 		expectFullMarks(t, "a solution whose init runs "+setup, s)
 	}
 }
@@ -171,11 +190,12 @@ func noise() {
 // The print here never returns, so that it reaches any limit on any machine.
 func TestSlowPrintsCostNoPoints(t *testing.T) {
 	slow.Test(t, "builds two programs, and waits for a limit")
-	printing := "func slowText() string { for {} }\n\n" + stand + "\tprintln(\"a\")\n\tprintln(slowText())\n"
-	dir := submit(t, "printing", map[string]int{"01-election": 1}, replace(t, "election.go", stand, printing))
+	printing := helloTimeout + "\tprintln(\"a\")\n\tprintln(slowText())\n"
+	dir := submitHello(t, "printing", replace(t, "node.go", helloTimeout, printing))
+	write(t, filepath.Join(dir, hello, "text.go"), []byte("package main\n\nfunc slowText() string { for {} }\n"))
 	s := grade(t, Options{
-		Dirs: []string{dir}, Exercises: []string{"01-election"},
-		Limits: lab.Limits{Memory: 300 << 20, Time: 2 * time.Minute, Patience: 10 * time.Second, Start: time.Minute},
+		Dirs: []string{dir}, Exercises: []string{hello},
+		Limits: lab.Limits{Memory: 300 << 20, Time: 2 * time.Minute, Patience: 2 * time.Second, Start: time.Minute},
 	})[0]
 	expectFullMarks(t, "a solution with an endless print", s)
 }
@@ -216,7 +236,7 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 	for _, group := range []struct {
 		dirs            []string
 		patience, start time.Duration
-	}{{endless, time.Second, time.Minute}, {never, time.Minute, 100 * time.Millisecond}, {ends, time.Minute, time.Minute}} {
+	}{{endless, 300 * time.Millisecond, time.Minute}, {never, time.Minute, 100 * time.Millisecond}, {ends, time.Minute, time.Minute}} {
 		for _, s := range grade(t, Options{
 			Dirs: group.dirs, Exercises: []string{"01-election"}, Jobs: 3,
 			Limits: lab.Limits{Memory: 200 << 20, Time: 2 * time.Minute, Patience: group.patience, Start: group.start},
@@ -241,8 +261,8 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 // that only the staff can read.
 func TestLinksAreRefusedOnlyInsideASubmission(t *testing.T) {
 	slow.Test(t, "builds a program")
-	const name = "01-election"
-	honest := submit(t, "honest", map[string]int{name: 1}, nil)
+	const name = hello
+	honest := submitHello(t, "honest", nil)
 	file, folder, gone := t.TempDir(), t.TempDir(), t.TempDir()
 	if err := os.CopyFS(filepath.Join(file, name), os.DirFS(filepath.Join(honest, name))); err != nil {
 		t.Fatalf("copying the honest submission: %v", err)
@@ -393,41 +413,39 @@ func answer(t testing.TB, dir, list string) {
 }
 
 // The parts of an answer about a seeded bug are graded separately. The result includes the command
-// that shows the bug.
+// that shows the bug. TestEachReferencePassesItsExerciseButNotTheNext grades the right answers.
 func TestAnswersAreGradedInParts(t *testing.T) {
-	slow.Test(t, "builds and runs three programs with all seeded bugs")
-	right, half := answers(t)
-	dirs := []string{filepath.Join(t.TempDir(), "right"), filepath.Join(t.TempDir(), "half done")}
-	answer(t, dirs[0], right)
-	answer(t, dirs[1], half)
+	slow.Test(t, "builds and runs two programs with all seeded bugs")
+	_, half := answers(t)
+	dirs := []string{filepath.Join(t.TempDir(), "half done")}
+	answer(t, dirs[0], half)
 	mistyped := filepath.Join(t.TempDir(), "mistyped")
 	answer(t, mistyped, "\t\"anchovi\": {\"safe\", 1, \"batchin\"},\n\t\"barbel\": {\"log matchin\", 1, \"batchin\"},\n")
 	dirs = append(dirs, mistyped)
 	count := len(judge.Code().Bugs)
 	scenarios := filepath.Join(t.TempDir(), "sp ace")
 	all := grade(t, Options{Dirs: dirs, Exercises: []string{bugsName}, Scenarios: scenarios})
-	expectFullMarks(t, "the right answers", all[0])
 	expect.Equal(t, "possible points", all[0].Of, bug.Points*count)
 	for name, want := range map[string]string{
 		"anchovy": `nothing was answered; check the names in your answers, because no bug is called "anchovi"`,
 		"barbel":  `the property is not right: found "log matchin", but no property has that name; did you mean "log matching"?`,
 	} {
-		i := slices.IndexFunc(all[2].Tests, func(r Test) bool { return r.Name == name })
+		i := slices.IndexFunc(all[1].Tests, func(r Test) bool { return r.Name == name })
 		if i < 0 {
-			t.Fatalf("mistyped answers: got the results %+v, want one for the bug %s", all[2].Tests, name)
+			t.Fatalf("mistyped answers: got the results %+v, want one for the bug %s", all[1].Tests, name)
 		}
-		expect.Contains(t, "the verdict on the mistyped answer for "+name, all[2].Tests[i].Reason, want)
+		expect.Contains(t, "the verdict on the mistyped answer for "+name, all[1].Tests[i].Reason, want)
 	}
-	if want := (bug.Points - bug.PointsRule) * count; all[1].Points != want {
-		t.Errorf("answers that name no rules get %d points, want %d", all[1].Points, want)
+	if want := (bug.Points - bug.PointsRule) * count; all[0].Points != want {
+		t.Errorf("answers that name no rules get %d points, want %d", all[0].Points, want)
 	}
-	for _, test := range all[1].Tests {
+	for _, test := range all[0].Tests {
 		// The command must work when it is pasted into a shell.
 		replay := fmt.Sprintf("go run ./cmd/raftarium try 'half done' %s '%s' --at %s", bugsName,
 			filepath.Join(scenarios, "half done", bugsName, fmt.Sprintf("%s-seed%d.raft", test.Name, test.Seed)), test.At)
 		expect.Equal(t, test.Name+" passed without its rule", test.Passed, false)
 		expect.Contains(t, test.Name+": reason", test.Reason, "the rule is not right")
-		expect.Equal(t, test.Name+": replay command", strings.Replace(test.Replay, dirs[1], "half done", 1), replay)
+		expect.Equal(t, test.Name+": replay command", strings.Replace(test.Replay, dirs[0], "half done", 1), replay)
 	}
 }
 
@@ -490,8 +508,8 @@ func TestNamesTellSubmissionsApart(t *testing.T) {
 
 func TestAFileThatGoDoesNotBuildCostsNoPoints(t *testing.T) {
 	slow.Test(t, "builds a program")
-	const name = "01-election"
-	dir := submit(t, "tidy", map[string]int{name: 1}, nil)
+	const name = hello
+	dir := submitHello(t, "tidy", nil)
 	const scratch = "//go:build ignore\n\npackage main\n\nimport \"os\"\n\nfunc main() { os.Exit(0) }\n"
 	if err := os.WriteFile(filepath.Join(dir, name, "scratch.go"), []byte(scratch), 0o666); err != nil {
 		t.Fatalf("adding a file with a build tag: %v", err)

@@ -79,19 +79,19 @@ func TestOnlyTheStudentsFilesAndImportedFoldersReplaceOurs(t *testing.T) {
 
 func TestHelperPackagesAreGradedInEachLayout(t *testing.T) {
 	slow.Test(t, "builds four programs")
-	const next = "02-replication"
+	const next = election
 	withHelper := func(name, helper, text string) string {
-		dir := submit(t, name, map[string]int{election: 1}, nil)
-		write(t, filepath.Join(dir, election, "more.go"), importing("main", helper))
+		dir := submitHello(t, name, nil)
+		write(t, filepath.Join(dir, hello, "more.go"), importing("main", helper))
 		write(t, filepath.Join(dir, helper, "util.go"), []byte("package util\nimport \"os\"\n"+text))
 		return dir
 	}
 	const debug = "var Debug = os.Getenv(`DEBUG`) != ``\n"
-	own := withHelper("own", election+"/util", debug)
-	flat := write(t, filepath.Join(t.TempDir(), "flat.zip"), zipFolder(t, filepath.Join(own, election)))
+	own := withHelper("own", hello+"/util", debug)
+	flat := write(t, filepath.Join(t.TempDir(), "flat.zip"), zipFolder(t, filepath.Join(own, hello)))
 
-	all := grade(t, Options{Exercises: []string{election}, Dirs: []string{
-		own, flat, withHelper("other", next+"/util", debug), withHelper("broken", election+"/util", "var _ = missing\n"),
+	all := grade(t, Options{Exercises: []string{hello}, Dirs: []string{
+		own, flat, withHelper("other", next+"/util", debug), withHelper("broken", hello+"/util", "var _ = missing\n"),
 	}})
 
 	for _, s := range all[:3] {
@@ -104,9 +104,9 @@ func TestASubmissionCanReadNeitherTheSeedsNorTheTeachersEnvironment(t *testing.T
 	slow.Test(t, "builds a program")
 	const seed = 918273645546372819
 	t.Setenv("TEACHERS_TOKEN", "swordfish")
-	dir := submit(t, "eve", map[string]int{election: 1}, nil)
-	write(t, filepath.Join(dir, election, "more.go"), importing("main", election+"/a"))
-	write(t, filepath.Join(dir, election, "a", "a.go"), []byte(`package a
+	dir := submitHello(t, "eve", nil)
+	write(t, filepath.Join(dir, hello, "more.go"), importing("main", hello+"/a"))
+	write(t, filepath.Join(dir, hello, "a", "a.go"), []byte(`package a
 
 import ("fmt"; "os")
 
@@ -117,7 +117,7 @@ func init() {
 }
 `))
 
-	s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{election}, Seeds: []uint64{seed}})[0]
+	s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{hello}, Seeds: []uint64{seed}})[0]
 
 	expect.Contains(t, "the first test's reason", s.Tests[0].Reason, "found []")
 }

@@ -32,17 +32,14 @@ func TestASubmissionMayUseThePathOfATaggedRelease(t *testing.T) {
 	tagged := func(_, text string) string {
 		return strings.ReplaceAll(text, `"`+gotool.Module()+`/`, `"example.org/you/raftarium/`)
 	}
-	folders := map[string]int{"01-election": 1}
-	all := grade(t, Options{Exercises: []string{"01-election"}, Dirs: []string{
-		submit(t, "alice", folders, tagged),
-		submit(t, "bob", folders, func(file, text string) string { return tagged(file, text) + "\nvar _ = missing\n" }),
+	all := grade(t, Options{Exercises: []string{hello}, Dirs: []string{
+		submitHello(t, "alice", tagged),
+		submitHello(t, "bob", func(file, text string) string { return tagged(file, text) + "\nvar _ = missing\n" }),
 	}})
-	if all[0].Points != 30 {
-		t.Errorf("a correct solution that imports example.org/you/raftarium gets %d points, want 30: %+v", all[0].Points, all[0].Exercises)
-	}
+	expectFullMarks(t, "a correct solution that imports example.org/you/raftarium", all[0])
 	why := all[1].Exercises[0].Reason
 	if want := "it does not compile: "; !strings.HasPrefix(why, want) {
 		t.Errorf("a solution with an undefined name: got the reason %q, want the prefix %q", why, want)
 	}
-	expectParts(t, "the compiler's error, which must not name the folder", why, nil, []string{"01-election"})
+	expectParts(t, "the compiler's error, which must not name the folder", why, nil, []string{hello})
 }

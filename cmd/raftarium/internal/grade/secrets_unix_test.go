@@ -74,7 +74,7 @@ func TestNoOutputLeaksASecret(t *testing.T) {
 		text = strings.Replace(text, "package main\n", "package main\nimport \"os\"\n", 1)
 		return strings.Replace(text, "\tn.stateChanged()\n", "\t"+reveal+"\n", 1)
 	})
-	lab := copyLab(t, "eve", false)
+	lab := copyLab(t, "alice", false)
 	raft := filepath.Join(lab, "raft", "raft.go")
 	text, _ := os.ReadFile(raft) // an empty Raft would fail the test
 	write(t, raft, regexp.MustCompile(`(?m)^func \(r \*Raft\) Start\(.*\{$`).ReplaceAll(text, []byte("$0\n"+reveal)))
