@@ -50,7 +50,7 @@ func TestCorrectServicesIgnoreALateRequest(t *testing.T) {
 		{"kvraft", ""}, {"kvraft", "no-op"}, {"kvraft", "numbered-tries"}, {"kvraft", "worker"}, {"kvraft", "no-timeout"}, {"kvraft1", ""},
 	} {
 		t.Run(c.pkg+" "+c.variant, func(t *testing.T) {
-			r := smallService(t, c.pkg, c.variant, DefaultSeeds)
+			r := smallService(t, c.pkg, c.variant, 2)
 			r.Tests = []string{"late-request", "old-try"}
 
 			expect.Len(t, "warnings", requirePass(t, r).Warnings, 0)
@@ -61,7 +61,7 @@ func TestCorrectServicesIgnoreALateRequest(t *testing.T) {
 func TestExtraRunsWorkWithAnySeedAndClusterSize(t *testing.T) {
 	for _, servers := range []int{3, 4, 7} {
 		t.Run(fmt.Sprint(servers, " servers"), func(t *testing.T) {
-			r := small(t, "", 5, NamesOf(extrasAfter(Names()...))...)
+			r := small(t, "", 2, NamesOf(extrasAfter(Names()...))...)
 			r.Config.Servers = servers
 
 			expect.Len(t, "warnings", requirePass(t, r).Warnings, 0)

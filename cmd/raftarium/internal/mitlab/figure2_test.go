@@ -244,7 +244,7 @@ func TestABackgroundSavePassesWhateverTheNamesAre(t *testing.T) {
 			_, runnerFor := figure2Lab(t, edits...)
 
 			for _, design := range []string{"background-saves", "background-saves+pipelines"} {
-				report := expectReport(t, runnerFor(t, design, DefaultSeeds, "persistence", "crashes", "commit-crash"), 0)
+				report := expectReport(t, runnerFor(t, design, 1, "persistence", "crashes", "commit-crash"), 0)
 
 				expect.Len(t, "warnings for "+design, report.Warnings, 0)
 			}

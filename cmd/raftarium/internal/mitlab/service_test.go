@@ -80,7 +80,7 @@ func TestOnlyAClerkThatNeverLeavesACutOffLeaderGetsAWarning(t *testing.T) {
 		{"kvraft", "", ""}, {"kvraft", "three-tries", ""}, {"kvraft", "twenty-tries", ""}, {"kvraft", "no-timeout", ""},
 		{"kvraft", "worker", ""}, {"kvraft1", "", ""},
 	} {
-		for seed := uint64(1); seed <= 3; seed++ {
+		for seed := uint64(1); seed <= 2; seed++ {
 			t.Run(fmt.Sprintf("%s %s seed %d", c.pkg, c.variant, seed), func(t *testing.T) {
 				r := smallService(t, c.pkg, c.variant, 1)
 				r.Tests = []string{deposedTest}

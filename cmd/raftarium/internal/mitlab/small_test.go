@@ -52,12 +52,13 @@ var smallProgram = sync.OnceValue(func() string {
 	return must(must(build.Find(smallLab)).Build(context.Background(), build.Options{Package: "counter", Probe: probeSource, Temp: scratch}))
 })
 
-// small returns a runner for the small Raft with a bug.
+// small returns a runner for the small Raft with a bug. It has one job, because most searches fail in their first run,
+// and a second job's run would be wasted.
 func small(t *testing.T, bug string, seeds int, tests ...string) *runner {
 	slow.Test(t, "builds a lab")
 	t.Setenv("BUG", bug)
 	r := &runner{program: smallProgram(), temp: scratch, Options: Options{
-		Tree: must(build.Find(smallLab)), Tests: tests, Config: script.DefaultConfig(), Jobs: 2, Time: defaultTime, Memory: defaultMemory,
+		Tree: must(build.Find(smallLab)), Tests: tests, Config: script.DefaultConfig(), Jobs: 1, Time: defaultTime, Memory: defaultMemory,
 		Out: t.TempDir(), Program: "raftarium", SavePrints: true, Progress: func(int, int) {},
 	}}
 	for i := range seeds {
@@ -306,7 +307,6 @@ func TestAnUnstableLeaderIsAWarning(t *testing.T) {
 func TestLimitsStopARunAndNameItsLine(t *testing.T) {
 	for bug, rule := range map[string]string{"endless": job.EndlessLoop, "memory": job.MemoryLimit} {
 		r := small(t, bug, 1, "election")
-		r.Jobs = 1
 		r.Memory = minMemory
 		if bug == "endless" {
 			r.Time = 6 * time.Second

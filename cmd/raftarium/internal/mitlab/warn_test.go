@@ -15,20 +15,22 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// expectOnlyAWarning repeats a failed run with --warn for its rule, and then for all rules.
-func expectOnlyAWarning(t *testing.T, r *runner, failed *outcome) {
+// expectOnlyAWarning judges a failed run again with --warn for its rule, and then for all rules. The program doesn't
+// know about --warn, so it needn't run again.
+func expectOnlyAWarning(t *testing.T, _ *runner, failed *outcome) {
 	t.Helper()
-	defer func() { r.Warn = nil }()
-	want := failed.Failure.Finding
-	for _, r.Warn = range [][]string{{want.Rule}, judge.Tolerable()} {
-		o := must(r.run(t.Context(), failed.runSpec))
-		warned := slices.ContainsFunc(o.Warnings, func(w tape.Finding) bool { return w.Rule == want.Rule && w.Text != "" })
+	want := failed.Failure.Finding.Rule
+	for _, warn := range [][]string{{want}, judge.Tolerable()} {
+		var o outcome
+		o.Verdict, _ = judgeEachGroup(failed.runSpec, []*group{{events: failed.events}}, failed.reported, warn)
+
+		warned := slices.ContainsFunc(o.Warnings, func(w tape.Finding) bool { return w.Rule == want && w.Text != "" })
 		if !warned {
-			t.Errorf("--warn %q: got the warnings %v, want one for the rule %q", r.Warn, o.Warnings, want.Rule)
+			t.Errorf("--warn %q: got the warnings %v, want one for the rule %q", warn, o.Warnings, want)
 		}
-		expect.Equal(t, fmt.Sprintf("--warn %q: the run is marked as warned", r.Warn), o.Warned, true)
-		if slices.Contains(r.Warn, o.rule()) {
-			t.Errorf("--warn %q: the run fails with the rule %q, want only a warning", r.Warn, o.rule())
+		expect.Equal(t, fmt.Sprintf("--warn %q: the run is marked as warned", warn), o.Warned, true)
+		if slices.Contains(warn, o.rule()) {
+			t.Errorf("--warn %q: the run fails with the rule %q, want only a warning", warn, o.rule())
 		}
 	}
 }
