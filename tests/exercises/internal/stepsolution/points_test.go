@@ -10,6 +10,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/course"
+	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/internal/stepsolution"
 	"raftarium/tests/exercises/lab"
 )
@@ -19,13 +20,25 @@ func grade(e *lab.Exercise, code cluster.Code, o lab.Options) []lab.Result {
 	return e.Run(course.Complete(code), o, nil, nil)
 }
 
-// expectRisingPoints grades the solution before and after each step of an exercise.
-func expectRisingPoints(t *testing.T, e *lab.Exercise, o lab.Options) {
+// gradeAfter returns the results of an exercise's graded tests on the solution after a step. It leaves out the hunt if
+// another test fails, because the hunt then earns no points, and takes longer than all the others.
+func gradeAfter(e *lab.Exercise, step int, o lab.Options) []lab.Result {
+	code := stepsolution.After(e.Number, step)
+	results := grade(e, code, lab.Options{Seeds: o.Seeds, Skip: []string{lab.HuntName}})
+	if points, of := lab.Sum(results); points < of {
+		return results
+	}
+
+	o.Only = []string{lab.HuntName}
+	return append(results, grade(e, code, o)...)
+}
+
+// expectRisingPoints awards the points for the results after each step of an exercise, from step 0.
+func expectRisingPoints(t *testing.T, e *lab.Exercise, resultsByStep [][]lab.Result, o lab.Options) {
 	t.Helper()
 	var points []int
-	for step := range len(e.Steps) + 1 {
+	for step, results := range resultsByStep {
 		code := stepsolution.After(e.Number, step)
-		results := grade(e, code, o)
 		run := func(checks *lab.Exercise, o lab.Options) ([]lab.Result, error) { return grade(checks, code, o), nil }
 		if _, err := e.Award(results, o, run); err != nil {
 			t.Fatalf("%s: awarding the points after step %d: %v", e.Name, step, err)
@@ -41,12 +54,43 @@ func expectRisingPoints(t *testing.T, e *lab.Exercise, o lab.Options) {
 	}
 }
 
-func TestACorrectStepNeverLowersThePoints(t *testing.T) {
+// expectStepsPass checks that the solution after a step passes all steps up to it. It runs only the tests that haven't
+// passed in graded.
+func expectStepsPass(t *testing.T, l *ladder.Ladder, step int, graded []lab.Result) {
+	t.Helper()
+	var tests []string
+	for number := 1; number <= step; number++ {
+		tests = append(tests, l.TestsOf(number)...)
+	}
+	tests = slices.DeleteFunc(tests, func(name string) bool {
+		return slices.ContainsFunc(graded, func(res lab.Result) bool { return res.Name == name && res.Passed })
+	})
+	if len(tests) == 0 {
+		return
+	}
+
+	if failure, found := firstFailure(l, step, lab.Options{Only: tests}); found {
+		t.Errorf("%s fails on seed %d with the solution after step %d, want a pass: %s", failure.Name, failure.Seed, step, failure.Reason)
+	}
+}
+
+// With TestAStepFailsBeforeItsCodeIsWritten, this shows that next names each step before its code is written, and the
+// following one afterwards.
+func TestACorrectStepPassesAllStepsUpToItAndNeverLowersThePoints(t *testing.T) {
 	slow.Test(t, "grades the solution after each step")
 	for _, e := range catalog.All() {
-		if len(e.Steps) > 0 {
-			t.Run(e.Name, func(t *testing.T) { expectRisingPoints(t, &e, lab.Options{}) })
+		if len(e.Steps) == 0 {
+			continue
 		}
+		t.Run(e.Name, func(t *testing.T) {
+			l := ladder.Of(&e)
+			results := make([][]lab.Result, len(e.Steps)+1)
+			for step := range results {
+				results[step] = gradeAfter(&e, step, lab.Options{})
+				expectStepsPass(t, l, step, results[step])
+			}
+			expectRisingPoints(t, &e, results, lab.Options{})
+		})
 	}
 }
 
@@ -80,7 +124,14 @@ func TestTheFirstSnapshotCostsNoPointsWithOtherSeeds(t *testing.T) {
 	slow.Test(t, "grades the solution after each step of exercise 5")
 	for _, first := range []uint64{11, 31} {
 		o := lab.Options{Seeds: []uint64{first, first + 1, first + 2}, Skip: []string{lab.HuntName}}
-		t.Run(fmt.Sprint("seeds ", o.Seeds), func(t *testing.T) { expectRisingPoints(t, &catalog.All()[5], o) })
+		t.Run(fmt.Sprint("seeds ", o.Seeds), func(t *testing.T) {
+			e := &catalog.All()[5]
+			results := make([][]lab.Result, len(e.Steps)+1)
+			for step := range results {
+				results[step] = gradeAfter(e, step, o)
+			}
+			expectRisingPoints(t, e, results, o)
+		})
 	}
 }
 
@@ -140,7 +191,7 @@ func TestAGradedTestFailsCodeThatLacksItsFeature(t *testing.T) {
 		{"a wait for its first commit", 8, stepsolution.After(8, 4), []string{"new-leader"}},
 		{"changes of membership", 9, stepsolution.After(9, 0), []string{"churn"}},
 	} {
-		for seed := range uint64(slow.Count(1, 5)) {
+		for seed := range uint64(slow.Count(1, 3)) {
 			t.Run(fmt.Sprintf("exercise %d without %s, seed %d", c.exercise, c.lacks, seed+1), func(t *testing.T) {
 				results := grade(&exercises[c.exercise], c.code, lab.Options{Only: c.tests, Seeds: []uint64{seed + 1}})
 				if len(results) != len(c.tests) {

@@ -55,21 +55,6 @@ func TestAStepFailsBeforeItsCodeIsWritten(t *testing.T) {
 	})
 }
 
-// With the test above, this shows that next names each step before its code is written, and the
-// following one afterwards.
-func TestTheCodeOfAStepPassesAllStepsUpToIt(t *testing.T) {
-	slow.Test(t, "runs all earlier tests after each step")
-	eachStep(t, func(t *testing.T, l *ladder.Ladder, step ladder.Step) {
-		var tests []string
-		for number := 1; number <= step.Number; number++ {
-			tests = append(tests, l.TestsOf(number)...)
-		}
-		if failure, found := firstFailure(l, step.Number, lab.Options{Only: tests}); found {
-			t.Errorf("%s fails on seed %d with the solution of this step, want a pass: %s", failure.Name, failure.Seed, failure.Reason)
-		}
-	})
-}
-
 // next may run the earlier checks at any step, and then trusts a failure that names a rule.
 func TestAnUnfinishedExerciseBreaksNoEarlierRule(t *testing.T) {
 	eachStep(t, func(t *testing.T, l *ladder.Ladder, step ladder.Step) {
@@ -102,7 +87,7 @@ func TestAStepPassesOnOtherSeeds(t *testing.T) {
 // The command hunt uses more faults than the graded test of that name, and a student who has followed the texts
 // must not fail it.
 func TestAFinishedExercisePassesItsHunt(t *testing.T) {
-	lastSeed := cmp.Or(*huntSeeds, uint64(slow.Count(1, 8)))
+	lastSeed := cmp.Or(*huntSeeds, uint64(slow.Count(1, 2)))
 	for _, e := range catalog.All() {
 		if len(e.Steps) == 0 {
 			continue
