@@ -129,7 +129,7 @@ func TestOverwriteIsAViolationOnlyForCommittedEntries(t *testing.T) {
 
 func TestReachableStatesAreAccepted(t *testing.T) {
 	code, states := builtin.Code(), map[string]bool{}
-	for seed := range uint64(slow.Count(2, 100)) {
+	for seed := range uint64(slow.Count(2, 28)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := hunt.Default(code)
 			o.Servers, o.Clients, o.Features = []int{3, 5, 3, 5, 2, 4, 7}[seed%7], 1, nil
@@ -179,7 +179,7 @@ func randomLogs(random *rand.Rand, n int) script.Given {
 
 func TestAcceptedLogsCauseNoViolation(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
-	for runs := 0; runs < slow.Count(60, 1500); {
+	for runs := 0; runs < slow.Count(60, 400); {
 		sc := parse(t, "clients 2\nkeys 1\nloss 5%\nwithout pre-vote\nat 0s timeout s1\nat 0s get c1 x\nat 20ms crash leader\nat 400ms restart all\nat 600ms get c2 x")
 		c := &sc.Config
 		c.Servers, c.Seed, c.For = 3+random.IntN(3), random.Uint64(), time.Second

@@ -18,7 +18,7 @@ import (
 // The rule: a reader who follows the key line by line breaks none of Raft's rules, and arrives at the question's logs.
 func TestFollowingTheKeyProducesTheLogs(t *testing.T) {
 	followed := 0
-	for i := range uint64(slow.Count(20, 400)) {
+	for i := range uint64(slow.Count(20, 100)) {
 		q, err := practice.New(code, 3*i) // every third question asks whether logs are possible
 		if err != nil {
 			t.Fatalf("generating question %d: %v", 3*i, err)

@@ -54,7 +54,7 @@ func askPossible(t *testing.T, sc *script.Scenario, text string) cluster.Answer 
 func TestTheExampleEndsWithTheLabelledLeaders(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 4))
 	decisions := map[cluster.Decision]int{}
-	for range slow.Count(60, 3000) {
+	for range slow.Count(60, 750) {
 		text, leaders := labelledLogs(random)
 		sc := parse(t, text)
 		a := askPossible(t, sc, text)

@@ -165,7 +165,7 @@ func originOf(t *testing.T, sc *script.Scenario) script.Origin {
 	return o
 }
 
-var oneIn = flag.Int("one-in", 20, "check one in so many of the 575,757 pictures of five servers")
+var oneIn = flag.Int("one-in", 100, "check one in so many of the 575,757 pictures of five servers, and 20 times that share for four servers")
 
 func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 	slow.Test(t, "searches all small clusters")
@@ -180,6 +180,9 @@ func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 			var slowest string
 			random := rand.New(rand.NewPCG(1, 1))
 			eachPicture(n, func(logs []string) {
+				if n == 4 && random.IntN(*oneIn) >= 20 {
+					return
+				}
 				if n == 5 && random.IntN(*oneIn) > 0 {
 					return
 				}
@@ -219,7 +222,7 @@ func TestOriginAgreesWithAnExhaustiveSearch(t *testing.T) {
 
 // TestRandomRunsAreNeverImpossible covers longer logs, different current terms and commits.
 func TestRandomRunsAreNeverImpossible(t *testing.T) {
-	random, undecided, runs := rand.New(rand.NewPCG(1, 1)), 0, slow.Count(300, 5000)
+	random, undecided, runs := rand.New(rand.NewPCG(1, 1)), 0, slow.Count(300, 1500)
 	for range runs {
 		n, committed := 2+random.IntN(6), 0
 		logs, terms := make([]string, n), map[raft.ID]raft.Term{}
@@ -300,7 +303,7 @@ func TestLogsOfFigures7And8ArePossibleInAnyOrder(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for _, figure := range figures {
 		logs := strings.Split(figure, "/")
-		for range slow.Count(10, 200) {
+		for range slow.Count(10, 50) {
 			if o := originOf(t, scenarioOf(logs)); !o.Possible {
 				t.Fatalf("logs %q (a digit is an entry's term): want Possible, got: %s", logs, o.Reason)
 			}

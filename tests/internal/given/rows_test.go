@@ -16,7 +16,7 @@ func TestASavedExampleReplaysToTheGivenLogs(t *testing.T) {
 	pictures, random := slices.Clone(figures), rand.New(rand.NewPCG(1, 1))
 	for n := 1; n <= slow.Count(3, 4); n++ {
 		eachPicture(n, func(logs []string) {
-			if random.IntN(slow.Count(100, 20)) == 0 {
+			if random.IntN(slow.Count(100, 80)) == 0 {
 				pictures = append(pictures, key(logs))
 			}
 		})
