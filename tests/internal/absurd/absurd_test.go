@@ -143,9 +143,10 @@ func judge(t *testing.T, v verdict, r row) {
 		slow.Test(t, "may play all of a verdict's runs")
 	}
 
-	status, output := finish(t, v.command(t, r))
+	cmd := v.command(t, r)
+	status, output := finish(t, cmd)
 
-	t.Logf("status %d", status)
+	t.Logf("status %d after %v of processor time", status, cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime())
 	if !slices.Contains(want, status) {
 		t.Fatalf("got status %d, want one of %v:\n%s", status, want, output)
 	}

@@ -124,13 +124,19 @@ var labEdits = map[string][][2]string{
 	},
 }
 
-// labFlaws is the format of the package that labEdits use. Its operand is the row, which can't come from the environment
-// because grade hides that.
+// labFlaws is the format of the package that labEdits use. Its operand is a file that names the row, so that all rows
+// share the compiled packages. The row can't come from the environment, because grade hides that.
 const labFlaws = `package flaw
 
 import ("os"; "runtime")
 
-var row = %q
+var row = func() string {
+	text, err := os.ReadFile(%q)
+	if err != nil {
+		panic(err)
+	}
+	return string(text)
+}()
 
 func Is(name string) bool { return row == name }
 
@@ -154,7 +160,9 @@ func flawedLab(t *testing.T, r row) string {
 		t.Fatalf("copying the small lab: %v", err)
 	}
 
-	write(t, filepath.Join(dir, "flaw", "flaw.go"), fmt.Sprintf(labFlaws, r.String()))
+	rowFile := filepath.Join(dir, "flaw", "row.txt")
+	write(t, rowFile, r.String())
+	write(t, filepath.Join(dir, "flaw", "flaw.go"), fmt.Sprintf(labFlaws, rowFile))
 	for name, edits := range labEdits {
 		file := filepath.Join(dir, name)
 		text := strings.Replace(read(t, file), "\nimport ", "\nimport \"course/flaw\"\nimport ", 1)

@@ -73,13 +73,15 @@ func (r row) declaredCode() cluster.Code {
 	return code
 }
 
-var suiteLists = map[string]func() []suite.Test{
-	"Tests":             suite.Tests,
-	"ServiceTests":      suite.ServiceTests,
-	"SnapshotTests":     suite.SnapshotTests,
-	"RaftTests":         suite.RaftTests,
-	"RaftSnapshotTests": suite.RaftSnapshotTests,
-	"ConformanceTests":  suite.ConformanceTests,
+// suiteLists holds the start of each list in package suite. Absurd code must fail that early, and the correct rows would
+// take long to pass the rest.
+var suiteLists = map[string][]suite.Test{
+	"Tests":             suite.Tests()[:1],
+	"ServiceTests":      suite.ServiceTests()[:1],
+	"SnapshotTests":     suite.SnapshotTests()[:1],
+	"RaftTests":         suite.RaftTests()[:4], // the first three only elect leaders
+	"RaftSnapshotTests": suite.RaftSnapshotTests()[:1],
+	"ConformanceTests":  suite.ConformanceTests(),
 }
 
 // actAsUsersTest is the Go test that a user would write. role is "sim" or one of suiteLists.
@@ -91,7 +93,7 @@ func actAsUsersTest(t *testing.T, role string) {
 		ck.Get("x") // the checkers must notice a wrong result
 		return
 	}
-	for _, test := range suiteLists[role]() {
+	for _, test := range suiteLists[role] {
 		test.Judge(t, code, 1)
 		if t.Failed() {
 			return
@@ -110,7 +112,14 @@ func ownProgram(args ...string) func(*testing.T, row) *exec.Cmd {
 	return func(t *testing.T, r row) *exec.Cmd { return self(t, "program", r, args...) }
 }
 
-func check(t *testing.T, r row) *exec.Cmd { return self(t, "exercise", r, "check", "--seeds", "1") }
+// check runs only the exercise's first test, because it reduces each failed run. The verdict grade runs them all.
+func check(t *testing.T, r row) *exec.Cmd {
+	first := kvservice.Exercise().Tests[0]
+	if r.machine == aRaft {
+		first = replication.Exercise().Tests[0]
+	}
+	return self(t, "exercise", r, "check", "--seeds", "1", "--tests", first.Name)
+}
 
 func self(t *testing.T, role string, r row, args ...string) *exec.Cmd {
 	program, err := os.Executable()
