@@ -4,6 +4,7 @@ package install
 
 import (
 	"os"
+	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -24,12 +25,25 @@ func (r *rig) window() {
 	expect.Contains(r.t, "the exercise's output without a display", out, "To see the same in a browser")
 }
 
+// trimPaths makes every go command use -trimpath, although the program drops that from GOFLAGS. Otherwise grade would
+// compile our code once more, in the folder where the program has unpacked it. Windows ignores the script.
+func (r *rig) trimPaths() {
+	r.t.Helper()
+	tool, err := exec.LookPath("go")
+	r.ok("finding the go command", err)
+	script := r.path("tools", "go")
+	r.write(script, []byte("#!/bin/sh\nGOFLAGS=\"$GOFLAGS -trimpath\" exec \"$REAL_GO\" \"$@\"\n"))
+	r.ok("making the script executable", os.Chmod(script, 0o755))
+	r.set("REAL_GO="+tool, "PATH="+r.path("tools")+string(os.PathListSeparator)+os.Getenv("PATH"))
+}
+
 // These settings are common, and each would break a build for the page or for this machine.
 func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 	slow.Test(t, "installs the program and builds with it")
 	r := newRig(t)
-	// With these settings, the clone and the handout share their compiled packages with other tests.
-	r.set("GOFLAGS=-trimpath", "CGO_ENABLED=0")
+	// With these settings, the clone and the handout share their compiled packages with other tests, and link faster.
+	r.set("GOFLAGS=-trimpath -ldflags=-w", "CGO_ENABLED=0")
+	r.trimPaths()
 	clone := r.path("clone")
 	r.copy(clone)
 	r.run(0, clone, "go", "install", "./cmd/raftarium")
