@@ -224,7 +224,9 @@ func (b *builder) build() string {
 		b.t.Fatalf("writing the build overlay: %v", err)
 	}
 	program := filepath.Join(b.temp, "program.exe")
-	cmd := exec.CommandContext(b.t.Context(), "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, "-o", program, "./program")
+	// Optimising hundreds of solutions would take longer than running them.
+	const quickly = "-gcflags=./program/...=-N -l -dwarf=false"
+	cmd := exec.CommandContext(b.t.Context(), "go", "build", "-buildvcs=false", quickly, "-ldflags=-s -w", "-overlay", overlay, "-o", program, "./program")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off")
 	if said, err := cmd.CombinedOutput(); err != nil {
 		b.t.Fatalf("the wrong solutions do not compile: %v\n%s", err, said)
