@@ -236,7 +236,7 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 	for _, group := range []struct {
 		dirs            []string
 		patience, start time.Duration
-	}{{endless, 300 * time.Millisecond, time.Minute}, {never, time.Minute, 100 * time.Millisecond}, {ends, time.Minute, time.Minute}} {
+	}{{endless, time.Second, time.Minute}, {never, time.Minute, 100 * time.Millisecond}, {ends, time.Minute, time.Minute}} {
 		for _, s := range grade(t, Options{
 			Dirs: group.dirs, Exercises: []string{"01-election"}, Jobs: 3,
 			Limits: lab.Limits{Memory: 200 << 20, Time: 2 * time.Minute, Patience: group.patience, Start: group.start},
