@@ -274,7 +274,6 @@ func TestAWrongMappingIsRefused(t *testing.T) {
 func TestTurnsNeitherCauseNorHideADataRace(t *testing.T) {
 	r := small(t, "", 1, "agreement")
 	r.Race, r.Time = true, 5*time.Minute
-	r.Tree = must(build.Find(edited(t))) // another test compiles the probe with the race detector in this folder
 	r.program = must(r.Tree.Build(t.Context(), build.Options{Package: "raft", Race: true, Probe: probeSource, Temp: t.TempDir()}))
 	expectReport(t, r, 0, "with --race, `lab` can't read your Raft log")
 	t.Setenv("BUG", "race")
