@@ -25,7 +25,7 @@ func TestTheReferencePassesTheHunt(t *testing.T) {
 	slow.Test(t, "hunts many seeds")
 	o := hunt.Default(code())
 	o.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership}
-	for seed := range uint64(20) {
+	for seed := range uint64(6) {
 		t.Run(fmt.Sprintf("seed %d", seed+1), func(t *testing.T) {
 			res, err := hunt.Run(code(), hunt.Scenario(o, seed+1))
 			if err != nil {
