@@ -29,11 +29,12 @@ func scenarioToRun(ctx context.Context, p cli.Program, o runOptions, s cli.Strea
 	if err := o.override(&sc.Config); err != nil {
 		return nil, false, err
 	}
+	withFlags := sc.Config
 	sc = startable(sc, o)
 	if err := sc.Check(p.Code.Known()); err != nil {
 		return nil, false, cli.Misuse(cli.WithFlagNames(err))
 	}
-	changed = !givesSameRun(own, sc.Config)
+	changed = !givesSameRun(own, withFlags)
 	if !o.given("for") {
 		opening.ExtendPastLastStep(sc)
 	}

@@ -441,15 +441,6 @@ func (t *table) result() LogSet {
 			t.remark("The label in line %d isn't notation, but a run takes the row as a server's log.", r.line.Number)
 		}
 	}
-
-	stated := t.count(func(r row) bool { return r.HasTerm })
-	switch {
-	case stated == 0 || stated == len(t.rows):
-	case t.count(func(r row) bool { return r.Leader }) > 0: // checking a leader may assume a later term
-		t.remark("In a run, a server without a stated term starts in the highest term found in any log.")
-	default:
-		t.remark("A server without a stated term gets the highest term found in any log.")
-	}
 	return t.set
 }
 
