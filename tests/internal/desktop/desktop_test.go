@@ -21,12 +21,15 @@ import (
 const quiet = "servers 5\nclients 3\nseed 7\nlatency 4ms..8ms\nworkload none\nfor 0\n"
 
 func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
+	t.Parallel()
 	canShow(t) // skip before building anything
 	scenario := filepath.Join(t.TempDir(), "quiet.txt")
 	if err := os.WriteFile(scenario, []byte(quiet), 0o600); err != nil {
 		t.Fatalf("writing the scenario: %v", err)
 	}
-	w := launch(t, build(t, command), scenario, "--at", "400ms")
+	home := t.TempDir()
+	reallyDraw := []string{"GALLIUM_NOOP=0"} // the other tests use xvfb.NoDrawing
+	w := launchIn(t, home, home, reallyDraw, build(t, command), scenario, "--at", "400ms")
 	leader := w.leader()
 	part := func(name string, f func(w *window)) {
 		t.Helper()
@@ -182,6 +185,7 @@ func TestTheWindowRespondsToMouseAndKeys(t *testing.T) {
 }
 
 func TestTheWindowClosesOnASignal(t *testing.T) {
+	t.Parallel()
 	canShow(t) // skip before building anything
 	closes := func(t *testing.T, w *window, sig syscall.Signal) {
 		t.Helper()

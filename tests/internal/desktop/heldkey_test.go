@@ -20,6 +20,7 @@ func (w *window) hold(key, what string, done func(now, before state) bool) {
 }
 
 func TestAHeldKeyRepeatsStepsAndTypingButNotSave(t *testing.T) {
+	t.Parallel()
 	canShow(t)
 	folder := t.TempDir()
 	w := launchIn(t, folder, t.TempDir(), nil, build(t, command))

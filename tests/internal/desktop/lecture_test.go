@@ -5,6 +5,7 @@ package desktop
 import "testing"
 
 func TestKeysStepThroughALectureInTheWindow(t *testing.T) {
+	t.Parallel()
 	canShow(t)
 	w := launch(t, build(t, command), "lesson-3")
 	w.press("stops/next")

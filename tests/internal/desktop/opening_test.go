@@ -33,6 +33,7 @@ func (w *window) showing(text string) {
 func (w *window) title() string { return strings.TrimSpace(w.xdotool("getwindowname", w.id)) }
 
 func TestTheWindowOpensEachKindOfAddress(t *testing.T) {
+	t.Parallel()
 	canShow(t)
 	const page = "https://example.invalid/raft/#"
 	const scenario = "servers 3\nseed 77\nat 400ms crash s2\n"
@@ -62,11 +63,15 @@ func TestTheWindowOpensEachKindOfAddress(t *testing.T) {
 		{"a presentation", "open=lesson-1&present=1", showing("These four servers need a leader")},
 		{"an embed", "open=lesson-1&step=2&embed=1&play=0", showing("S1 won")},
 	} {
-		t.Run(c.name, func(t *testing.T) { c.opened(launch(t, build(t, command), page+c.fragment)) })
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			c.opened(launch(t, build(t, command), page+c.fragment))
+		})
 	}
 }
 
 func TestARunSurvivesSharingAndClosing(t *testing.T) {
+	t.Parallel()
 	canShow(t)
 	home, bin := t.TempDir(), t.TempDir()
 	clipboard := filepath.Join(bin, "clipboard")
@@ -96,6 +101,7 @@ func TestARunSurvivesSharingAndClosing(t *testing.T) {
 }
 
 func TestTheWindowServesTheBookWithoutGo(t *testing.T) {
+	t.Parallel()
 	canShow(t)
 	home, bin := t.TempDir(), t.TempDir()
 	opened := filepath.Join(bin, "opened")

@@ -22,8 +22,9 @@ import (
 	"raftarium/tests/internal/xvfb"
 )
 
-// patience is the time limit for effects that are immediate on an idle machine.
-const patience = 30 * time.Second
+// patience is the time limit for effects that are immediate on an idle machine. It also has to cover the build that an
+// exercise needs for its window.
+const patience = 3 * time.Minute
 
 // pollEvery is the interval between two reads of the state file. The program writes it at most ten
 // times a second.
@@ -162,6 +163,7 @@ func launchIn(t *testing.T, dir, home string, env []string, program string, args
 	w.ok("creating the settings folder", os.MkdirAll(filepath.Join(home, "raftarium"), 0o700))
 	w.ok("writing the settings", os.WriteFile(filepath.Join(home, "raftarium", "settings.json"), settings, 0o600))
 	w.env = append(os.Environ(), "DISPLAY="+display(t), "WAYLAND_DISPLAY=", "HOME="+home, "XDG_CONFIG_HOME="+home, "RAFTARIUM_STATE="+w.file)
+	w.env = append(w.env, xvfb.NoDrawing)
 	w.env = append(w.env, env...)
 
 	w.command = exec.Command(program, args...)
@@ -310,12 +312,21 @@ func (w *window) drag(x1, y1, x2, y2 float64) {
 	w.seen()
 }
 
-// key presses the key with the given X name.
+// key presses the key with the given X name, which may have one modifier, as in "ctrl+a". It releases the key at once,
+// because the X server would repeat it while a busy machine keeps the program waiting.
 func (w *window) key(name string) {
 	w.t.Helper()
-	w.xdotool("keydown", name)
-	w.seen()
-	w.xdotool("keyup", name)
+	modifier, key, hasModifier := strings.Cut(name, "+")
+	if !hasModifier {
+		w.xdotool("key", "--delay", "0", name)
+		w.seen()
+		return
+	}
+
+	// The program reads a modifier's state once per tick, so the modifier has to stay down.
+	w.xdotool("keydown", modifier)
+	w.key(key)
+	w.xdotool("keyup", modifier)
 	w.seen()
 }
 

@@ -10,6 +10,7 @@ import (
 // The file's name is a hash that includes the program's package, so only the real program can show that it's found.
 // Package stored checks the file's contents.
 func TestTheWindowFindsTheRunsThatAnEarlierReleaseKept(t *testing.T) {
+	t.Parallel()
 	canShow(t)
 	home := t.TempDir()
 	if err := os.CopyFS(home, os.DirFS("../stored/testdata/kept-runs/fc8440f")); err != nil {

@@ -9,6 +9,7 @@ import (
 )
 
 func TestTheWindowMovesThroughTimeAndFutures(t *testing.T) {
+	t.Parallel()
 	canShow(t)
 	// This xclip writes the clipboard to a file.
 	home := t.TempDir()

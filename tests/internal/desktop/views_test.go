@@ -13,6 +13,7 @@ import (
 )
 
 func TestTheWindowSwitchesPansAndSavesViews(t *testing.T) {
+	t.Parallel()
 	slow.Test(t, "opens one more window")
 	canShow(t)
 	home := t.TempDir()

@@ -17,6 +17,10 @@ import (
 // stopTimeout is how long Xvfb gets to remove its socket before it is killed.
 const stopTimeout = 30 * time.Second
 
+// NoDrawing is an environment variable that makes Mesa ignore drawing calls, which are most of a window's work without a
+// GPU. The program runs and calls OpenGL as usual, but its picture stays blank.
+const NoDrawing = "GALLIUM_NOOP=1"
+
 // Start starts Xvfb with a screen of the given size in pixels, and returns the value for DISPLAY. The test's cleanup
 // stops it.
 func Start(t *testing.T, width, height int) string {
