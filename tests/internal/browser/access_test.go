@@ -18,6 +18,7 @@ import (
 )
 
 func TestThePageWorksWithAScreenReaderAndTheKeyboard(t *testing.T) {
+	t.Parallel()
 	r := open(t, View{Width: 1300, Height: 800, Scale: small, Settings: Visited}, start(quiet))
 	r.leader()
 	r.ok(r.Call("do", "append c1 x 1"))
@@ -111,7 +112,7 @@ type violation struct {
 // axe fails the test for each rule that the page violates.
 func (r *rig) axe(where string) {
 	r.t.Helper()
-	text, err := Eval[string](r.Page, `window.raftarium?.mirror(), axe.run(document).then((found) => JSON.stringify(found.violations))`)
+	text, err := Eval[string](r.Page, `window.raftarium?.mirror(), axe.run(document, {resultTypes: ['violations']}).then((found) => JSON.stringify(found.violations))`)
 	r.ok(err)
 	var found []violation
 	r.ok(json.Unmarshal([]byte(text), &found))

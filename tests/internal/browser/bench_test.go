@@ -27,6 +27,9 @@ const frameTimer = `(() => {
 	});
 })();`
 
+// skipRasterizing makes WebGL ignore only the calls that change pixels, so that the cost of the other calls counts.
+const skipRasterizing = `for (const call of ['drawElements', 'clear']) WebGL2RenderingContext.prototype[call] = () => {};`
+
 // framesPerIteration is five seconds at 60 Hz.
 const framesPerIteration = 300
 
@@ -68,11 +71,7 @@ func openPlaying(b *testing.B, scenario string) *Page {
 	if err != nil {
 		b.Fatalf("serving the site: %v", err)
 	}
-	chromium, err := plain.start()
-	if err != nil {
-		b.Fatalf("starting Chromium: %v", err)
-	}
-	p, err := chromium.Open(base+start(scenario), View{
+	p, err := plain.borrow(b).Open(base+start(scenario), View{
 		Width: 1366, Height: 657,
 		Settings: `{"tourDone":true,"speed":9,"fixedSpeed":true}`,
 		Script:   skipRasterizing + skipOfflineCopy + frameTimer + `localStorage.setItem('raftarium.welcomed', 'yes');`,

@@ -9,36 +9,29 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"sync"
-	"testing"
 )
 
-// cacheInFrontOf starts a proxy that asks a server only once for each address, and returns the address of
-// the proxy. `raftarium web` draws the figures of a chapter again for each request, and several tests read
-// all chapters.
-func cacheInFrontOf(t *testing.T, address string) string {
-	t.Helper()
-	server, err := url.Parse(address)
-	if err != nil {
-		t.Fatalf("parsing the address that raftarium web printed: %v", err)
-	}
+// cacheInFrontOf returns a proxy that asks a server only once for each address. `raftarium web` draws the figures of a
+// chapter again for each request, and several tests read all chapters.
+func cacheInFrontOf(server *url.URL) http.Handler {
 	proxy := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(server) }}
 
 	var answers sync.Map // for each address, a function that returns the answer
-	cache := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		address := r.URL.RequestURI()
 		ask := sync.OnceValue(func() *httptest.ResponseRecorder {
 			// The browser may give up its request, but a later one still needs the whole answer.
-			request := httptest.NewRequestWithContext(t.Context(), http.MethodGet, r.RequestURI, nil)
+			request := httptest.NewRequest(http.MethodGet, address, nil)
 			answer := httptest.NewRecorder()
 			proxy.ServeHTTP(answer, request)
 			return answer
 		})
-		known, _ := answers.LoadOrStore(r.RequestURI, ask)
+		known, _ := answers.LoadOrStore(address, ask)
 		answer := known.(func() *httptest.ResponseRecorder)()
 
 		maps.Copy(w.Header(), answer.Header())
+		w.Header().Set("Cache-Control", "max-age=3600") // or each page would load all scripts and style sheets again
 		w.WriteHeader(answer.Code)
 		_, _ = w.Write(answer.Body.Bytes())
-	}))
-	t.Cleanup(cache.Close)
-	return cache.URL + "/"
+	})
 }

@@ -27,6 +27,7 @@ func (r *rig) completes(client, results int) {
 }
 
 func TestAClientCardPutsAndGetsATypedKeyAndCtrlZUndoes(t *testing.T) {
+	t.Parallel()
 	r := open(t, wide, start(quiet))
 	r.leader()
 	r.click("client/2")
@@ -51,6 +52,7 @@ func TestAClientCardPutsAndGetsATypedKeyAndCtrlZUndoes(t *testing.T) {
 }
 
 func TestKeysAndAClickOfOneFrameActInTheirOrder(t *testing.T) {
+	t.Parallel()
 	r := open(t, wide, start(quiet))
 	r.leader()
 	r.click("client/1")
@@ -76,6 +78,7 @@ func TestKeysAndAClickOfOneFrameActInTheirOrder(t *testing.T) {
 }
 
 func TestAPhonesKeyboardTypesIntoBothFieldsOfACard(t *testing.T) {
+	t.Parallel()
 	r := open(t, phone, start(quiet))
 	r.leader()
 	_, err := Eval[bool](r.Page, watchFocus)

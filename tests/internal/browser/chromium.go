@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"strings"
 	"sync"
 
 	"github.com/chromedp/chromedp"
@@ -59,6 +60,7 @@ func Serve(ctx context.Context) (string, error) {
 type Browser struct {
 	ctx      context.Context
 	cleanups []func()
+	blank    string // the address that an idle tab shows
 
 	mu   sync.Mutex
 	idle []context.Context // blank tabs, ready for reuse
@@ -73,10 +75,15 @@ func (b *Browser) acquireTab() (context.Context, error) {
 		b.idle = b.idle[:last]
 		return tab, nil
 	}
-	tab, end := chromedp.NewContext(b.ctx)
+	return b.addTab()
+}
+
+// addTab returns a new blank tab, which stays open until the browser closes.
+func (b *Browser) addTab(options ...chromedp.ContextOption) (context.Context, error) {
+	tab, end := chromedp.NewContext(b.ctx, options...)
 	b.cleanups = append([]func(){end}, b.cleanups...)
 	// The first action opens the tab, which then lives as long as that action's context.
-	return tab, chromedp.Do(tab, chromedp.Navigate("about:blank"))
+	return tab, chromedp.Do(tab, chromedp.Navigate(b.blank))
 }
 
 func (b *Browser) releaseTab(tab context.Context) {
@@ -87,10 +94,22 @@ func (b *Browser) releaseTab(tab context.Context) {
 
 // Options configure a browser.
 type Options struct {
-	// Quick disables the optimising WebAssembly compiler. For a page that is open for a few
-	// seconds, optimisation costs more time than it saves. It also disables the back/forward cache.
-	// With that cache on, each page would get a new process that compiles the program again.
+	// Quick leaves out work that doesn't pay off for a page that is open for a few seconds: see quickFlags.
 	Quick bool
+}
+
+// quickFlags are the flags for [Options.Quick].
+var quickFlags = []chromedp.ExecAllocatorOption{
+	// Check and compile each function of the program only when it first runs, and never optimise it.
+	chromedp.Flag("js-flags", "--liftoff-only --wasm-lazy-validation"),
+	// Without a GPU, Chromium would emulate one to put the layers of a page together.
+	chromedp.Flag("disable-gpu-compositing", true),
+	chromedp.Flag("disable-features", strings.Join([]string{
+		// With these, each page would get a new process or a new frame.
+		"BackForwardCache", "SpareRendererForSitePerProcess", "RenderDocument",
+		// Parts of the toolbar are web pages, which run even though nobody sees them.
+		"InitialWebUI", "PreloadTopChromeWebUI", "WebUIOmniboxPopup", "WebUIOmniboxAimPopup",
+	}, ",")),
 }
 
 // Start launches a headless Chromium with a temporary profile.
@@ -108,14 +127,15 @@ func Start(ctx context.Context, o Options) (*Browser, error) {
 		chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-sync", true),
 		chromedp.Flag("enable-unsafe-swiftshader", true), chromedp.Flag("disable-dev-shm-usage", true), chromedp.Flag("hide-scrollbars", true),
 		chromedp.UserDataDir(profile), chromedp.WindowSize(640, 480),
+		chromedp.WSURLReadTimeout(stepTimeout),
 	}
 	if o.Quick {
-		flags = append(flags, chromedp.Flag("js-flags", "--liftoff-only"), chromedp.Flag("disable-features", "BackForwardCache"))
+		flags = append(flags, quickFlags...)
 	}
 	ctx, stop := chromedp.NewExecAllocator(ctx, flags...)
 	ctx, end := chromedp.NewContext(ctx)
-	b := &Browser{ctx: ctx, idle: []context.Context{ctx}, cleanups: []func(){end, stop, func() { _ = os.RemoveAll(profile) }}}
-	if err := chromedp.Do(ctx, chromedp.Navigate("about:blank")); err != nil {
+	b := &Browser{ctx: ctx, blank: "about:blank", idle: []context.Context{ctx}, cleanups: []func(){end, stop, func() { _ = os.RemoveAll(profile) }}}
+	if err := chromedp.Do(ctx, chromedp.Navigate(b.blank)); err != nil {
 		b.Close()
 		return nil, fmt.Errorf("starting Chromium: %w", err)
 	}

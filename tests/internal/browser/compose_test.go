@@ -47,6 +47,7 @@ func (r *rig) holds(id, text string) {
 }
 
 func TestFieldsTakeComposedText(t *testing.T) {
+	t.Parallel()
 	r := open(t, wide, start(quiet))
 	r.leader()
 	r.part("the card of a client", func(t *testing.T, r *rig) {

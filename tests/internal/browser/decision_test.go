@@ -6,6 +6,7 @@ import "testing"
 
 // The search for a decision is a coroutine, which this runs in WebAssembly. The shell's tests cover the other rules.
 func TestAReplayWithTheRuleShowsItsDecisionAndSurvivesAReload(t *testing.T) {
+	t.Parallel()
 	r := open(t, wide, "")
 	r.leader()
 	r.ok(r.Call("do", "without answer-after-commit"))

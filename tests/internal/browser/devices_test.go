@@ -15,6 +15,7 @@ import (
 
 // These tests cover gestures that end outside the canvas, and the wheel.
 func TestTheWheelScrollsAndInterruptedGesturesEndCleanly(t *testing.T) {
+	t.Parallel()
 	// Use the full scale, because a browser scrolls further in a page that is zoomed out.
 	r := open(t, View{Width: 1100, Height: 700, Settings: Visited}, start(quiet))
 	r.leader()

@@ -5,6 +5,9 @@
 // Browsers are slow, so test UI behaviour in viz/app/shell. Add at most one case here, to show that the page is wired
 // up to it.
 //
+// The tests run in parallel, and each borrows a whole browser from a pool. Most use open, whose page draws no pixels and
+// gets a program that is already compiled. The few that use openPlain load the page exactly as a user does.
+//
 // Firefox and WebKitGTK each get one short test, using the mouse on a virtual display.
 //
 // Tests never sleep for a fixed time. A gesture waits a few frames between its steps, because the program reads input

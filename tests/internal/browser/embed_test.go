@@ -8,10 +8,6 @@ import (
 	"image"
 	"image/color"
 	"image/png"
-	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
@@ -24,18 +20,8 @@ const embedPage = `<!doctype html><meta name="viewport" content="width=device-wi
 
 // openEmbed opens a page with a paused embed. Both have one origin, so that scripts can read the embed.
 func (r *rig) openEmbed() {
-	t := r.t
-	t.Helper()
-	site, err := url.Parse(r.base)
-	r.ok(err)
-	host := http.NewServeMux()
-	host.Handle("/", httputil.NewSingleHostReverseProxy(site))
-	host.HandleFunc("/notes", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, embedPage) })
-	srv := httptest.NewServer(host)
-	t.Cleanup(srv.Close)
-
-	_, err = run(r.Page, chromedp.Navigate(srv.URL+"/notes"))
-	r.ok(err)
+	r.t.Helper()
+	r.read("notes")
 	r.isTrue(`frames[0].raftarium.ready.then(() => true)`)
 	r.isTrue(`!JSON.parse(frames[0].raftarium.state()).playing || frames[0].raftarium.press("button/play")`)
 }
@@ -63,8 +49,9 @@ func (r *rig) swipeUp(x, y, distance float64) {
 }
 
 func TestASwipeInAnEmbedDragsAServerOrScrollsThePage(t *testing.T) {
+	t.Parallel()
 	const hasIslands = `(frames[0].raftarium.mirror(), !!frames[0].document.querySelector('[data-id^="stage/side/"]'))`
-	r := open(t, phone, "")
+	r := openTab(t, phone)
 	r.openEmbed()
 
 	top, left, right := r.inEmbed("server/1"), r.inEmbed("server/4"), r.inEmbed("server/3")
@@ -101,8 +88,11 @@ func changedPixels(a, b image.Image) (n int) {
 }
 
 func TestATooltipEndsWhenTheMouseLeavesTheEmbed(t *testing.T) {
+	t.Parallel()
 	const tooltipPixels = 80 // fewer than those of its text
-	r := openPainted(t, wide, "")
+	view := wide
+	view.Script = skipOfflineCopy
+	r := openRealTab(t, view)
 	r.openEmbed()
 	picture := func() image.Image {
 		shot, err := r.Shot()

@@ -17,8 +17,9 @@ import (
 )
 
 func TestFirefoxSharesARunAndGoesBackFromALesson(t *testing.T) {
+	t.Parallel()
 	w := newWindow(t)
-	launchFirefox(w, w.url+"/#"+pausedRun(t))
+	useModelsAndOpenARun(w, launchFirefox)
 	fireShareAndReopen(w)
 	openLessonAndGoBack(w)
 }
@@ -69,8 +70,9 @@ func launchWebKit(w *window, address string) {
 }
 
 func TestWebKitSharesARunAndOpensTheFileDialog(t *testing.T) {
+	t.Parallel()
 	w := newWindow(t)
-	launchWebKit(w, w.url+"/#"+pausedRun(t))
+	useModelsAndOpenARun(w, launchWebKit)
 	fireShareAndReopen(w)
 
 	// WebKit also restricts the file dialog. It allows it for some seconds after a key, which a busy
@@ -100,8 +102,6 @@ func pausedRun(t *testing.T) string {
 }
 
 func fireShareAndReopen(w *window) {
-	w.fit()
-	w.measure()
 	w.click("button/fire")
 	w.until("Fire resumes the run and makes C1 busy", func(r report) bool { return r.State.Clients[0].Busy && r.State.Playing })
 	w.click("button/play") // Fire has resumed time

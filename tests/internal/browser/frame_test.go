@@ -24,7 +24,8 @@ import (
 )
 
 func TestEmbeddedFramesLoadNothingBeforeAClick(t *testing.T) {
-	r := open(t, wide, "")
+	t.Parallel()
+	r := openTab(t, wide)
 	start := link.Start{Scenario: "servers 7\nworkload none\nat 0s note S1 هو القائد 领导者\n", Embed: true, Play: true}
 	frame := picture.Frame(new(cluster.View), scene.Options{Theme: &ui.Light}, "Election", "S1's turn", r.base+"#"+start.Encode())
 	notes := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

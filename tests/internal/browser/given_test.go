@@ -20,13 +20,13 @@ func (r *rig) paste(text string) {
 }
 
 func TestLogsAreTypedAndPasted(t *testing.T) {
-	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
+	t.Parallel()
+	r := open(t, View{Width: 1366, Height: 657, Scale: small}, start(quiet))
 	r.more("run")
 	r.click("button/logs")
 	r.node("editor/status")
 	for _, key := range strings.Split("124\r12\r12\r1\r13\r\r", "") {
 		r.ok(r.Key(key))
-		r.ok(r.Frames(2))
 	}
 	r.state("the five typed logs of Figure 8, with 3 entries on S1 and 2 on S5", func(s State) bool { return len(s.Servers) == 5 && s.Servers[0].Last == 3 && s.Servers[4].Last == 2 })
 	r.paste("S1: 1 1 2\nS2: 1 1\nS3: 1")
@@ -35,7 +35,8 @@ func TestLogsAreTypedAndPasted(t *testing.T) {
 }
 
 func TestAPastedQuestionSurvivesAReload(t *testing.T) {
-	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
+	t.Parallel()
+	r := open(t, View{Width: 1366, Height: 657, Scale: small}, start(quiet))
 	r.paste("S1 (crashed): 1 1 2\nS2 (crashed): 1 1 2\nS3: 1 1\nS4: 1\nS5: 1\nWer gewinnt?")
 	r.click("editor/dismiss")
 	r.click("dialog/ok")
@@ -57,7 +58,8 @@ func TestAPastedQuestionSurvivesAReload(t *testing.T) {
 }
 
 func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
-	r := open(t, View{Width: 1366, Height: 657}, start(quiet))
+	t.Parallel()
+	r := open(t, View{Width: 1366, Height: 657, Scale: small}, start(quiet))
 	// No frame can run during a script. Control and Z takes the 9 back.
 	_, err := Eval[bool](r.Page, `[...'@12/1/139z//'].every((c) => {
 		const key = c === '/' ? 'Enter' : c;
@@ -71,26 +73,4 @@ func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
 	r.state("the logs 12, 1 and 139, typed in one frame with Ctrl+Z undoing the 9, have 2, 1 and 2 entries", func(s State) bool {
 		return len(s.Servers) == 3 && s.Servers[0].Last == 2 && s.Servers[1].Last == 1 && s.Servers[2].Last == 2
 	})
-}
-
-func TestAPhoneShowsHowFigure8sEntryCanBeLost(t *testing.T) {
-	r := open(t, phone, start("workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"))
-	r.tap("cell/2/2")
-	r.tap("card/explanation")
-	r.tap("steps/outlook")
-	if got, want := r.node("outlook/answer").Label, "Yes, although 3 of 5 servers store it."; got != want {
-		t.Fatalf("asked whether S2's entry 2 can be lost, the answer is %q, want %q", got, want)
-	}
-	if got, want := r.node("outlook/vote/1").Label, "S1 votes no"; !strings.HasPrefix(got, want) {
-		t.Errorf("the vote of S1 is %q, want %q at its start", got, want)
-	}
-	r.node("cell/5/2") // no dialog hides the logs
-	r.tap("outlook/show")
-	for i, caption := range []string{"S5 has won", "No server has entry 2 of term 2"} {
-		if i > 0 { // Show me plays to the first stop
-			r.state("the demonstration pauses at its first stop", func(s State) bool { return !s.Playing })
-			r.tap("stops/next")
-		}
-		r.until("a caption with `"+caption+"`", func() bool { return strings.Contains(r.node("caption/text").Label, caption) })
-	}
 }

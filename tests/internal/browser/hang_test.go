@@ -11,7 +11,8 @@ import (
 
 // TestEvalTimesOutOnAPageThatHangs checks that a page without an answer does not block all tests.
 func TestEvalTimesOutOnAPageThatHangs(t *testing.T) {
-	r := open(t, desk, "")
+	t.Parallel()
+	r := openTab(t, desk)
 	r.timeout = time.Millisecond
 	if _, err := Eval[bool](r.Page, `new Promise(() => {})`); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("a promise that never resolves gives the error %v, want %v", err, context.DeadlineExceeded)

@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"path"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -17,16 +18,23 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/web"
 )
 
 // version contains the files of one build on a plain web host.
 type version map[string][]byte
 
-// twoVersions returns the site, and the same program as a later build, whose files have different
+// smallSite has the real page around a small program. The host only matters to the loader and the service worker, and
+// the real program would take twenty times as long to download and store.
+var smallSite = sync.OnceValues(func() (*web.Site, error) {
+	return web.Build(context.Background(), web.Options{Package: "./web/testdata/page"})
+})
+
+// twoVersions returns the small site, and the same program as a later build, whose files have different
 // names.
 func twoVersions(t *testing.T) (first, second version) {
 	t.Helper()
-	s, err := site()
+	s, err := smallSite()
 	if err != nil {
 		t.Fatalf("building the site: %v", err)
 	}
@@ -101,20 +109,21 @@ const keptBuild = `(async () => {
 	};
 	await (await navigator.serviceWorker.ready).update(); // the browser does so too, some time after a visit
 	for (let i = 0; !await whole(); i++) {
-		if (i === 400) throw new Error('the browser keeps ' + await caches.keys());
+		if (i === 2000) throw new Error('the browser keeps ' + await caches.keys());
 		await new Promise((done) => setTimeout(done, 50));
 	}
 	return document.querySelector('script[data-build]').dataset.build;
 })()`
 
 func TestThePageCopesWithOtherHostsAndOldBrowsers(t *testing.T) {
+	t.Parallel()
 	view := desk
-	view.Script = skipRasterizing // these tests need the offline copy
-	r := openIn(t, quick, view, "")
+	view.Script = skipWebGL // these tests need the offline copy
+	r := openRealTab(t, view)
 	r.part("any content type starts the program", anyContentType)
 	r.part("an update replaces the offline copy as a whole", updateOffline)
 	r.part("the offline copy works with either address of the page", offlineAtEitherAddress)
-	r.ok(r.Go(r.base))
+	r.part("the real program starts without a network", realProgramOffline)
 	r.part("an old browser is told what it needs", oldBrowser)
 }
 
@@ -184,6 +193,23 @@ func offlineAtEitherAddress(t *testing.T, r *rig) {
 	}
 }
 
+func realProgramOffline(t *testing.T, r *rig) {
+	s, err := site()
+	r.ok(err)
+	srv := httptest.NewServer(s)
+	t.Cleanup(srv.Close)
+	r.ok(r.Go(srv.URL + "/"))
+	if _, err := Eval[string](r.Page, fmt.Sprintf(keptBuild, s.Build)); err != nil {
+		t.Fatalf("waiting for the offline copy: %v", err)
+	}
+
+	srv.CloseClientConnections()
+	srv.Close()
+	if err := r.Go(srv.URL + "/?offline"); err != nil {
+		t.Errorf("the page doesn't start without a network: %v", err)
+	}
+}
+
 // buildOf returns the name of a version's build, as stated in its page.
 func buildOf(t *testing.T, v version) string {
 	t.Helper()
@@ -218,7 +244,7 @@ func oldBrowser(t *testing.T, r *rig) {
 		return res.Identifier, err
 	})
 	r.ok(err)
-	err = r.Reload()
+	err = r.Go(r.base)
 	expect.Contains(t, "the page's error in a browser that refuses to compile WebAssembly", fmt.Sprint(err), "too old", "Chrome or Edge 97, Firefox 79, Safari 16")
 	_, err = run(r.Page, func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
 		_, err = cdp.Call(ctx, tab, pagedomain.RemoveScriptToEvaluateOnNewDocument, pagedomain.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: added})

@@ -10,6 +10,7 @@ import (
 )
 
 func TestTheKeypadsArrowsStepWithNumLockOff(t *testing.T) {
+	t.Parallel()
 	r := open(t, View{Width: 640, Height: 480, Settings: Visited}, start(quiet))
 	press := func(code, key string) {
 		for _, kind := range []input.DispatchKeyEventType{input.DispatchKeyEventTypeRawKeyDown, input.DispatchKeyEventTypeKeyUp} {

@@ -32,6 +32,7 @@ func (r *rig) search(text string) {
 }
 
 func TestAFirstVisitLeadsToALesson(t *testing.T) {
+	t.Parallel()
 	first := phone
 	first.Settings = ""
 	r := open(t, first, "")
@@ -52,6 +53,7 @@ func TestAFirstVisitLeadsToALesson(t *testing.T) {
 }
 
 func TestBackClosesTheLibrary(t *testing.T) {
+	t.Parallel()
 	r := open(t, phone, "")
 	r.js(`location.hash = 'lesson-4&step=2'`)
 	r.step("#open=lesson-4&step=2")
@@ -68,6 +70,7 @@ func TestBackClosesTheLibrary(t *testing.T) {
 
 // The shell's tests follow all stops of the introduction.
 func TestTheIntroductionWorksByKeyboardAndScreenReader(t *testing.T) {
+	t.Parallel()
 	first := wide
 	first.Settings = ""
 	r := open(t, first, "")
@@ -96,6 +99,7 @@ func TestTheIntroductionWorksByKeyboardAndScreenReader(t *testing.T) {
 }
 
 func TestARemoteControlStepsThroughALecture(t *testing.T) {
+	t.Parallel()
 	r := open(t, View{Width: 1280, Height: 720, Scale: small, Settings: Visited}, "#open=lesson-4&step=2")
 	r.click("menu/program")
 	r.click(r.saying("menu/", "Present"))

@@ -4,49 +4,39 @@ package browser
 
 import (
 	"bytes"
-	"io"
 	"net/http"
+	"net/http/httptest"
 	"strings"
-	"testing"
 )
 
-func TestModelsTakeMouseAndKeysInFirefoxAndWebKit(t *testing.T) {
-	require(t, "xvfb", "Xvfb")
-	manual := serveManual(t, buildCommand(t))
-	for name, launch := range map[string]func(*window, string){"Firefox": launchFirefox, "WebKit": launchWebKit} {
-		t.Run(name, func(t *testing.T) {
-			w := newWindow(t)
-			w.mux.Handle("/chapters/{name}", probedChapters(manual))
-			launch(w, w.url+"/chapters/lesson-5.html")
-			w.fit()
-			w.measure()
-			useModelsInAWindow(w)
-		})
-	}
+// useModelsAndOpenARun starts a browser, uses the book's models with the mouse and the keyboard, and then opens a paused
+// run. The models have no test of their own, because starting a browser takes longer than using them.
+func useModelsAndOpenARun(w *window, launch func(*window, string)) {
+	ourManual.await(w.t)
+	w.mux.HandleFunc("/chapters/{name}", serveProbedChapter)
+	launch(w, w.url+"/chapters/lesson-5.html")
+	w.fit()
+	w.measure()
+	useModelsInAWindow(w)
+	w.navigate(w.url + "/#" + pausedRun(w.t))
 }
 
-// probedChapters serves the files of a manual, with testdata/modelprobe.js in each page.
-func probedChapters(manual string) http.HandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request) {
-		name := r.PathValue("name")
-		if name == "modelprobe.js" {
-			http.ServeFile(w, r, "testdata/modelprobe.js")
-			return
-		}
-		reply, err := http.Get(manual + name)
-		if err != nil {
-			http.Error(w, err.Error(), http.StatusBadGateway)
-			return
-		}
-		defer reply.Body.Close()
-		data, _ := io.ReadAll(reply.Body) // a part of a file fails the test anyway
-		if strings.HasSuffix(name, ".html") {
-			data = bytes.Replace(data, []byte("default-src 'none';"), []byte("default-src 'none'; connect-src 'self';"), 1)
-			data = bytes.Replace(data, []byte("</body>"), []byte(`<script src="modelprobe.js"></script></body>`), 1)
-		}
-		w.Header().Set("Content-Type", reply.Header.Get("Content-Type"))
-		_, _ = w.Write(data)
+// serveProbedChapter serves a file of the manual, with testdata/modelprobe.js in each page.
+func serveProbedChapter(w http.ResponseWriter, r *http.Request) {
+	name := r.PathValue("name")
+	if name == "modelprobe.js" {
+		http.ServeFile(w, r, "testdata/modelprobe.js")
+		return
 	}
+	reply := httptest.NewRecorder()
+	ourManual.ServeHTTP(reply, httptest.NewRequest(http.MethodGet, "/manual/"+name, nil))
+	data := reply.Body.Bytes()
+	if strings.HasSuffix(name, ".html") {
+		data = bytes.Replace(data, []byte("default-src 'none';"), []byte("default-src 'none'; connect-src 'self';"), 1)
+		data = bytes.Replace(data, []byte("</body>"), []byte(`<script src="modelprobe.js"></script></body>`), 1)
+	}
+	w.Header().Set("Content-Type", reply.Header().Get("Content-Type"))
+	_, _ = w.Write(data)
 }
 
 func useModelsInAWindow(w *window) {

@@ -15,6 +15,7 @@ import (
 
 // The button Open and its key open the browser's file dialog. The chosen run is shown.
 func TestOpenAsksForAFileAndLoadsIt(t *testing.T) {
+	t.Parallel()
 	r := open(t, wide, "")
 	path := filepath.Join(t.TempDir(), "three.raft")
 	utf16 := "\xfe\xff\x00" + strings.Join(strings.Split("servers 3\nseed 99\n", ""), "\x00") // the page must not decode it as UTF-8

@@ -20,10 +20,18 @@ const holdFrames = `(() => {
 	return true;
 })()`
 
-// frameGate must run before the program, which keeps its own reference to requestAnimationFrame.
+// frameGate must run before the program, which keeps its own reference to requestAnimationFrame. While frames are held,
+// passFrames(n) lets exactly n of them through.
 const frameGate = `(() => {
 	const request = requestAnimationFrame.bind(window);
 	window.requestAnimationFrame = (run) => request((now) => window.heldFrames ? window.heldFrames.push(run) : run(now));
+	window.passFrames = async (n) => {
+		for (let i = 0; i < n; i++) {
+			const now = await new Promise(request);
+			window.heldFrames.splice(0).forEach((run) => run(now));
+		}
+		return true;
+	};
 	window.releaseFrames = () => {
 		window.heldFrames.forEach(request);
 		window.heldFrames = null;
@@ -33,7 +41,6 @@ const frameGate = `(() => {
 
 // openGated opens a paused run whose frames the test can keep back.
 func openGated(t *testing.T, v View) *rig {
-	v.Script = frameGate
 	r := open(t, v, start(quiet))
 	r.leader()
 	return r
@@ -80,6 +87,7 @@ func (r *rig) awaitIsolation() {
 }
 
 func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
+	t.Parallel()
 	r := openGated(t, wide)
 	r.part("key, Tab, value and Enter", func(t *testing.T, r *rig) {
 		r.click("client/1")
@@ -124,6 +132,7 @@ func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 }
 
 func TestTapsOfOneFrameActInTheirOrder(t *testing.T) {
+	t.Parallel()
 	r := openGated(t, phone)
 	leader := r.leader()
 	x, y := r.node("server/1").center()

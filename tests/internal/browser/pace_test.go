@@ -35,6 +35,7 @@ const virtualClock = `(() => {
 })()`
 
 func TestSlowFramesKeepThePaceAndAHiddenPagePauses(t *testing.T) {
+	t.Parallel()
 	const speed = 1.0 / 20
 	view := desk
 	view.Settings = `{"tourDone":true,"speed":5,"fixedSpeed":true}`

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
 	pagedomain "github.com/chromedp/cdproto/page"
@@ -65,7 +66,7 @@ const firstFrameScript = `(() => {
 })();`
 
 // stepTimeout is how long to wait before deciding that the page has hung. It's generous, to allow for a busy machine.
-const stepTimeout = 2 * time.Minute
+const stepTimeout = 5 * time.Minute
 
 // stepContext returns a context with a timeout, so that a hung page can't block all the tests.
 func (p *Page) stepContext() (context.Context, context.CancelFunc) {
@@ -80,7 +81,7 @@ func run[T any](p *Page, a chromedp.Action[T]) (T, error) {
 }
 
 // unloadTimeout limits how long navigating away from a page may take.
-const unloadTimeout = 20 * time.Second
+const unloadTimeout = 2 * time.Minute
 
 // Open opens url in its own tab and waits until the program is ready.
 func (b *Browser) Open(url string, v View) (*Page, error) {
@@ -107,7 +108,7 @@ func (b *Browser) emptyPage(v View) (*Page, error) {
 		// Blank the tab and reuse it, unless its program has hung.
 		unloadCtx, stop := context.WithTimeout(ctx, unloadTimeout)
 		defer stop()
-		err := chromedp.Do(unloadCtx, chromedp.Navigate("about:blank"))
+		err := chromedp.Do(unloadCtx, chromedp.Navigate(b.blank))
 		if err == nil && p.script != "" {
 			_, err = chromedp.Call(unloadCtx, pagedomain.RemoveScriptToEvaluateOnNewDocument, pagedomain.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: p.script})
 		}
@@ -160,7 +161,12 @@ func (p *Page) prepare(v View) error {
 		return err
 	}
 	_, err := run(p, func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
-		if _, err = cdp.Call(ctx, tab, network.Enable, network.EnableParams{}); err != nil {
+		// By default, the inspector copies each response, and reports each change of a style sheet.
+		keepNoBodies := network.EnableParams{MaxTotalBufferSize: new(int64(1)), MaxResourceBufferSize: new(int64(1))}
+		if _, err = cdp.Call(ctx, tab, network.Enable, keepNoBodies); err != nil {
+			return v, err
+		}
+		if _, err = cdp.Call(ctx, tab, css.Disable, cdp.Empty{}); err != nil {
 			return v, err
 		}
 		if _, err = cdp.Call(ctx, tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{

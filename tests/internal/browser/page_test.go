@@ -11,6 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/performance"
+	"github.com/chromedp/chromedp"
+
 	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster"
@@ -27,6 +31,7 @@ func start(scenario string) string { return "#" + link.Start{Scenario: scenario}
 // themselves.
 
 func TestAWideScreenRespondsToMouseScriptsAndDrops(t *testing.T) {
+	t.Parallel()
 	r := open(t, wide, start(quiet))
 	r.part("mouse", mouse)
 	r.part("scripts and screen readers", scriptsAndScreenReaders)
@@ -34,12 +39,14 @@ func TestAWideScreenRespondsToMouseScriptsAndDrops(t *testing.T) {
 }
 
 func TestASmallScreenRespondsToKeys(t *testing.T) {
+	t.Parallel()
 	r := open(t, desk, start(quiet))
 	r.part("the keyboard types on the canvas", deskKeyboard)
 	r.part("keys", keys) // last, because Tab has moved the focus from the canvas to a control
 }
 
 func TestAPhoneRespondsToTouchAndItsKeyboard(t *testing.T) {
+	t.Parallel()
 	r := open(t, phone, start(quiet))
 	r.part("touch", touch)
 	r.part("its keyboard", phoneKeyboard)
@@ -308,8 +315,9 @@ func replay(t *testing.T, text string, events uint64) string {
 }
 
 func TestTheRunIsTheSameAsNativeAndOutlivesAReload(t *testing.T) {
+	t.Parallel()
 	// The browser with normal settings optimises the code, which must not change the result.
-	r := openIn(t, plain, desk, start("servers 5\nclients 4\nseed 11\nloss 3%\nworkload mixed\nfor 0\nat 900ms crash s2\nat 1.5s restart s2\n"))
+	r := openPlain(t, desk, start("servers 5\nclients 4\nseed 11\nloss 3%\nworkload mixed\nfor 0\nat 900ms crash s2\nat 1.5s restart s2\n"))
 	r.leader()
 	r.ok(r.Call("advance", "1.2s"))
 	r.ok(r.Call("do", "partition s1 s2 | s3 s4 s5"))
@@ -341,6 +349,7 @@ func TestTheRunIsTheSameAsNativeAndOutlivesAReload(t *testing.T) {
 }
 
 func TestAnInvalidOrIncompleteAddressOpensItsValidPart(t *testing.T) {
+	t.Parallel()
 	const wrong = "#s=servers%203%0Aseed%2012&at=abc"
 	r := open(t, desk, wrong)
 	r.labelled("dialog", "")
@@ -368,8 +377,8 @@ func TestAnInvalidOrIncompleteAddressOpensItsValidPart(t *testing.T) {
 	expect.Equal(t, "servers at #at=1.5s", len(s.Servers), 5)
 }
 
-// firstFrameGoal is the goal on an idle machine. firstFrameLimit is the limit in tests, which run
-// on a busy machine.
+// firstFrameGoal is the goal on an idle machine. Tests run on a busy one, so firstFrameLimit applies to the
+// processor time of the page's thread.
 const (
 	firstFrameGoal  = 1500 * time.Millisecond
 	firstFrameLimit = 8 * firstFrameGoal
@@ -378,7 +387,8 @@ const (
 )
 
 func TestThePageIsSmallAndLoadsQuicklyWithoutExternalRequests(t *testing.T) {
-	r := openIn(t, plain, View{Width: 640, Height: 480, Settings: Visited}, "")
+	t.Parallel()
+	r := openPlain(t, View{Width: 640, Height: 480, Settings: Visited}, "")
 	base, err := url.Parse(r.base)
 	r.ok(err)
 	list := r.Requests()
@@ -410,12 +420,26 @@ func TestThePageIsSmallAndLoadsQuicklyWithoutExternalRequests(t *testing.T) {
 
 	best, err := r.FirstFrame()
 	r.ok(err)
+	emulate(r, performance.Enable, performance.EnableParams{})
+	before := r.threadTime()
 	r.ok(r.Reload())
+	work := r.threadTime() - before
 	again, err := r.FirstFrame()
 	r.ok(err)
 	best = min(best, again)
 	t.Logf("the first frame is there after %s (goal: %s on an idle machine)", best.Round(time.Millisecond), firstFrameGoal)
-	if best > firstFrameLimit {
-		t.Errorf("the first frame took %s, want at most %s even on a busy machine", best, firstFrameLimit)
+	if work > firstFrameLimit {
+		t.Errorf("the first frame took %s of processor time, want at most %s", work, firstFrameLimit)
 	}
+}
+
+// threadTime returns the processor time that the page's main thread has used. The performance metrics must be enabled.
+func (r *rig) threadTime() time.Duration {
+	r.t.Helper()
+	ctx, stop := r.stepContext()
+	defer stop()
+	all, err := chromedp.Call(ctx, performance.GetMetrics, cdp.Empty{})
+	r.ok(err)
+	i := slices.IndexFunc(all.Metrics, func(m *performance.Metric) bool { return m.Name == "ThreadTime" })
+	return time.Duration(all.Metrics[i].Value * float64(time.Second))
 }

@@ -3,6 +3,8 @@
 package browser
 
 import (
+	_ "embed"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -25,26 +27,52 @@ func (r *rig) present(part string) {
 	r.tapElement(part + " .present")
 }
 
+// slideIsCutOff is an expression that tells whether a part of the present slide is out of view.
+var slideIsCutOff = visible(".slide .words, .slide .player") +
+	`.some((e) => e.scrollHeight > e.clientHeight + 1 || e.getBoundingClientRect().right > innerWidth)`
+
 // slideText waits for the film of the present slide. It returns the number of the slide, its address and its text.
 func (r *rig) slideText() string {
 	r.t.Helper()
 	r.untilEqual("the slide's film is still loading", `Boolean(`+element(".slide .loading")+`)`, "false")
-	isCutOff := `(e) => e.scrollHeight > e.clientHeight + 1 || e.getBoundingClientRect().right > innerWidth`
 	text := r.js(`[` + element("progress") + `.value, location.hash, ` + element(".slide") + `.innerText.replace(/\s+/g, ' ')]`)
-	if r.isTrue(visible(".slide .words, .slide .player") + `.some(` + isCutOff + `)`) {
+	if r.isTrue(slideIsCutOff) {
 		r.t.Errorf("this slide is cut off, want it to fit the window: %s", text)
 	}
 	return text
 }
 
-// pressToTheEnd presses a key until the presentation stays as it is, and returns the text of each step.
-func (r *rig) pressToTheEnd(key string) (steps []string) {
+//go:embed testdata/walkslides.js
+var walkSlides string
+
+// slideStep is one step of a presentation.
+type slideStep struct {
+	Text   string // like the result of slideText
+	CutOff bool
+	Faults string
+}
+
+// walk presses a key, such as "PageDown", until the presentation stays as it is. It evaluates the JavaScript expression
+// faults at each step, and fails the test if a slide is cut off.
+func (r *rig) walk(key, faults string) []slideStep {
 	r.t.Helper()
-	for text := r.slideText(); len(steps) == 0 || text != steps[len(steps)-1]; text = r.slideText() {
-		steps = append(steps, text)
-		r.ok(r.Key(key))
+	steps, err := Eval[[]slideStep](r.Page, fmt.Sprintf(`%s walkSlides(%q, () => ({CutOff: %s, Faults: %s}))`, walkSlides, key, slideIsCutOff, faults))
+	r.ok(err)
+	for _, step := range steps {
+		if step.CutOff {
+			r.t.Errorf("this slide is cut off, want it to fit the window: %s", step.Text)
+		}
 	}
 	return steps
+}
+
+// pressToTheEnd presses a key until the presentation stays as it is, and returns the text of each step.
+func (r *rig) pressToTheEnd(key string) (texts []string) {
+	r.t.Helper()
+	for _, step := range r.walk(key, `''`) {
+		texts = append(texts, step.Text)
+	}
+	return texts
 }
 
 // presentAll goes through the page from its title, and back. PageDown must reach the text of each element that a selector
@@ -55,7 +83,7 @@ func (r *rig) presentAll(selector string) []string {
 	wanted := strings.Split(r.js(texts+`.join('\n')`), "\n")
 
 	r.present("main")
-	forwards := r.pressToTheEnd(kb.PageDown)
+	forwards := r.pressToTheEnd("PageDown")
 	for _, want := range wanted {
 		// A marked passage that begins within a sentence gets a capital letter.
 		if want == "" {
@@ -72,7 +100,7 @@ func (r *rig) presentAll(selector string) []string {
 		}
 		return numbers
 	}
-	backwards := r.pressToTheEnd(kb.PageUp)
+	backwards := r.pressToTheEnd("PageUp")
 	slices.Reverse(backwards)
 	if got, want := numbersOf(backwards), numbersOf(forwards); !slices.Equal(got, want) {
 		r.t.Errorf("PageUp visits the slides %v (reversed), want the same as PageDown, %v", got, want)
@@ -168,13 +196,11 @@ func presentEachChapter(_ *testing.T, r *rig) {
 		r.part(lesson.Name, func(t *testing.T, r *rig) {
 			r.read(lesson.Name + ".html")
 			r.present("main")
-			for text, before := r.slideText(), ""; text != before; text, before = r.slideText(), text {
-				if faults := r.js(slideFaults); faults != "" {
-					t.Errorf("the slide %.100q is hard to read in a hall: %s", text, faults)
+			for _, step := range r.walk("PageDown", slideFaults) {
+				if step.Faults != "" {
+					t.Errorf("the slide %.100q is hard to read in a hall: %s", step.Text, step.Faults)
 				}
-				r.ok(r.Key(kb.PageDown))
 			}
-
 			expect.Equal(t, "the progress (0 to 1) where PageDown stops", r.js(element("progress")+`.position`), "1")
 			expect.Equal(t, "the chapter's rule on the last slide", r.js(element(".slide blockquote")+`?.textContent`), r.js(element("main > blockquote")+`.textContent`))
 		})

@@ -16,6 +16,7 @@ import (
 
 // A lecturer presents a file of a custom course with the keys of a remote control.
 func TestARemoteControlPresentsACustomCourse(t *testing.T) {
+	t.Parallel()
 	r := open(t, desk, "")
 	built, err := site()
 	r.ok(err)

@@ -4,43 +4,80 @@ package browser
 
 import (
 	"context"
+	_ "embed"
 	"fmt"
+	"log"
 	"os"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/chromedp/cdproto/input"
 )
 
-// All tests share two browsers: one with normal settings, and a faster one for tests that need only
-// a page.
+// The tests share two kinds of browser: one with normal settings, and a faster one for tests that need only a page.
 var (
-	plain = &shared{}
-	quick = &shared{options: Options{Quick: true}}
+	plain = &pool{start: func() (*Browser, error) { return Start(context.Background(), Options{}) }}
+	quick = &pool{start: startWithKeeper}
 )
 
-// shared is a browser that is started by the first test that needs it.
-type shared struct {
-	options Options
-	once    sync.Once
-	browser *Browser
-	err     error
+// pool lends browsers to tests. Tests that run at the same time each get their own, because the pages of one browser
+// would compete for the focus and the clipboard.
+type pool struct {
+	start func() (*Browser, error)
+
+	mu   sync.Mutex
+	idle []*Browser
 }
 
-func (s *shared) start() (*Browser, error) {
-	s.once.Do(func() { s.browser, s.err = Start(context.Background(), s.options) })
-	return s.browser, s.err
+// borrow returns a browser that only this test uses until it ends.
+func (p *pool) borrow(t testing.TB) *Browser {
+	t.Helper()
+	needBrowser(t)
+	b, err := p.take()
+	if err != nil {
+		t.Fatalf("starting Chromium: %v", err)
+	}
+	t.Cleanup(func() {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.idle = append(p.idle, b)
+	})
+	return b
+}
+
+// take returns an idle browser, or starts a new one.
+func (p *pool) take() (*Browser, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if len(p.idle) == 0 {
+		return p.start()
+	}
+	b := p.idle[0]
+	p.idle = p.idle[1:]
+	return b, nil
+}
+
+// close shuts the browsers down, once all tests have returned theirs.
+func (p *pool) close() {
+	for _, b := range p.idle {
+		b.Close()
+	}
 }
 
 func TestMain(m *testing.M) {
-	status := m.Run()
-	for _, s := range []*shared{plain, quick} {
-		if s.browser != nil {
-			s.browser.Close()
-		}
+	var err error
+	commandFolder, err = os.MkdirTemp("", "raftarium-browser-command")
+	if err != nil {
+		log.Fatal(err)
 	}
-	os.Exit(status)
+	defer os.RemoveAll(commandFolder)
+	defer ourManual.stop()
+	defer plain.close()
+	defer quick.close()
+	m.Run()
 }
 
 // rig is a page under test.
@@ -60,25 +97,45 @@ var (
 	phone = View{Width: 390, Height: 700, Scale: small, Touch: true, Settings: Visited}
 )
 
-// skipRasterizing makes WebGL ignore the calls that change pixels. The program still lays out each frame
-// and sends its triangles.
-const skipRasterizing = `for (const call of ['drawElements', 'clear']) WebGL2RenderingContext.prototype[call] = () => {};`
+// skipWebGL leaves the canvas blank.
+//
+//go:embed testdata/nowebgl.js
+var skipWebGL string
 
 // skipOfflineCopy hides the service worker from the page, which would store its whole program at each start.
 const skipOfflineCopy = `delete Navigator.prototype.serviceWorker;`
 
-// open opens the page with a canvas that stays blank. Without a GPU, filling its pixels takes most of the
-// time of a test, and most tests read only the state and the nodes. fragment is appended to the address.
+// open opens the page with a canvas that stays blank, because most tests read only the state and the nodes. fragment is
+// appended to the address.
 func open(t *testing.T, v View, fragment string) *rig {
 	t.Helper()
-	v.Script += skipRasterizing + skipOfflineCopy
-	return openIn(t, quick, v, fragment)
+	r := openTab(t, v)
+	r.ok(r.Go(r.base + fragment))
+	return r
 }
 
-// openPainted is like open, for a test that looks at the pixels.
-func openPainted(t *testing.T, v View, fragment string) *rig {
+// openTab is like open, but leaves it to the test to load a page.
+func openTab(t *testing.T, v View) *rig {
 	t.Helper()
-	return openIn(t, quick, v, fragment)
+	v.Script += skipWebGL + skipOfflineCopy + frameGate
+	return openRealTab(t, v)
+}
+
+// openRealTab is like openTab, for a test that needs the canvas's pixels or the offline copy.
+func openRealTab(t *testing.T, v View) *rig {
+	t.Helper()
+	b := quick.borrow(t)
+	origin, err := sharedOrigin()
+	if err != nil {
+		t.Fatalf("serving the site: %v", err)
+	}
+	v.Script += takeCompiledProgram(origin)
+	p, err := b.emptyPage(v)
+	if err != nil {
+		t.Fatalf("opening an empty page: %v", err)
+	}
+	t.Cleanup(p.Close)
+	return &rig{p, t, origin + "/"}
 }
 
 // needBrowser skips the test on a machine without Chromium.
@@ -93,18 +150,15 @@ func needBrowser(t testing.TB) {
 	}
 }
 
-func openIn(t *testing.T, in *shared, v View, fragment string) *rig {
+// openPlain opens the page as a user does, with no shortcut in the browser, the server or the page.
+func openPlain(t *testing.T, v View, fragment string) *rig {
 	t.Helper()
 	needBrowser(t)
 	base, err := Serve(t.Context())
 	if err != nil {
 		t.Fatalf("serving the site: %v", err)
 	}
-	b, err := in.start()
-	if err != nil {
-		t.Fatalf("starting Chromium: %v", err)
-	}
-	p, err := b.Open(base+fragment, v)
+	p, err := plain.borrow(t).Open(base+fragment, v)
 	if err != nil {
 		t.Fatalf("opening %s: %v", base+fragment, err)
 	}
@@ -245,7 +299,13 @@ func (r *rig) tap(id string) {
 	r.readNote(id)
 	x, y := r.node(id).center()
 	r.ok(r.avoidDoubleClick(x, y))
-	r.ok(r.Tap(x, y))
+
+	// On a busy machine, the page could otherwise run so many frames before the finger lifts that it sees a long press.
+	r.inOneFrame(func() {
+		r.ok(r.touch(input.DispatchTouchEventTypeTouchStart, x, y))
+		r.isTrue(fmt.Sprintf(`passFrames(%d)`, settleFrames))
+		r.ok(r.touch(input.DispatchTouchEventTypeTouchEnd))
+	})
 }
 
 // press presses a node through the mirror, as assistive technology does.

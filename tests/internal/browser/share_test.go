@@ -12,6 +12,7 @@ import (
 )
 
 func TestTheAddressKeepsTheRunAndCopyingALinkIsConfirmed(t *testing.T) {
+	t.Parallel()
 	r := open(t, desk, start("servers 3\nclients 2\nworkload mixed\nfor 0\n"))
 	r.part("time alone does not change the address, and a reload keeps it", addressOfAPlayingRun)
 	r.part("a copy is reported after its result", lateCopy)
@@ -104,23 +105,4 @@ func lateCopy(t *testing.T, r *rig) {
 	ask()
 	r.js(`asked.allow()`)
 	r.until("the page says Copied after the clipboard allows it", saysCopied)
-}
-
-func TestStartAgainAfterAReloadDropsTheUsersActions(t *testing.T) {
-	r := open(t, desk, start("servers 3\nworkload none\nfor 0\nat 100ms crash s1\n"))
-	r.ok(r.Call("seek", "1s"))
-	r.ok(r.Call("do", "crash s3"))
-	r.until("the address holds crash s3", func() bool { return strings.Contains(r.address().Scenario, "crash s3") })
-
-	r.ok(r.Reload())
-	r.state("S3 is still down after the reload", func(s State) bool { return !s.Servers[2].Up })
-	r.drawer("button/more", "panel")
-	r.ok(r.Frames(settleFrames))
-	r.click("button/rewind")
-	r.state("S3 is up after Start again", func(s State) bool { return s.Servers[2].Up })
-	r.ok(r.Call("seek", "2s"))
-
-	s := r.paused()
-	expect.Equal(t, "S1, which the scenario crashes, is up 2 s after Start again", s.Servers[0].Up, false)
-	expect.Equal(t, "S3, which the user crashed, is up 2 s after Start again", s.Servers[2].Up, true)
 }

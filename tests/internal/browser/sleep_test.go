@@ -45,6 +45,7 @@ func preferLight(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, er
 }
 
 func TestAWaitingLessonSleepsUntilSomethingHappens(t *testing.T) {
+	t.Parallel()
 	r := open(t, wide, "#lesson-3")
 	r.isTrue(frameCounter)
 	for _, cause := range []struct {
@@ -68,6 +69,7 @@ func TestAWaitingLessonSleepsUntilSomethingHappens(t *testing.T) {
 }
 
 func TestTheTimeAsleepDoesNotPassInTheRun(t *testing.T) {
+	t.Parallel()
 	const speed, ticksPerSecond = 1.0 / 20, 60
 	view := desk
 	view.Settings = `{"tourDone":true,"speed":5,"fixedSpeed":true}`

@@ -31,8 +31,10 @@ func (r *rig) pressByScript(id string) {
 }
 
 func TestABrowsersTranslatorTranslatesTheCanvas(t *testing.T) {
+	t.Parallel()
 	for _, style := range []string{"wrap", "edit", "blocks"} {
 		t.Run(style, func(t *testing.T) {
+			t.Parallel()
 			view := wide
 			view.ReducedMotion = true
 			r := open(t, view, "#lesson-1")
@@ -48,8 +50,13 @@ func TestABrowsersTranslatorTranslatesTheCanvas(t *testing.T) {
 			expect.Equal(t, "the state after translating", r.js(`raftarium.state()`), state)
 			expect.Equal(t, "the translator has seen a later note", r.isTrue(`standIn.hasSeen('S1 won')`), false)
 
-			followTranslatedLesson(r)
-			playTranslated(r)
+			// The styles differ only in how a new sentence is noticed and replaced, so one long visit is enough.
+			if style == "wrap" {
+				followTranslatedLesson(r)
+				playTranslated(r)
+			} else {
+				goToTranslatedStop(r)
+			}
 			expect.Equal(t, "the mirror has a translation", r.isTrue(`document.getElementById('mirror').innerHTML.includes('译')`), false)
 			expect.Equal(t, "the page's requests since the translator started", strings.Join(r.Requests()[requests:], " "), "")
 
@@ -57,6 +64,13 @@ func TestABrowsersTranslatorTranslatesTheCanvas(t *testing.T) {
 			r.untilEqual("the number of phrases after the translator stops", phraseCount, "1")
 		})
 	}
+}
+
+// goToTranslatedStop goes to the lesson's second stop, whose note appears after the translator has started.
+func goToTranslatedStop(r *rig) {
+	r.pressByScript("stops/next")
+	r.saying("caption/text", "S1 won")
+	r.untilTranslated("caption/text")
 }
 
 // followTranslatedLesson goes through lesson 1 and solves its task.

@@ -58,6 +58,7 @@ func (r *rig) futures() (list []struct{ Name string }) {
 }
 
 func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
+	t.Parallel()
 	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "")
 	r.search("partition")
 	r.saying("button/library", "A partition")
@@ -158,6 +159,7 @@ func TestMouseAndKeysMoveThroughTimeAndFutures(t *testing.T) {
 }
 
 func TestAFingerScrubsTheTimelineAndSwitchesFutures(t *testing.T) {
+	t.Parallel()
 	r := open(t, phone, start("servers 3\nworkload none\nfor 4s\nat 1s append c1 x a\n"))
 	r.ok(r.Call("seek", "4s"))
 	x, y := r.node("timeline").center()

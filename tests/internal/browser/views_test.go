@@ -20,6 +20,7 @@ func (r *rig) changes(what string, gesture func() error) {
 }
 
 func TestMouseAndKeysSwitchPanAndSaveViews(t *testing.T) {
+	t.Parallel()
 	r := open(t, View{Width: 1280, Height: 800, Scale: small, Settings: Visited}, "#open=figure-8")
 	r.click("stops/leave")
 	r.ok(r.Call("seek", "1.3s"))
@@ -52,6 +53,7 @@ func TestMouseAndKeysSwitchPanAndSaveViews(t *testing.T) {
 }
 
 func TestFingersZoomAndPanTheSpaceTimeView(t *testing.T) {
+	t.Parallel()
 	r := open(t, phone, start("servers 3\nworkload none\nfor 4s\nat 1s append c1 x a\n"))
 	r.ok(r.Call("seek", "1s"))
 	r.tap("views/more")

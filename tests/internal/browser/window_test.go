@@ -73,6 +73,7 @@ func newWindow(t *testing.T) *window {
 		"DBUS_SYSTEM_BUS_ADDRESS=disabled:",
 		"GSETTINGS_BACKEND=memory",
 		"NO_AT_BRIDGE=1",
+		"LP_NO_RAST=1", // Mesa fills no pixels, because no test looks at them
 		"http_proxy=" + w.url,
 		"https_proxy=" + w.url,
 	}

@@ -13,13 +13,6 @@ import (
 // This file has the parts of TestTheManual that play a puzzle or a lesson from a chapter. The shell's tests solve all puzzles in
 // the sizes of that frame.
 
-// withPuzzles returns a view in which the visualizer starts quickly, and its turns take no time.
-func withPuzzles(v View) View {
-	v.Script = skipRasterizing + skipOfflineCopy
-	v.ReducedMotion = true
-	return v
-}
-
 // puzzleNode returns the JavaScript expression for a node of the puzzle that runs, or for nothing while it loads.
 func puzzleNode(id string) string {
 	return fmt.Sprintf(`(frames[0]?.raftarium?.mirror?.(), frames[0]?.document.querySelector('[data-id=%q]'))`, id)
@@ -86,7 +79,6 @@ func solveInTheChapter(t *testing.T, r *rig) {
 	r.read("lesson-8.html")
 	r.untilEqual("the solved puzzle's poster after a reload", posterSays, solved)
 
-	r.js(`localStorage.removeItem('raftarium.course')`) // other tests share the browser
 }
 
 func resumeALesson(_ *testing.T, r *rig) {
@@ -106,7 +98,6 @@ func resumeALesson(_ *testing.T, r *rig) {
 	r.read("lesson-2.html")
 	r.untilEqual("the link to a finished lesson", link, "#open=lesson-2")
 
-	r.js(`localStorage.removeItem('raftarium.course')`) // other tests share the browser
 }
 
 func reloadAPuzzleOnAPhone(_ *testing.T, r *rig) {
