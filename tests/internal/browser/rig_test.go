@@ -109,6 +109,7 @@ const skipOfflineCopy = `delete Navigator.prototype.serviceWorker;`
 // appended to the address.
 func open(t *testing.T, v View, fragment string) *rig {
 	t.Helper()
+	v.Script += frameGate
 	r := openTab(t, v)
 	r.ok(r.Go(r.base + fragment))
 	return r
@@ -117,7 +118,7 @@ func open(t *testing.T, v View, fragment string) *rig {
 // openTab is like open, but leaves it to the test to load a page.
 func openTab(t *testing.T, v View) *rig {
 	t.Helper()
-	v.Script += skipWebGL + skipOfflineCopy + frameGate
+	v.Script += skipWebGL + skipOfflineCopy
 	return openRealTab(t, v)
 }
 
