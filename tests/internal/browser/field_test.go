@@ -61,7 +61,13 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	}
 	gone := func(after string) {
 		t.Helper()
-		r.until("the input is gone and the canvas has the focus after "+after, func() bool { v := r.typed(); return v.Hidden && v.Canvas })
+		r.until("the input is gone and the canvas has the focus after "+after, func() bool {
+			// Reading the nodes keeps the page awake. With very slow frames, it could sleep before it hides the input.
+			_, err := r.Nodes()
+			r.ok(err)
+			v := r.typed()
+			return v.Hidden && v.Canvas
+		})
 	}
 
 	r.more("faults")
