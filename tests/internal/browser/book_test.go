@@ -27,6 +27,7 @@ func readTheBook(_ *testing.T, r *rig) {
 	r.read("book.html")
 	r.part("the first page starts its film", startByItself)
 
+	r.parkMouse() // a film loads as soon as the mouse is over its buttons
 	r.read("lesson-6.html")
 	r.part("a figure plays in place", playFigures)
 	r.part("Back and Next animate to the adjacent beat", stepWithButtons)

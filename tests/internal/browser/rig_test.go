@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
 )
 
 // The tests share two kinds of browser: one with normal settings, and a faster one for tests that need only a page.
@@ -136,7 +137,15 @@ func openRealTab(t *testing.T, v View) *rig {
 		t.Fatalf("opening an empty page: %v", err)
 	}
 	t.Cleanup(p.Close)
-	return &rig{p, t, origin + "/"}
+	r := &rig{p, t, origin + "/"}
+	r.parkMouse()
+	return r
+}
+
+// parkMouse moves the mouse to a corner. It stays where it is when a page loads, and would hover over whatever is there.
+func (r *rig) parkMouse() {
+	r.t.Helper()
+	r.send(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, 0, 0))
 }
 
 // needBrowser skips the test on a machine without Chromium.
