@@ -7,7 +7,7 @@
 //	probe   runs inside that program and records its events in a file, the tape
 //	turn    schedules that program's goroutines in an order fixed by the seed
 //	job     defines the types that raftarium and the program exchange
-//	judge   checks a tape
+//	judge   checks a tape; judge/service has the checks of the service and the lock
 //
 // Start reading at [Run]. A search uses a runner to execute each test with each seed, and gets an outcome per run. An
 // examiner reduces and replays a failed run, and turns it into a [Failure] in the [Report]. Some tests are followed by
@@ -15,7 +15,7 @@
 //
 // "Our tests" are lists of steps defined here. "Course tests" are the Go tests that come with the labs, and the
 // "tester" is their framework. A "clerk" is the labs' key-value client, and the "single server" is their key-value
-// server without Raft. "The checkers" means package judge.
+// server without Raft. "The checkers" means packages judge and judge/service.
 //
 // # Following one RPC
 //
@@ -40,7 +40,7 @@
 //     lines, and the tape becomes a recording for the visualizer.
 //
 // A clerk's RPC takes the same path, but the probe doesn't interpret it as a Raft message. It records the RPC as an
-// attempt at the clerk's operation, for judge.Verdict.CheckService.
+// attempt at the clerk's operation, for service.Check.
 //
 // # Modes
 //
@@ -84,7 +84,8 @@
 //	the Persister's methods and its snapshot      probe/testcluster.go, snapshot.go,    often silent
 //	                                              expect.go, state.go
 //	StartKVServer and MakeClerk parameters        probe/student.go, workload.go         not judged
-//	Clerk results and Err values                  probe/clerk.go, judge/message.go      wrong verdict
+//	Clerk results and Err values                  probe/clerk.go,                       wrong verdict
+//	                                              judge/service/message.go
 //	the lock's folder                             probe/kvlock.go                       silent
 //	gids, and the RPCs that move shards           probe/groups.go, call.go              silent
 //	the names of the churn and speed tests        probe/pace.go                         silent

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/mitlab/judge/service"
 )
 
 // stickyClerkRun takes the place of a test's name in that run.
@@ -42,7 +42,7 @@ func stickyClerkWarnings(ctx context.Context, s *search) ([]Warning, error) {
 	if err != nil {
 		return nil, context.Cause(ctx) // only an interrupt may change the exit status
 	}
-	if finding := judge.StickyClerk(o.events[:o.EventsUntilFailure]); finding != nil {
+	if finding := service.StickyClerk(o.events[:o.EventsUntilFailure]); finding != nil {
 		return []Warning{{Finding: *finding}}, nil
 	}
 	return nil, nil

@@ -7,6 +7,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/mitlab/judge/service"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -23,7 +24,7 @@ func judgeRun(s runSpec, whole wholeTape, groups []*group, tolerated []string) (
 	if f := v.Failure; f != nil {
 		allClerksObserved := s.service && (s.sharded || len(groups) == 1)
 		if allClerksObserved && wasCutShort(f.Finding) {
-			f.Finding.Lines = append(judge.Overdue(whole.events, f.At), f.Finding.Lines...)
+			f.Finding.Lines = append(service.Overdue(whole.events, f.At), f.Finding.Lines...)
 		}
 		if len(groups) > 1 {
 			f.Finding.Lines = append(f.Finding.Lines, groupLine(s, f, groups, shown))
@@ -40,7 +41,7 @@ func judgeEachGroup(s runSpec, groups []*group, reported *job.Finding, tolerated
 	for i, g := range groups {
 		verdicts[i] = judge.Check(g.events, isOurRaftTest, reported, tolerated...)
 		if s.service && !s.sharded {
-			verdicts[i].CheckService(g.events)
+			service.Check(&verdicts[i], g.events)
 		}
 
 		earlier := failsBefore(verdicts[i].Failure, verdicts[shown].Failure)
@@ -90,7 +91,7 @@ func judgeShards(whole []tape.Event, groups []*group, raftVerdict judge.Verdict,
 	if raftVerdict.Failure != nil {
 		clerkVerdict.EventsUntilFailure = groups[shown].countOnWholeTape(raftVerdict.EventsUntilFailure)
 	}
-	clerkVerdict.CheckService(whole)
+	service.Check(&clerkVerdict, whole)
 	// With shards, only the course's own test checks progress.
 	clerkVerdict.Judged = slices.DeleteFunc(clerkVerdict.Judged, func(p string) bool { return p == job.Progress })
 

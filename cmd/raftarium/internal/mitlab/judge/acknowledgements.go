@@ -94,7 +94,7 @@ func (a *acknowledgements) checkRemoval(e *tape.Event, before *tape.State, ack *
 
 	index := ack.entry.index
 	text := fmt.Sprintf("%s removed entry %d after acknowledging it to the current leader, which relies on that copy. "+
-		"While that leader's term lasts, the follower must keep the entry in its log or its snapshot.", nameOf(e), index)
+		"While that leader's term lasts, the follower must keep the entry in its log or its snapshot.", NameOf(e), index)
 	change := "changes its log, which"
 	if e.State.Base > before.Base {
 		text += " If a snapshot's last entry is in the log, keep the entries after it (Figure 13, step 6)."
@@ -117,7 +117,7 @@ func (ack *acknowledgement) fact() job.Line {
 	reply := ack.reply
 	leader := job.Name(reply.Message.To)
 	if ack.isCounted {
-		return serverFact(reply, reply.Site, "sends %s a message in term %d, and %s then counts %s's copy of entry %d", leader, ack.term, leader, nameOf(reply), ack.entry.index)
+		return serverFact(reply, reply.Site, "sends %s a message in term %d, and %s then counts %s's copy of entry %d", leader, ack.term, leader, NameOf(reply), ack.entry.index)
 	}
 	return serverFact(reply, reply.Site, "acknowledges entry %d to %s in term %d", ack.entry.index, leader, ack.term)
 }

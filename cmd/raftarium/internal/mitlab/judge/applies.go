@@ -179,11 +179,11 @@ func (a *applies) differentCommandsViolation(first, second *application) *job.Fi
 
 	const rule = "All servers must apply the same command at each index."
 	text := fmt.Sprintf("%s applied the command %q at index %d, but %s had applied %q there. "+rule,
-		nameOf(second.apply), second.apply.Text, index, nameOf(first.apply), first.apply.Text)
+		NameOf(second.apply), second.apply.Text, index, NameOf(first.apply), first.apply.Text)
 	if firstIsWrong && isCommitted {
 		text = fmt.Sprintf("%s applied the command %q at index %d, but the leader of term %d committed %q there, which %s then applied. "+
 			"A server must apply only entries that a leader has committed.",
-			nameOf(first.apply), first.apply.Text, index, committed.change.State.Term, second.apply.Text, nameOf(second.apply))
+			NameOf(first.apply), first.apply.Text, index, committed.change.State.Term, second.apply.Text, NameOf(second.apply))
 	}
 	f := violation(StateMachineSafety, "§5.4.3", text, evidence...)
 	f.Culprit = new(wrong.apply.Server)
@@ -214,7 +214,7 @@ func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 	evidence = append(evidence, ch.senderFacts(e.N)...)
 	text := fmt.Sprintf("%s sent index %d on applyCh, but its service was waiting for index %d. "+
 		"Raft must send entries in order, and may skip only those in a snapshot that the service has.",
-		nameOf(e), e.N, ch.appliedUpTo+1)
+		NameOf(e), e.N, ch.appliedUpTo+1)
 	if skipped, inLog := a.cluster.servers[e.Server].log.At(ch.appliedUpTo + 1); inLog && skipped.Command == "" {
 		text += fmt.Sprintf(" Entry %d has no command, but the service needs its index too. "+
 			"If a new leader appends such an entry, remove that step, because the lab's own tests reject it.", ch.appliedUpTo+1)
@@ -244,5 +244,5 @@ func (a *applies) checkNoRepeat(e *tape.Event) *tape.Finding {
 		return nil
 	}
 	const text = "A server sent an index on applyCh that its service already had. In newer versions of the lab, this fails the snapshot tests."
-	return newWarning("repeated apply", text, applyFact(e))
+	return NewWarning("repeated apply", text, applyFact(e))
 }

@@ -107,7 +107,7 @@ func (cs *campaigns) onSend(e *tape.Event) {
 	case isLeaderRPC:
 		cs.hadLeader[request.Term] = true
 	case m.RPC != tape.RequestVote || e.Site == tape.Copy:
-	case isRequest(m):
+	case IsRequest(m):
 		cs.onRequest(e)
 	default:
 		cs.onReply(e)
@@ -148,7 +148,7 @@ func (cs *campaigns) onReply(e *tape.Event) {
 func (cs *campaigns) onDeliver(e *tape.Event) {
 	reply := cs.cluster.sent[e.N]
 	request := cs.cluster.requestOf(reply)
-	if isRequest(reply.Message) || request.RPC != tape.RequestVote {
+	if IsRequest(reply.Message) || request.RPC != tape.RequestVote {
 		return
 	}
 	term := request.Term

@@ -56,9 +56,6 @@ const (
 	LaterValue   = "a retry returns a later value than the first try"
 )
 
-// singleServerCauses rewords the causes that mention entries, because the single server has no log.
-var singleServerCauses = map[string]string{BothEntries: BothAttempts, NoEntry: NoArrival, NoEffect: LostWrite}
-
 // Causes specific to a sharded service.
 const (
 	AcrossGroups = "two entries of one operation both took effect, in different groups"

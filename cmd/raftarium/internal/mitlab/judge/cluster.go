@@ -82,7 +82,7 @@ func (c *cluster) onSend(e *tape.Event) {
 	if e.Message.RPC == tape.Other && c.requestOf(e).RPC != tape.Other {
 		c.sawUnreadableReply = true
 	}
-	if !isRequest(e.Message) {
+	if !IsRequest(e.Message) {
 		c.onReply(e)
 	}
 }
@@ -107,7 +107,7 @@ func (c *cluster) onReply(e *tape.Event) {
 func (c *cluster) onDeliver(e *tape.Event) {
 	c.servers[e.Server].lastDelivery = e
 	m := c.sent[e.N].Message
-	if !isRequest(m) || m.RPC == tape.RequestVote {
+	if !IsRequest(m) || m.RPC == tape.RequestVote {
 		return
 	}
 
@@ -142,7 +142,7 @@ func (c *cluster) onChange(e *tape.Event) (before *tape.State, logBefore tape.Lo
 
 // requestOf returns send's message if it's a request, or else the request that it replies to.
 func (c *cluster) requestOf(send *tape.Event) *tape.Message {
-	if isRequest(send.Message) {
+	if IsRequest(send.Message) {
 		return send.Message
 	}
 	return c.sent[send.Message.Request].Message

@@ -114,7 +114,7 @@ func compareWithMessages(events []tape.Event, misplaced map[*tape.State]bool) *f
 			if state.Term < m.Term && m.Term == lostTerms[e.Server] {
 				f.term.add(false)
 			}
-			if isRequest(m) {
+			if IsRequest(m) {
 				f.addRequest(e, state, &logs[e.Server])
 			} else if m.RPC == tape.RequestVote && m.OK && sent[m.Request].Term == state.Term {
 				f.addVote(m, state)
@@ -153,7 +153,7 @@ func (f *fieldAgreement) addRequest(send *tape.Event, s *tape.State, log *tape.L
 	}
 
 	f.role.add(s.Role == tape.Leader)
-	if hasLeaderCommit(m) {
+	if HasLeaderCommit(m) {
 		f.commit.addMonotonic(s.Commit, m.Commit)
 		f.relativeCommit.addMonotonic(s.Commit+max(s.Base, 0), m.Commit)
 	}
@@ -206,10 +206,10 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	case first > log.Base && first != m.Index+1:
 		text = fmt.Sprintf("sends entries that start at index %d of its log, but with prevLogIndex %d", first, m.Index)
 	default:
-		text = fmt.Sprintf("sends entries with prevLogIndex %d, but `lab` can't find them after that index in %s's log", m.Index, nameOf(send))
+		text = fmt.Sprintf("sends entries with prevLogIndex %d, but `lab` can't find them after that index in %s's log", m.Index, NameOf(send))
 	}
 
-	fact := newFact(send, send.Site, "%s %s", nameOf(send), text).Untimed()
+	fact := NewFact(send, send.Site, "%s %s", NameOf(send), text).Untimed()
 	if log.Base > 0 {
 		return fmt.Sprintf("%s.\n  `lab` assumes that your snapshot ends at index %d; if that's wrong, name the right field with --field lastIncludedIndex=NAME.\n"+
 			"  `lab` also assumes that your log either always starts with a dummy entry, or never does.", fact, log.Base)

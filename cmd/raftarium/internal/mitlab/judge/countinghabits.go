@@ -92,7 +92,7 @@ func findCountingHabits(events []tape.Event, matchOffset int) countingHabits {
 
 func (f *habitFinder) onSend(e *tape.Event) {
 	f.cluster.onSend(e)
-	if isRequest(e.Message) && e.Message.RPC == tape.AppendEntries {
+	if IsRequest(e.Message) && e.Message.RPC == tape.AppendEntries {
 		f.ledTerm[e.Server] = e.Message.Term
 	}
 
@@ -109,7 +109,7 @@ func (f *habitFinder) onDeliver(e *tape.Event) {
 	send := f.cluster.sent[e.N]
 	m, request := send.Message, f.cluster.requestOf(send)
 	end := indexTerm{lastIndex(request), request.Term}
-	isFromLeader := isRequest(m) && (m.RPC == tape.AppendEntries || m.RPC == tape.InstallSnapshot)
+	isFromLeader := IsRequest(m) && (m.RPC == tape.AppendEntries || m.RPC == tape.InstallSnapshot)
 	if received := &f.received[e.Server]; isFromLeader && received.highest.isBefore(end) {
 		*received = receivedEntries{highest: end, previous: received.highest, request: m}
 	}

@@ -122,7 +122,7 @@ func stallFact(s stall) job.Line {
 	if s.end != nil {
 		until = ", until " + job.Time(s.end.At)
 	}
-	return newFact(s.start, s.start.Site, "the test delays a goroutine on %s%s just before a %s%s", nameOf(s.start), state, s.start.Text, until)
+	return NewFact(s.start, s.start.Site, "the test delays a goroutine on %s%s just before a %s%s", NameOf(s.start), state, s.start.Text, until)
 }
 
 // overtakenCause describes a leader's request that was handled out of order: the receiver had already replied to one
@@ -136,7 +136,7 @@ func (d *delays) overtakenCause(delivery *tape.Event, now time.Duration, rule st
 	send := d.cluster.sent[delivery.N]
 	request := send.Message
 	_, isLeaderRPC := leaderRPCs[request.RPC]
-	if !isLeaderRPC || !isRequest(request) || !hasIndex(request) || send.Site == tape.Copy {
+	if !isLeaderRPC || !IsRequest(request) || !hasIndex(request) || send.Site == tape.Copy {
 		return nil
 	}
 	if state := d.cluster.servers[delivery.Server].upToDateState(); state != nil && request.Term < state.Term {
@@ -158,7 +158,7 @@ func (d *delays) overtakenCause(delivery *tape.Event, now time.Duration, rule st
 
 	fact := d.lateMessageCause(delivery)
 	if fact == nil {
-		fact = new(serverFact(delivery, "", "gets %s, which %s sent at %s", describeRequest(request), nameOf(send), job.Time(send.At)))
+		fact = new(serverFact(delivery, "", "gets %s, which %s sent at %s", describeRequest(request), NameOf(send), job.Time(send.At)))
 	}
 	fact.Text += order
 	return fact
@@ -188,8 +188,8 @@ func (d *delays) overtakingRequests(delivery *tape.Event) (sentLater, sentEarlie
 	return sentLater, sentEarlier
 }
 
-// lateThreshold is the delay at which a request or reply counts as late. It is the usual heartbeat interval.
-const lateThreshold = 100 * time.Millisecond
+// LateThreshold is the delay at which a request or reply counts as late. It is the usual heartbeat interval.
+const LateThreshold = 100 * time.Millisecond
 
 // lateMessageCause describes the delivery of a leader's request from an earlier term, or of a late request or reply.
 // It returns nil for any other delivery.
@@ -202,16 +202,16 @@ func (d *delays) lateMessageCause(delivery *tape.Event) *job.Line {
 	}
 
 	state := d.cluster.servers[delivery.Server].upToDateState()
-	if isRequest(send.Message) && state != nil && request.Term < state.Term {
-		return new(serverFact(delivery, "", "is in term %d when it gets an %s from %s with the earlier term %d", state.Term, kind, nameOf(send), request.Term))
+	if IsRequest(send.Message) && state != nil && request.Term < state.Term {
+		return new(serverFact(delivery, "", "is in term %d when it gets an %s from %s with the earlier term %d", state.Term, kind, NameOf(send), request.Term))
 	}
 
-	if !hasIndex(request) || delivery.At-send.At < lateThreshold {
+	if !hasIndex(request) || delivery.At-send.At < LateThreshold {
 		return nil
 	}
-	if !isRequest(send.Message) {
+	if !IsRequest(send.Message) {
 		kind = "reply to an " + kind
 	}
 	return new(serverFact(delivery, "", "gets a late %s of term %d up to index %d, which %s sent at %s",
-		kind, request.Term, lastIndex(request), nameOf(send), job.Time(send.At)))
+		kind, request.Term, lastIndex(request), NameOf(send), job.Time(send.At)))
 }

@@ -1,8 +1,6 @@
 // Package judge checks the tape of a student's lab. A tape holds the events that package probe recorded in one run; see
-// package mitlab for a walkthrough. There are three groups of checks: Raft, the key-value service and the lock. Start
-// reading at [Check].
-//
-// # Raft
+// package mitlab for a walkthrough. This package checks the Raft, and its subpackage service adds the key-value service
+// and the lock to the same [Verdict]. Start reading at [Check].
 //
 // Check reads one Raft group's events in order, and stops at the first broken rule. A judge passes each event to a
 // cluster, which tracks the servers and their messages, and then to the rules. Each rule is a type with its own state
@@ -53,45 +51,9 @@
 // To add a rule, declare a constant in verdict.go, list it in Tolerable, and call the rule from judge's handler for the
 // event.
 //
-// # The key-value service
-//
-// [Verdict.CheckService] checks that the clerks' results are linearizable. It uses these types:
-//
-//	history      all of a tape's operations and servers (history.go, historyreader.go)
-//	operation    one call to a Clerk, with its result (operation.go)
-//	attempt      one RPC for an operation, with its log entry (attempt.go)
-//	incarnation  a server from start to crash, with its applyCh (incarnation.go)
-//	access       an operation as the linearizability search sees it (linearizable.go)
-//	register     one key's value and version (linearizable.go)
-//	execution    one committed entry of a write, for replaying the log (replay.go)
-//	symptom      a wrong result, with its key's operations and entries (symptom.go)
-//	explanation  a failure's evidence, cause and layer (explanation.go)
-//	diagnosis    a symptom's explanation, plus its rule and headline (diagnosis.go)
-//
-// There are three kinds of sequence number. A position numbers the events on the tape. An index numbers the entries in
-// one log. An order is like an index, but is comparable across the Raft groups of a sharded service.
-//
-// For example, a clerk appends "[1]" and retries after a lost reply, and a Get then returns "[1][1]":
-//
-//  1. firstWrongOnAnyKey finds no linearization that explains the Get (linearizable.go, or versions.go for versioned
-//     Puts). This alone establishes that the service is wrong.
-//  2. diagnose takes the history up to that result and tries the knownMistakes on it. explainRepeatedValue sees the
-//     value twice and finds two committed attempts at the Append, so the cause is BothEntries.
-//  3. It returns a diagnosis with facts about both attempts, which failAtResult turns into the failure.
-//
-// CheckService reads only the events up to any failure that Check found, so an earlier wrong result replaces that
-// failure. If a write's wrong result reveals no cause, the report uses the next wrong result instead, if that reveals
-// one (diagnoseLater). waits.go explains operations that never return.
-//
-// To add a known mistake, declare a cause in causes.go and insert a function at the right place in knownMistakes.
-//
-// # The lock
-//
-// From 2025 on, students build a lock on the single server, the key-value server without Raft. If that server is
-// correct, CheckService also checks that no two clients hold the lock at once (lockhistory.go).
-//
 // # Shared files
 //
-// verdict.go defines the result, findings.go and facts.go build its parts, and predicates.go holds common tests on
-// states and messages. infer.go isn't a check: it works out which reply field means success when the name doesn't say.
+// verdict.go and causes.go define the result, findings.go and facts.go build its parts, and predicates.go holds common
+// tests on states and messages. Package service uses them too. infer.go isn't a check: it works out which reply field
+// means success when the name doesn't say.
 package judge

@@ -19,20 +19,20 @@ var (
 	leaderRPCs = map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
 )
 
-// serverFact is like newFact, but starts the text with the name of e's server.
+// serverFact is like NewFact, but starts the text with the name of e's server.
 func serverFact(e *tape.Event, site, format string, args ...any) job.Line {
-	return newFact(e, site, "%s %s", nameOf(e), fmt.Sprintf(format, args...))
+	return NewFact(e, site, "%s %s", NameOf(e), fmt.Sprintf(format, args...))
 }
 
-// newFact returns a fact about e. site is in the tape's format, or "". Reports need to know when a line mentions a
-// server or a source position, so pass those as serverName and sourcePosition arguments.
-func newFact(e *tape.Event, site, format string, args ...any) job.Line {
+// NewFact returns a fact about e. site is in the tape's format, or "". Reports need to know when a line mentions a
+// server or a source position, so pass those as ServerName and SourcePosition arguments.
+func NewFact(e *tape.Event, site, format string, args ...any) job.Line {
 	line := job.Line{Kind: job.Fact, At: e.At, Event: e, Site: job.DecodeSite(site), Text: fmt.Sprintf(format, args...)}
 	for _, arg := range args {
 		switch arg := arg.(type) {
-		case serverName:
+		case ServerName:
 			line.NamesServer = true
-		case sourcePosition:
+		case SourcePosition:
 			line.Mentions = append(line.Mentions, job.Call(arg))
 		}
 	}
@@ -88,21 +88,23 @@ func siteOfRemark(remark *tape.Event) job.Site {
 	return job.DecodeSite(site)
 }
 
-// serverName is a server's display name, such as "S1".
-type serverName string
+// ServerName is a server's display name, such as "S1".
+type ServerName string
 
-func nameOf(e *tape.Event) serverName { return serverName(job.Name(e.Server)) }
+// NameOf returns the name of e's server.
+func NameOf(e *tape.Event) ServerName { return ServerName(job.Name(e.Server)) }
 
-// sourcePosition is a file and line mentioned in a fact's text.
-type sourcePosition job.Call
+// SourcePosition is a file and line mentioned in a fact's text.
+type SourcePosition job.Call
 
-// sourcePositionOf returns the innermost call in e's site.
-func sourcePositionOf(e *tape.Event) sourcePosition {
+// SourcePositionOf returns the innermost call in e's site.
+func SourcePositionOf(e *tape.Event) SourcePosition {
 	site := job.DecodeSite(e.Site)
 	if len(site) == 0 {
-		return sourcePosition{}
+		return SourcePosition{}
 	}
-	return sourcePosition(site[0])
+	return SourcePosition(site[0])
 }
 
-func (p sourcePosition) String() string { return cmp.Or(job.Call(p).Position(), "unknown line") }
+// String formats p like "raft/log.go:12".
+func (p SourcePosition) String() string { return cmp.Or(job.Call(p).Position(), "unknown line") }

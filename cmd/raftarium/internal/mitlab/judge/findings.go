@@ -18,8 +18,8 @@ func violationAt(index int, rule, section, text string, evidence ...job.Line) *j
 	return &job.Finding{Rule: rule, Section: section, Text: text, Lines: evidence, Index: index}
 }
 
-// newWarning returns a finding for risky behaviour that broke no rule in this run.
-func newWarning(rule, text string, evidence ...job.Line) *tape.Finding {
+// NewWarning returns a finding for risky behaviour that broke no rule in this run.
+func NewWarning(rule, text string, evidence ...job.Line) *tape.Finding {
 	return &tape.Finding{Rule: rule, Text: text, Lines: job.Texts(evidence), Warning: true}
 }
 
@@ -74,7 +74,7 @@ func (f *findings) downgradeIfTolerated() {
 	if f.endsRun {
 		warning.Text += " The run ends there."
 	}
-	if f.verdict.tolerate(&warning) {
+	if f.verdict.Tolerate(&warning) {
 		f.failure = nil
 		f.endsRun = false
 	}

@@ -31,7 +31,7 @@ func compareMatchWithRequests(events []tape.Event) (a agreement) {
 		case tape.Send:
 			c.onSend(e)
 		case tape.Deliver:
-			if m := c.sent[e.N].Message; isRequest(m) && m.RPC != tape.RequestVote {
+			if m := c.sent[e.N].Message; IsRequest(m) && m.RPC != tape.RequestVote {
 				key := serverTerm{e.Server, m.Term}
 				received[key] = max(received[key], lastIndex(m))
 			}

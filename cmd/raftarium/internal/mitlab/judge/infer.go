@@ -67,7 +67,7 @@ func (r Replies) Add(events []tape.Event) {
 		case e.Kind == tape.Change:
 			servers[e.Server].state.State = e.State
 			servers[e.Server].state.log.Follow(e.State)
-		case e.Kind == tape.Deliver && isRequest(sent[e.N]):
+		case e.Kind == tape.Deliver && IsRequest(sent[e.N]):
 			servers[e.Server].receive(e)
 		case UnreadReply(e):
 			field, _ := job.ParseMapping(strings.TrimPrefix(e.Text, job.ReplyRemark)) // the probe writes only valid ones
@@ -75,7 +75,7 @@ func (r Replies) Add(events []tape.Event) {
 			values[field.Name] = field.Value
 		case e.Kind == tape.Send:
 			sent = append(sent, e.Message)
-			if !isRequest(e.Message) {
+			if !IsRequest(e.Message) {
 				servers[e.Server].unanswered--
 			}
 			if len(values) > 0 {

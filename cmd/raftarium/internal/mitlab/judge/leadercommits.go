@@ -70,7 +70,7 @@ func (lc *leaderCommits) onAcceptance(e *tape.Event) *tape.Finding {
 	const text = "A follower kept accepting requests with a higher leaderCommit, but didn't raise its commitIndex, so it didn't apply the last committed commands. " +
 		"Every accepted AppendEntries must update commitIndex, even a heartbeat without entries (Figure 2, step 5)."
 	first := streak.first
-	return newWarning(IgnoredCommit, text,
+	return NewWarning(IgnoredCommit, text,
 		serverFact(first, first.Site, "accepts an AppendEntries with leaderCommit %d, but keeps commitIndex %d", lc.cluster.requestOf(first).Commit, state.Commit),
 		serverFact(e, "", "has accepted %d such requests, and still has commitIndex %d", streak.requests, state.Commit))
 }

@@ -148,7 +148,7 @@ func (ls *leaderships) onSend(e *tape.Event) {
 		return
 	}
 
-	if isRequest(m) {
+	if IsRequest(m) {
 		if l := ls.onLeading(e, m.Term); l != nil && l.end == nil {
 			l.round = addToRound(l.round, e)
 			l.followers[m.To].onRequest(e, ls.nextIndexSites[e.Server][m.To])
@@ -215,7 +215,7 @@ func (f *follower) onRequest(e *tape.Event, nextIndexSite string) {
 	f.nextIndexSite = nextIndexSite
 
 	m := e.Message
-	if hasLeaderCommit(m) && (f.highestCommit == nil || m.Commit >= f.highestCommit.Message.Commit) {
+	if HasLeaderCommit(m) && (f.highestCommit == nil || m.Commit >= f.highestCommit.Message.Commit) {
 		f.highestCommit = e
 	}
 	if !carriesData(m) {
@@ -243,7 +243,7 @@ func (f *follower) onReply(e *tape.Event, c *cluster, ignoresNextIndex bool) {
 	if request.RPC == tape.AppendEntries && (request.Count() > 0 || !f.rejections.hadEntries(c)) {
 		f.rejections = rejections{}
 	}
-	if hasLeaderCommit(request) && (f.acceptedCommit == nil || request.Commit >= c.requestOf(f.acceptedCommit).Commit) {
+	if HasLeaderCommit(request) && (f.acceptedCommit == nil || request.Commit >= c.requestOf(f.acceptedCommit).Commit) {
 		f.acceptedCommit = e
 	}
 	if carriesData(request) && lastIndex(request) > f.acknowledgedUpTo {

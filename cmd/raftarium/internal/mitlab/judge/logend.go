@@ -27,7 +27,7 @@ func doubtLogEnd(events []tape.Event) (doubt string) {
 			if sign := servers[e.Server].onChange(e, previousTerms); doubt == "" {
 				doubt = sign
 			}
-		case e.Kind == tape.Send && isRequest(e.Message):
+		case e.Kind == tape.Send && IsRequest(e.Message):
 			if servers[e.Server].usesLeftovers(e.Message) {
 				return ""
 			}
@@ -81,12 +81,12 @@ func (l *logEnd) onChange(e *tape.Event, previousTerms map[indexTerm]int) (sign 
 			l.leftover = index
 			l.leftoverSince = s.Term
 			sign = fmt.Sprintf("%s overwrote entry %d but kept the later elements of its slice, so `lab` can't tell where your log ends. "+
-				"Keeping those elements is safe only if your code never treats them as entries (§5.3)", nameOf(e), index-1)
+				"Keeping those elements is safe only if your code never treats them as entries (§5.3)", NameOf(e), index-1)
 		}
 	}
 
 	if old, replaced := before.At(firstChanged); replaced && l.wasUnusedInCampaign(s, firstChanged, old) {
-		return fmt.Sprintf("%s sent lastLogIndex %d although its slice was longer, so `lab` can't tell where your log ends", nameOf(e), l.campaign.Index)
+		return fmt.Sprintf("%s sent lastLogIndex %d although its slice was longer, so `lab` can't tell where your log ends", NameOf(e), l.campaign.Index)
 	}
 	return sign
 }

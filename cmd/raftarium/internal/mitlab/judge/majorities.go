@@ -67,7 +67,7 @@ func (ms *majorities) checkChange(e *tape.Event, before *tape.State) *tape.Findi
 		serverFact(decisive, "", "has %d of %d votes in term %d (%v)", voters.count(), ms.cluster.size, c.term(), voters),
 		serverFact(e, "", "times out %s later, and hasn't become leader", seconds(e.At-decisive.At)))
 	sortFacts(evidence)
-	return newWarning(UnusedMajority, text, evidence...)
+	return NewWarning(UnusedMajority, text, evidence...)
 }
 
 // timesOut reports whether a candidate ends its candidacy in e without being prompted by a message.

@@ -66,7 +66,7 @@ func (f *riseFinder) onDeliver(e *tape.Event) {
 	if m.RPC == tape.RequestVote {
 		return
 	}
-	if isRequest(m) {
+	if IsRequest(m) {
 		key := serverTerm{e.Server, m.Term}
 		f.received[key] = max(f.received[key], lastIndex(m))
 	}

@@ -47,7 +47,7 @@ func misplacedLogs(events []tape.Event) map[*tape.State]bool {
 			sent = append(sent, e.Message)
 		case e.Kind == tape.Boot:
 			servers[e.Server].snapshotEnd = servers[e.Server].log.Base
-		case e.Kind == tape.Deliver && sent[e.N].RPC == tape.InstallSnapshot && isRequest(sent[e.N]):
+		case e.Kind == tape.Deliver && sent[e.N].RPC == tape.InstallSnapshot && IsRequest(sent[e.N]):
 			servers[e.Server].snapshotEnd = sent[e.N].Index
 		case e.Kind == tape.Change:
 			servers[e.Server].follow(e.State, indexes)

@@ -29,7 +29,7 @@ func (o *oldRequests) onEvent(e *tape.Event) *tape.Finding {
 		o.handling[e.Server] = oldRequest{}
 		m := o.cluster.sent[e.N].Message
 		state := o.cluster.servers[e.Server].upToDateState()
-		if isRequest(m) && m.RPC != tape.Other && hasTerm(state) && m.Term < state.Term {
+		if IsRequest(m) && m.RPC != tape.Other && hasTerm(state) && m.Term < state.Term {
 			o.handling[e.Server] = oldRequest{delivery: e, before: state}
 		}
 	case tape.Send:
@@ -68,7 +68,7 @@ func (o *oldRequests) checkReply(reply *tape.Event) *tape.Finding {
 	const text = "A server acted on a request from an older term. It must refuse such a request and change nothing, not even its role. " +
 		"Figure 2 begins each handler with this check: “Reply false if term < currentTerm.”"
 	send := o.cluster.sent[old.delivery.N]
-	return newWarning(ObeyedOldTerm, text,
-		serverFact(old.delivery, "", "is in term %d when it gets %s from %s", old.before.Term, describeRequest(send.Message), nameOf(send)),
+	return NewWarning(ObeyedOldTerm, text,
+		serverFact(old.delivery, "", "is in term %d when it gets %s from %s", old.before.Term, describeRequest(send.Message), NameOf(send)),
 		serverFact(reply, site, "%s", effect))
 }

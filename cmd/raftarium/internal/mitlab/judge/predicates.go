@@ -37,20 +37,20 @@ func termsDiffer(a, b int) bool { return isEntryTerm(a) && isEntryTerm(b) && a !
 // commandsDiffer reports whether two commands are both known and differ.
 func commandsDiffer(a, b string) bool { return a != "" && b != "" && a != b }
 
-// isRequest reports whether m is a request rather than a reply.
-func isRequest(m *tape.Message) bool { return m.Request == tape.None }
+// IsRequest reports whether m is a request rather than a reply.
+func IsRequest(m *tape.Message) bool { return m.Request == tape.None }
 
 // isVote reports whether m is a reply that grants a vote.
 func isVote(m *tape.Message) bool { return m.RPC == tape.RequestVote && m.OK }
 
-// isDropped reports whether the network dropped m as it was sent.
-func isDropped(m *tape.Message) bool { return m.Latency <= 0 }
+// IsDropped reports whether the network dropped m as it was sent.
+func IsDropped(m *tape.Message) bool { return m.Latency <= 0 }
 
 // hasIndex reports whether m's prevLogIndex, lastLogIndex or lastIncludedIndex is readable.
 func hasIndex(m *tape.Message) bool { return m.Index >= 0 }
 
-// hasLeaderCommit reports whether m's leaderCommit is readable.
-func hasLeaderCommit(m *tape.Message) bool { return m.Commit >= 0 }
+// HasLeaderCommit reports whether m's leaderCommit is readable.
+func HasLeaderCommit(m *tape.Message) bool { return m.Commit >= 0 }
 
 // lastIndex returns the highest index that a leader's request covers: its last entry's, or else its prevLogIndex or
 // lastIncludedIndex.
@@ -124,7 +124,7 @@ func (a indexTerm) isBefore(b indexTerm) bool {
 
 // carriesEntries reports whether a message is an AppendEntries request with entries. m may be nil.
 func carriesEntries(m *tape.Message) bool {
-	return m != nil && m.RPC == tape.AppendEntries && isRequest(m) && m.Count() > 0
+	return m != nil && m.RPC == tape.AppendEntries && IsRequest(m) && m.Count() > 0
 }
 
 // isLockedRemark reports whether e announces a state that was read under a held lock.

@@ -87,7 +87,7 @@ func (b *ballots) add(e *tape.Event) {
 
 // addSend adds a vote request, or the reply to one.
 func (b *ballots) addSend(sender int, m *tape.Message) {
-	if isRequest(m) {
+	if IsRequest(m) {
 		voters, started := b.elections[serverTerm{sender, m.Term}]
 		b.outsideElection = b.outsideElection || !started || voters.has(m.To)
 		return

@@ -206,7 +206,7 @@ func (p period) serialRequestFacts(round []*tape.Event) []job.Line {
 		condition = "is down"
 	}
 	fact := serverFact(lost, lost.Site, "sends %s to %s, which %s. %s sends these requests one at a time",
-		describeRequest(lost.Message), job.Name(lost.Message.To), condition, nameOf(lost))
+		describeRequest(lost.Message), job.Name(lost.Message.To), condition, NameOf(lost))
 	if i+1 < len(round) {
 		fact.Text += fmt.Sprintf(", and the next follows only %s later", seconds(round[i+1].At-lost.At))
 	}

@@ -38,7 +38,7 @@ func (rl *refusedLeaders) onEvent(e *tape.Event) *tape.Finding {
 	case e.Server == tape.None:
 	case rl.delays.hinders(e):
 		rl.streaks[e.Server] = refusalStreak{}
-	case e.Kind == tape.Send && e.Message.RPC == tape.AppendEntries && !isRequest(e.Message):
+	case e.Kind == tape.Send && e.Message.RPC == tape.AppendEntries && !IsRequest(e.Message):
 		return rl.onReply(e)
 	}
 	return nil
@@ -64,9 +64,9 @@ func (rl *refusedLeaders) onReply(e *tape.Event) *tape.Finding {
 	const text = "A server didn't follow the current leader. It must adopt that leader's term and become its follower, whoever it voted for. " +
 		"Figure 2 says: “If AppendEntries RPC received from new leader: convert to follower.” " +
 		"It refuses a request only for an older term, or for a log that doesn't match at prevLogIndex."
-	return newWarning(RefusedLeader, text,
-		serverFact(streak.first, rl.cluster.servers[e.Server].handlerSites[tape.AppendEntries], "gets an AppendEntries of term %d from %s, but %s", send.Message.Term, nameOf(send), streak.mistake),
-		serverFact(e, "", "has had %d such requests in a row, and still doesn't follow %s", streak.replies, nameOf(send)))
+	return NewWarning(RefusedLeader, text,
+		serverFact(streak.first, rl.cluster.servers[e.Server].handlerSites[tape.AppendEntries], "gets an AppendEntries of term %d from %s, but %s", send.Message.Term, NameOf(send), streak.mistake),
+		serverFact(e, "", "has had %d such requests in a row, and still doesn't follow %s", streak.replies, NameOf(send)))
 }
 
 // mistakeOf describes how an AppendEntries reply shows that its sender doesn't follow the leader, or returns "".

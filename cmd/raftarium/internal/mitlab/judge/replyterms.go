@@ -30,7 +30,7 @@ type replyTerms struct {
 
 func newReplyTerms(c *cluster, d *delays, events []tape.Event) *replyTerms {
 	isReplyWithTerm := func(e tape.Event) bool {
-		return e.Kind == tape.Send && !isRequest(e.Message) && e.Message.RPC != tape.Other && e.Message.Term > 0
+		return e.Kind == tape.Send && !IsRequest(e.Message) && e.Message.RPC != tape.Other && e.Message.Term > 0
 	}
 	return &replyTerms{cluster: c, delays: d, termAtReply: map[*tape.Event]int{}, usesReplies: slices.ContainsFunc(events, isReplyWithTerm)}
 }
@@ -51,7 +51,7 @@ func (rt *replyTerms) onEvent(e *tape.Event) *tape.Finding {
 	if e.Server == tape.None {
 		return nil
 	}
-	if e.Kind == tape.Send && !isRequest(e.Message) {
+	if e.Kind == tape.Send && !IsRequest(e.Message) {
 		rt.onReply(e)
 	}
 
@@ -62,7 +62,7 @@ func (rt *replyTerms) onEvent(e *tape.Event) *tape.Finding {
 	case e.Kind == tape.Deliver:
 		rt.onDeliver(e)
 	case round.state == nil:
-	case e.Kind == tape.Send && isRequest(e.Message) && e.Message.Fresh && e.Message.Term == round.state.Term:
+	case e.Kind == tape.Send && IsRequest(e.Message) && e.Message.Fresh && e.Message.Term == round.state.Term:
 		return rt.check(e, "still sends requests in term %d", e.Message.Term)
 	case e.Kind == tape.Change && (e.State.Term != round.state.Term || e.State.Role != round.state.Role):
 		return rt.endRound(e)
@@ -88,7 +88,7 @@ func (rt *replyTerms) onReply(e *tape.Event) {
 
 func (rt *replyTerms) onDeliver(e *tape.Event) {
 	reply := rt.cluster.sent[e.N]
-	if isRequest(reply.Message) {
+	if IsRequest(reply.Message) {
 		return
 	}
 	higherTerm, isAhead := rt.termAtReply[reply]
@@ -156,8 +156,8 @@ func (rt *replyTerms) check(e *tape.Event, format string, term int) *tape.Findin
 		site := rt.cluster.servers[reply.Server].handlerSites[request.Message.RPC]
 		answers = serverFact(reply, site, "is in term %d, but its reply doesn't carry that term", round.firstTerm)
 	}
-	return newWarning(IgnoredTerm, text,
-		serverFact(request, request.Site, "sends %s to %s", describeRequest(request.Message), nameOf(reply)),
+	return NewWarning(IgnoredTerm, text,
+		serverFact(request, request.Site, "sends %s to %s", describeRequest(request.Message), NameOf(reply)),
 		answers,
 		serverFact(e, "", format, term))
 }

@@ -136,8 +136,8 @@ func (r *reportedFailure) panicFacts(failure *tape.Event) (facts []job.Line) {
 func (r *reportedFailure) deliveryFact(delivery *tape.Event) job.Line {
 	send := r.cluster.sent[delivery.N]
 	request := describeRequest(r.cluster.requestOf(send))
-	if isRequest(send.Message) {
-		return serverFact(delivery, "", "gets %s from %s", request, nameOf(send))
+	if IsRequest(send.Message) {
+		return serverFact(delivery, "", "gets %s from %s", request, NameOf(send))
 	}
 
 	reply := "reply"
@@ -148,5 +148,5 @@ func (r *reportedFailure) deliveryFact(delivery *tape.Event) job.Line {
 	case hasResult:
 		reply = "refusal"
 	}
-	return serverFact(delivery, "", "gets a %s from %s, in response to %s", reply, nameOf(send), request)
+	return serverFact(delivery, "", "gets a %s from %s, in response to %s", reply, NameOf(send), request)
 }

@@ -73,7 +73,7 @@ func (r *restarts) checkTermSaved(e *tape.Event) *job.Finding {
 
 	hadTerm := s.stateBeforeCrash.Term >= replyTerm
 	if hadTerm && hasTerm(e.State) && e.State.Term < replyTerm {
-		text := fmt.Sprintf("%s restarted in term %d, but it had already replied in term %d. A server must save currentTerm before it replies, and restore it after a crash.", nameOf(e), e.State.Term, replyTerm)
+		text := fmt.Sprintf("%s restarted in term %d, but it had already replied in term %d. A server must save currentTerm before it replies, and restore it after a crash.", NameOf(e), e.State.Term, replyTerm)
 		return violation(Persistence, "Figure 2", text, replyFact, s.restartFact())
 	}
 	return nil
@@ -90,7 +90,7 @@ func (r *restarts) checkCommittedEntrySaved(e *tape.Event) *job.Finding {
 	index := commit.State.Commit
 	if s.log.Last() < index && index <= s.logBeforeCrash.Last() {
 		text := fmt.Sprintf("%s restarted without entry %d, but as leader it had counted its own copy to commit that entry. "+
-			"A leader must save an entry before it counts its own copy, and restore it after a crash.", nameOf(e), index)
+			"A leader must save an entry before it counts its own copy, and restore it after a crash.", NameOf(e), index)
 		commitFact := serverFact(commit, commit.State.CommitSite, "commits entry %d", index)
 		return violationAt(index, Persistence, "Figure 2", text, commitFact, *r.lostEntries)
 	}
@@ -108,10 +108,10 @@ func (r *restarts) checkAcknowledgedEntrySaved(e *tape.Event) *job.Finding {
 	if hasEntry(&s.logBeforeCrash, ack.entry) && !hasEntry(&s.log, ack.entry) {
 		index := ack.entry.index
 		text := fmt.Sprintf("%s restarted without entry %d, which it had acknowledged to the leader. "+
-			"A server must save its log before it replies, and restore it after a crash.", nameOf(e), index)
+			"A server must save its log before it replies, and restore it after a crash.", NameOf(e), index)
 		if ack.isCounted {
 			text = fmt.Sprintf("%[1]s restarted without entry %[2]d of term %[3]d, but the leader had taken a message from %[1]s as an acknowledgement of that entry. "+
-				"A leader may count only the entries that a follower has saved, and the follower must restore them after a crash.", nameOf(e), index, ack.entry.term)
+				"A leader may count only the entries that a follower has saved, and the follower must restore them after a crash.", NameOf(e), index, ack.entry.term)
 		}
 		return violationAt(index, Persistence, "Figure 2", text, ack.fact(), s.restartFact())
 	}

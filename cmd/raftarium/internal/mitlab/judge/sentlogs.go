@@ -140,7 +140,7 @@ func (l *sentLogs) onRequest(e *tape.Event) (violations []*job.Finding) {
 // checkSentEntry compares entry with three earlier entries at index: the one that the same leader sent, the committed
 // one, and the first one with the same term.
 func (l *sentLogs) checkSentEntry(index int, entry *sentEntry) *job.Finding {
-	leader := nameOf(entry.request)
+	leader := NameOf(entry.request)
 	leaderTerm := entry.request.Message.Term
 	own := l.byLeader[indexTerm{index, leaderTerm}]
 	committed, isCommitted := l.committed[index]
@@ -199,7 +199,7 @@ func (l *sentLogs) checkLeaderApply(e *tape.Event, entry *sentEntry, term int) *
 	evidence = append(evidence, matchFacts(e, l.cluster.servers[e.Server].state.Match, e.N, holders)...)
 	evidence = append(evidence, applyFact(e))
 	text := fmt.Sprintf("%s applied entry %d when that entry had reached only %d of %d servers (%s). "+majorityRule,
-		nameOf(e), e.N, holders.count(), l.cluster.size, holders)
+		NameOf(e), e.N, holders.count(), l.cluster.size, holders)
 	return violation(CommitRule, "§5.3", text, evidence...)
 }
 

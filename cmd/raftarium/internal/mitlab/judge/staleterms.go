@@ -65,7 +65,7 @@ func (st *staleTerms) onAcceptance(e *tape.Event, state *tape.State) {
 	send := st.cluster.sent[st.newerRequest[e.Server].N]
 	if hasTerm(state) && state.Term < send.Message.Term {
 		st.last = new(serverFact(e, st.cluster.servers[e.Server].handlerSites[send.Message.RPC], "accepts %s from %s, but the handler leaves currentTerm at %d",
-			describeRequest(send.Message), nameOf(send), state.Term))
+			describeRequest(send.Message), NameOf(send), state.Term))
 	}
 }
 

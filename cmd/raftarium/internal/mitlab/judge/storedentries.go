@@ -81,9 +81,9 @@ func checkLogMatching(key indexTerm, first, second *storedEntry) *job.Finding {
 
 func logMatchingViolation(key indexTerm, first, second *storedEntry, difference string) *job.Finding {
 	a, b := first.change, second.change
-	subject := fmt.Sprintf("%s and %s both stored", nameOf(a), nameOf(b))
+	subject := fmt.Sprintf("%s and %s both stored", NameOf(a), NameOf(b))
 	if a.Server == b.Server {
-		subject = fmt.Sprintf("%s's earlier log and its current log both had", nameOf(b))
+		subject = fmt.Sprintf("%s's earlier log and its current log both had", NameOf(b))
 	}
 	text := fmt.Sprintf("%s entry %d with term %d, but %s. "+logMatchingRule, subject, key.index, key.term, difference)
 	return violationAt(key.index, LogMatching, "§5.3", text,
@@ -95,7 +95,7 @@ func logMatchingViolation(key indexTerm, first, second *storedEntry, difference 
 func checkAppendOnly(e *tape.Event, logBefore *tape.Log) *job.Finding {
 	lastKept := e.State.Base + e.State.Keep
 	if lastKept < logBefore.Last() {
-		text := fmt.Sprintf("%s was leader of term %d when it removed or replaced its entry %d. "+appendOnlyRule, nameOf(e), e.State.Term, lastKept+1)
+		text := fmt.Sprintf("%s was leader of term %d when it removed or replaced its entry %d. "+appendOnlyRule, NameOf(e), e.State.Term, lastKept+1)
 		return violationAt(lastKept+1, AppendOnly, "§5.3", text, serverFact(e, e.State.LogSite, "changes its log"))
 	}
 	return nil

@@ -12,7 +12,8 @@ import (
 )
 
 // From 2025 on, students build a distributed lock out of Gets and Puts on the single server. Its type is called Lock,
-// and is unrelated to the mutexes in mutex.go. This file records each Lock's calls as remarks for judge/lockhistory.go.
+// and is unrelated to the mutexes in mutex.go. This file records each Lock's calls as remarks for
+// judge/service/lockhistory.go.
 
 // kvLockTable holds the run's Locks.
 type kvLockTable struct {

@@ -127,8 +127,8 @@ func scalarText(v reflect.Value) string {
 	return v.Kind().String()
 }
 
-// fieldsText formats a request's or reply's exported fields, like `Key: "k", Seq: 3`. judge/message.go parses this
-// format.
+// fieldsText formats a request's or reply's exported fields, like `Key: "k", Seq: 3`. judge/service/message.go parses
+// this format.
 func fieldsText(v reflect.Value) string {
 	return strings.Join(appendFields(nil, "value", v, 0), job.FieldSeparator)
 }

@@ -1,4 +1,4 @@
-package judge
+package service
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -18,14 +19,14 @@ const recentWindow = 10 * time.Second
 
 // explainWait explains an operation that was still pending at the failure. If it identifies the layer at fault, it also
 // removes the other layer's evidence from failure.
-func explainWait(h *history, op *operation, failure *Failure) *explanation {
+func explainWait(h *history, op *operation, failure *judge.Failure) *explanation {
 	e := &explanation{history: h}
 	e.addOperation(op)
 	// In these two cases, package mitlab picks the layer from where the locks and goroutines are.
 	if failure.Finding.Rule == job.Deadlock || h.single {
 		return e
 	}
-	e.layer = UnknownLayer
+	e.layer = judge.UnknownLayer
 	if len(op.attempts) == 0 {
 		return e
 	}
@@ -35,10 +36,10 @@ func explainWait(h *history, op *operation, failure *Failure) *explanation {
 	f := failure.Finding
 	isGoroutines := func(l job.Line) bool { return l.Kind == job.Goroutines }
 	switch e.layer {
-	case RaftLayer:
+	case judge.RaftLayer:
 		f.Lines = slices.DeleteFunc(f.Lines, isGoroutines)
 		return e
-	case ServiceLayer:
+	case judge.ServiceLayer:
 		f.Lines = sliceutil.Filter(f.Lines, isGoroutines)
 	}
 	// Raft has given up on this message, though perhaps only because the service has stopped reading.
@@ -52,13 +53,13 @@ func explainWait(h *history, op *operation, failure *Failure) *explanation {
 
 // findBlocker traces op from the clerk through Raft to its handler. If it finds where op is stuck, it records in e as
 // much of the layer and cause as that reveals.
-func findBlocker(e *explanation, op *operation, failure *Failure) {
+func findBlocker(e *explanation, op *operation, failure *judge.Failure) {
 	longAgo := failure.At - recentWindow
 
 	// The clerk keeps calling a server that it can't reach.
 	if undelivered := undeliveredAttempts(op.attempts); len(undelivered) > 1 && undelivered[0].request.At < longAgo {
-		e.layer = ServiceLayer
-		e.cause = SameServer
+		e.layer = judge.ServiceLayer
+		e.cause = judge.SameServer
 		addUndeliveredAttempts(e, op, undelivered)
 		return
 	}
@@ -67,9 +68,9 @@ func findBlocker(e *explanation, op *operation, failure *Failure) {
 	for _, t := range op.attempts {
 		if t.start != nil && t.incarnation.keepsOffering(longAgo) {
 			offer := t.incarnation.firstOffer
-			e.layer = ServiceLayer
+			e.layer = judge.ServiceLayer
 			e.add(offer, offer.Site, "from now on, Raft on %s keeps trying to send %s on applyCh, but the service doesn't receive it",
-				nameOf(offer), describeApplyMsg(offer))
+				judge.NameOf(offer), describeApplyMsg(offer))
 			return
 		}
 	}
@@ -78,10 +79,10 @@ func findBlocker(e *explanation, op *operation, failure *Failure) {
 	last := op.lastAttempt()
 	waitedTooLong := last.start != nil && last.reply == nil && last.start.At < longAgo
 	if waitedTooLong && last.incarnation.lastIndex >= last.index() {
-		e.layer = ServiceLayer
-		e.cause = MissedApply
+		e.layer = judge.ServiceLayer
+		e.cause = judge.MissedApply
 		if last.appliedDuringStall() {
-			e.cause = LateWaiter
+			e.cause = judge.LateWaiter
 		}
 		e.addFateOfEntry(last)
 		return
@@ -92,28 +93,28 @@ func findBlocker(e *explanation, op *operation, failure *Failure) {
 	if t := committedButNotApplied(op.attempts, longAgo); t != nil {
 		inc := t.incarnation
 		e.add(inc.lastAppendEntries, "", "%s is still leader and entry %d is committed, but nothing after index %d has reached applyCh",
-			nameOf(inc.boot), t.index(), inc.lastIndex)
+			judge.NameOf(inc.boot), t.index(), inc.lastIndex)
 		lastSend := inc.ownApplies[inc.lastIndex]
 		blockedAtSend := lastSend != nil && hasGoroutineAt(failure.Finding, job.DecodeSite(lastSend.Site))
 		if blockedAtSend {
-			e.layer = ServiceLayer
+			e.layer = judge.ServiceLayer
 		}
 		return
 	}
 
 	// Raft is still committing, so the service is at fault.
 	if e.history.lastApply != nil && e.history.lastApply.At > longAgo {
-		e.layer = ServiceLayer
-		e.add(e.history.lastApply, "", "Raft is still committing entries: %s applies entry %d", nameOf(e.history.lastApply), e.history.lastApply.N)
+		e.layer = judge.ServiceLayer
+		e.add(e.history.lastApply, "", "Raft is still committing entries: %s applies entry %d", judge.NameOf(e.history.lastApply), e.history.lastApply.N)
 		return
 	}
 
 	// The leader isn't committing the entry.
 	if t := uncommittedAttempt(op.attempts, longAgo); t != nil {
 		request := t.incarnation.lastAppendEntries
-		e.layer = RaftLayer
+		e.layer = judge.RaftLayer
 		e.add(request, "", "%s is still leader, but hasn't committed entry %d, which it appended at %s; its leaderCommit is %d",
-			nameOf(request), t.index(), job.Time(t.start.At), request.Message.Commit)
+			judge.NameOf(request), t.index(), job.Time(t.start.At), request.Message.Commit)
 	}
 }
 
@@ -145,14 +146,14 @@ func addUndeliveredAttempts(e *explanation, op *operation, attempts []*attempt) 
 		}
 	}
 	if crash != nil {
-		e.add(crash, "", "%s crashes, and stays down", nameOf(crash))
+		e.add(crash, "", "%s crashes, and stays down", judge.NameOf(crash))
 	}
 
 	which := fmt.Sprintf("all %d of its tries", len(attempts))
 	if len(attempts) < len(op.attempts) {
 		which = fmt.Sprintf("all its tries from try %d on", first.Op.Attempt)
 	}
-	e.add(first, first.Site, "C%d sends %s to %s, and none arrives", first.Op.Client+1, which, nameOf(first))
+	e.add(first, first.Site, "C%d sends %s to %s, and none arrives", first.Op.Client+1, which, judge.NameOf(first))
 }
 
 // committedButNotApplied returns an attempt whose entry another server applied before the given time, but whose own
@@ -189,7 +190,7 @@ func lateWaiterWarnings(h *history) []tape.Finding {
 	for _, op := range h.operations {
 		retried := op.attempts[:max(len(op.attempts)-1, 0)]
 		for _, t := range retried {
-			missedEntry := t.appliedDuringStall() && t.isCommitted() && t.reply != nil && t.reply.At-t.stallEnd.At >= lateThreshold
+			missedEntry := t.appliedDuringStall() && t.isCommitted() && t.reply != nil && t.reply.At-t.stallEnd.At >= judge.LateThreshold
 			if !missedEntry {
 				continue
 			}
@@ -197,7 +198,7 @@ func lateWaiterWarnings(h *history) []tape.Finding {
 			e.addAttempt(t, nil)
 			e.addFateOfEntry(t)
 			text := fmt.Sprintf("An entry was applied right after Start, before its handler began to wait, and the handler missed it. So %v needed a retry.", op)
-			return []tape.Finding{*newWarning("late waiter", text, e.lines()...)}
+			return []tape.Finding{*judge.NewWarning("late waiter", text, e.lines()...)}
 		}
 	}
 	return nil

@@ -1,8 +1,9 @@
-package judge
+package service
 
 import (
 	"fmt"
 
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -20,7 +21,7 @@ func explainHiddenWrongGroup(s *symptom) *diagnosis {
 		return nil
 	}
 	text := fmt.Sprintf("%v returned OK, but %s had replied ErrWrongGroup: %s", op, s.history.nameOf(op.answeredAttempt.reply), s.wrongResultText())
-	d := newDiagnosis(s, ClerkSuccess, text)
+	d := newDiagnosis(s, judge.ClerkSuccess, text)
 	d.addOperation(op)
 	return d
 }
@@ -49,7 +50,7 @@ func explainLostInMove(s *symptom) *diagnosis {
 		}
 		text := fmt.Sprintf("%v is missing from %s, although %s had acknowledged it: %s",
 			lost.op, s.history.groupName(witness.answeredAttempt.reply), s.history.groupName(lost.attempt.start), result)
-		d := newDiagnosis(s, LostInMove, text)
+		d := newDiagnosis(s, judge.LostInMove, text)
 		d.addOperation(lost.op)
 		d.addOperation(witness)
 		return d

@@ -1,9 +1,10 @@
-package judge
+package service
 
 import (
 	"fmt"
 	"slices"
 
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -28,7 +29,7 @@ func explainFalseSuccess(s *symptom) *diagnosis {
 	}
 
 	d.addOperation(op)
-	if d.cause == NoEntry {
+	if d.cause == judge.NoEntry {
 		d.addArguments(op)
 	} else {
 		d.addFateOfEntry(op.answeredAttempt)
@@ -50,7 +51,7 @@ func falseSuccessCause(h *history, op *operation) string {
 	resultFromStartedAttempt := t != nil && t.start != nil && op.lastAttempt().request.At <= t.reply.At
 	if !resultFromStartedAttempt {
 		if op.isWrite() && op.returned(tape.OK) && !slices.ContainsFunc(op.attempts, h.mayHaveEntry) {
-			return NoEntry
+			return judge.NoEntry
 		}
 		return ""
 	}
@@ -60,9 +61,9 @@ func falseSuccessCause(h *history, op *operation) string {
 	appliedAfterReply := apply != nil && apply.At > t.reply.At
 	switch {
 	case notYetApplied || appliedAfterReply:
-		return EarlyReply
+		return judge.EarlyReply
 	case t.firstApply() != nil && !t.isCommitted():
-		return OtherCommand
+		return judge.OtherCommand
 	}
 	return ""
 }
@@ -96,7 +97,7 @@ func explainLocalRead(s *symptom) *diagnosis {
 		return nil
 	}
 
-	d := newDiagnosis(s, LocalRead, "A read returned an outdated value: "+s.wrongResultText())
+	d := newDiagnosis(s, judge.LocalRead, "A read returned an outdated value: "+s.wrongResultText())
 	d.addWriteSummary(s.lastWrite())
 	d.addOperation(s.wrong)
 	if applied > 0 {
@@ -118,7 +119,7 @@ func explainOldResult(s *symptom) *diagnosis {
 				continue
 			}
 			apply := t.incarnation.ownApplies[old.indexIn(t.incarnation)]
-			d := newDiagnosis(s, OldResult, fmt.Sprintf("An operation got the result that belongs to %v: %s", op, s.wrongResultText()))
+			d := newDiagnosis(s, judge.OldResult, fmt.Sprintf("An operation got the result that belongs to %v: %s", op, s.wrongResultText()))
 			d.addOperation(op)
 			d.add(t.incarnation.boot, "", "%s restarts", s.history.nameOf(t.start))
 			d.add(apply, "", "%s applies entry %d again. Its command is {%s}, and entry %d's command is {%s}",

@@ -1,10 +1,11 @@
-package judge
+package service
 
 import (
 	"fmt"
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -52,37 +53,37 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		rest        func(*session)
 		cause, text string // text is "" without a failure
 	}{
-		"the server accepts an old version": {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, "OK"}) }, IgnoredVersion, "had version 2"},
-		"the Clerk hides a refusal":         {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}) }, ClerkSuccess, "had refused it"},
+		"the server accepts an old version": {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, "OK"}) }, judge.IgnoredVersion, "had version 2"},
+		"the Clerk hides a refusal":         {false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}) }, judge.ClerkSuccess, "had refused it"},
 		"only the changed retry succeeds": {
-			false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}, putAttempt{2, "OK"}) }, ChangedRetry, "a retry changed the version to 2",
+			false, func(s *session) { s.put("c", tape.OK, putAttempt{1, refusal}, putAttempt{2, "OK"}) }, judge.ChangedRetry, "a retry changed the version to 2",
 		},
 		"the first and the last try succeed": {false, func(s *session) {
 			s.put("c", tape.OK, putAttempt{2, ""}, putAttempt{2, ""}, putAttempt{3, "OK"})
 			s.get("c", 4)
-		}, ChangedRetry, "took effect twice"},
-		"ErrMaybe after the first try":  {false, func(s *session) { s.put("c", tape.Maybe, putAttempt{1, refusal}) }, NeedlessMaybe, "requires ErrVersion"},
+		}, judge.ChangedRetry, "took effect twice"},
+		"ErrMaybe after the first try":  {false, func(s *session) { s.put("c", tape.Maybe, putAttempt{1, refusal}) }, judge.NeedlessMaybe, "requires ErrVersion"},
 		"ErrMaybe after a wrong leader": {false, func(s *session) { s.put("c", tape.Maybe, putAttempt{1, "ErrWrongLeader"}, putAttempt{1, refusal}) }, "", ""},
 		"ErrMaybe with shards":          {true, func(s *session) { s.put("c", tape.Maybe, putAttempt{1, refusal}) }, "", ""},
 		"a snapshot lowers the version": {false, func(s *session) {
 			s.restore()
 			s.put("c", tape.Maybe, putAttempt{2, ""}, putAttempt{2, refusal})
 			s.get("b", 1)
-		}, LostState, `not "b"`},
+		}, judge.LostState, `not "b"`},
 		"the lower version undoes a later write": {false, func(s *session) {
 			s.restore()
 			s.put("c", tape.OK, putAttempt{2, "OK"})
 			s.get("b", 1)
-		}, LostState, `"c", version 2) returns`},
+		}, judge.LostState, `"c", version 2) returns`},
 		"the next group accepts an old version": {true, func(s *session) {
 			s.put("c", tape.WrongVersion, putAttempt{0, refusal})
 			s.startGroup(1, 7)
 			s.put("d", tape.OK, putAttempt{1, "OK"})
-		}, LostInMove, `"b", version 1) is missing from group 7, although group 4`},
+		}, judge.LostInMove, `"b", version 1) is missing from group 7, although group 4`},
 		"the Clerk hides ErrWrongGroup": {true, func(s *session) {
 			s.put("c", tape.OK, putAttempt{2, "ErrWrongGroup"})
 			s.get("b", 2)
-		}, ClerkSuccess, "had replied ErrWrongGroup"},
+		}, judge.ClerkSuccess, "had replied ErrWrongGroup"},
 		"no group has checked a version": {true, func(s *session) { s.startGroup(1, 7); s.put("d", tape.OK, putAttempt{1, "OK"}) }, "", "had version 2"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -94,8 +95,8 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 			s.put("a", tape.OK, putAttempt{0, "OK"})
 			s.put("b", tape.OK, putAttempt{1, "OK"})
 			c.rest(s)
-			v, text := Verdict{EventsUntilFailure: len(s.events)}, ""
-			v.CheckService(s.events)
+			v, text := judge.Verdict{EventsUntilFailure: len(s.events)}, ""
+			Check(&v, s.events)
 			if v.Failure != nil {
 				text = fmt.Sprint(v.Failure.Finding.Text, v.Failure.Finding.Lines)
 			}

@@ -1,4 +1,4 @@
-package judge
+package service
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/testutil/expect"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -77,12 +78,12 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 		cause    string
 		evidence []string
 	}{
-		"a Get reveals the repeated Put": {func(s *session) { s.putIf("b", 1, 1, tape.WrongVersion); s.get("a", 2) }, BothEntries, []string{"entry 1", "entry 2"}},
+		"a Get reveals the repeated Put": {func(s *session) { s.putIf("b", 1, 1, tape.WrongVersion); s.get("a", 2) }, judge.BothEntries, []string{"entry 1", "entry 2"}},
 		"ErrNoKey after a restore": {
-			func(s *session) { s.get("a", 1); s.restore(); s.putIf("b", 1, 1, tape.NoKey) }, LostState, []string{"up to index 3, which contains entry 1"},
+			func(s *session) { s.get("a", 1); s.restore(); s.putIf("b", 1, 1, tape.NoKey) }, judge.LostState, []string{"up to index 3, which contains entry 1"},
 		},
-		"ErrNoKey without a restore":   {func(s *session) { s.putIf("b", 1, 1, tape.NoKey) }, NoEffect, []string{"has the arguments"}},
-		"ErrNoKey after a correct Get": {func(s *session) { s.get("a", 1); s.putIf("b", 1, 1, tape.NoKey) }, NoEffect, []string{"has the arguments"}},
+		"ErrNoKey without a restore":   {func(s *session) { s.putIf("b", 1, 1, tape.NoKey) }, judge.NoEffect, []string{"has the arguments"}},
+		"ErrNoKey after a correct Get": {func(s *session) { s.get("a", 1); s.putIf("b", 1, 1, tape.NoKey) }, judge.NoEffect, []string{"has the arguments"}},
 		"ErrVersion alone decides nothing": {
 			func(s *session) { s.restore(); s.putIf("b", 1, 1, tape.WrongVersion) }, "", []string{") and becomes entry 1", ") and becomes entry 2", "from a snapshot up to index 2"},
 		},
@@ -91,8 +92,8 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 			s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}
 			s.putIf("a", 0, 2, tape.OK)
 			c.rest(s)
-			v := Check(s.events, false, nil)
-			v.CheckService(s.events)
+			v := judge.Check(s.events, false, nil)
+			Check(&v, s.events)
 			if v.Failure == nil {
 				t.Fatalf("the judge accepts the history, want a failure with the cause %q", c.cause)
 			}
@@ -109,8 +110,8 @@ func TestALostWriteIsNamedAsTheCauseOnlyWithEvidence(t *testing.T) {
 		wait         time.Duration // of the Get's handler after its apply
 		value, cause string
 	}{
-		"the only Append is lost":      {1, 0, "", NoEffect},
-		"many Appends are lost":        {2 * maxRecentWrites, 0, "[0]", NoEffect},
+		"the only Append is lost":      {1, 0, "", judge.NoEffect},
+		"many Appends are lost":        {2 * maxRecentWrites, 0, "[0]", judge.NoEffect},
 		"the handler misses its apply": {1, time.Second, "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -121,10 +122,10 @@ func TestALostWriteIsNamedAsTheCauseOnlyWithEvidence(t *testing.T) {
 			get := s.begin(tape.Get, "")
 			s.now += c.wait
 			s.end(get, c.value)
-			v := Check(s.events, false, nil)
-			v.CheckService(s.events)
-			if v.Failure == nil || v.Failure.Finding.Rule != Linearizability {
-				t.Errorf("got the finding %+v, want the rule %q", findingIn(v.Failure), Linearizability)
+			v := judge.Check(s.events, false, nil)
+			Check(&v, s.events)
+			if v.Failure == nil || v.Failure.Finding.Rule != judge.Linearizability {
+				t.Errorf("got the failure %+v, want the rule %q", v.Failure, judge.Linearizability)
 			}
 			expect.Equal(t, "the diagnosed cause", v.Cause, c.cause)
 		})

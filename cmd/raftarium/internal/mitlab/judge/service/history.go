@@ -1,9 +1,10 @@
-package judge
+package service
 
 import (
 	"fmt"
 	"slices"
 
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -145,11 +146,11 @@ func (h *history) describeEntry(inc *incarnation, index int) string {
 }
 
 // nameOf names the server of an event, with its group if the service is sharded.
-func (h *history) nameOf(e *tape.Event) serverName {
+func (h *history) nameOf(e *tape.Event) judge.ServerName {
 	if h.sharded {
-		return nameOf(e) + serverName(" of "+h.groupName(e))
+		return judge.NameOf(e) + judge.ServerName(" of "+h.groupName(e))
 	}
-	return nameOf(e)
+	return judge.NameOf(e)
 }
 
 // groupName names e's group by the tester's gid, falling back to start order.

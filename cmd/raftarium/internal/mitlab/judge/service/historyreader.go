@@ -1,9 +1,10 @@
-package judge
+package service
 
 import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -137,14 +138,14 @@ func (r *historyReader) readBoot(e *tape.Event) {
 // readSend notes a request between servers that shows a working leader, or that may carry a snapshot.
 func (r *historyReader) readSend(e *tape.Event) {
 	m := e.Message
-	if !isRequest(m) {
+	if !judge.IsRequest(m) {
 		return
 	}
-	if m.RPC == tape.AppendEntries && hasLeaderCommit(m) {
+	if m.RPC == tape.AppendEntries && judge.HasLeaderCommit(m) {
 		r.server(e.Server).lastAppendEntries = e
 	}
 	mayCarrySnapshot := m.RPC == tape.InstallSnapshot || m.RPC == tape.Other
-	if receiver := r.server(m.To); receiver != nil && mayCarrySnapshot && !isDropped(m) {
+	if receiver := r.server(m.To); receiver != nil && mayCarrySnapshot && !judge.IsDropped(m) {
 		receiver.mayHaveInstalled = true
 	}
 }

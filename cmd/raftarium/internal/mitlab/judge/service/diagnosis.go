@@ -1,8 +1,9 @@
-package judge
+package service
 
 import (
 	"cmp"
 
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -18,8 +19,8 @@ type diagnosis struct {
 // is "" if unknown.
 func newDiagnosis(s *symptom, cause, text string) *diagnosis {
 	return &diagnosis{
-		explanation: explanation{history: s.history, cause: cause, layer: ServiceLayer},
-		rule:        Linearizability,
+		explanation: explanation{history: s.history, cause: cause, layer: judge.ServiceLayer},
+		rule:        judge.Linearizability,
 		text:        text,
 		wrong:       s.wrong,
 	}
@@ -50,6 +51,9 @@ var knownMistakes = []func(*symptom) *diagnosis{
 	explainLostState,        // lostwrites.go
 	explainIgnoredVersion,   // puts.go
 }
+
+// singleServerCauses rewords the causes that mention entries, because the single server has no log.
+var singleServerCauses = map[string]string{judge.BothEntries: judge.BothAttempts, judge.NoEntry: judge.NoArrival, judge.NoEffect: judge.LostWrite}
 
 // diagnose explains the wrong result at tape position end. h must end there.
 func diagnose(h *history, end int) *diagnosis {

@@ -1,9 +1,10 @@
-package judge
+package service
 
 import (
 	"fmt"
 	"slices"
 
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -42,10 +43,10 @@ func stickyClerkWarning(h *history, op *operation, served *tape.Event, retries [
 	last := retries[len(retries)-1].request
 	e := &explanation{history: h}
 	e.add(op.call, "", "%v begins", op)
-	e.add(served, "", "%s, the new leader, completes another clerk's write", nameOf(served))
+	e.add(served, "", "%s, the new leader, completes another clerk's write", judge.NameOf(served))
 	e.addAttempt(retries[0], nil)
-	e.add(last, last.Site, "%v still goes to %s", retries[len(retries)-1], nameOf(last))
+	e.add(last, last.Site, "%v still goes to %s", retries[len(retries)-1], judge.NameOf(last))
 	text := fmt.Sprintf("In a separate run, `lab` cut the leader %s off from the other servers. Your clerk kept retrying it, although it could reach the new leader. "+
-		"A leader that is cut off can't commit, and may never learn that it was replaced. After a timeout, try another server.", nameOf(last))
-	return newWarning("clerk keeps retrying one server", text, e.lines()...)
+		"A leader that is cut off can't commit, and may never learn that it was replaced. After a timeout, try another server.", judge.NameOf(last))
+	return judge.NewWarning("clerk keeps retrying one server", text, e.lines()...)
 }

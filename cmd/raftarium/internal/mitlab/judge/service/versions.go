@@ -1,4 +1,4 @@
-package judge
+package service
 
 import "raftarium/netsim/cluster/recording/tape"
 

@@ -1,4 +1,4 @@
-package judge
+package service
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -27,7 +28,7 @@ func explainInvalidError(s *symptom) *diagnosis {
 	case op.returnsOKForMissingKey() && checkLinearizable(s.accesses) == porcupine.Ok:
 		text = fmt.Sprintf("%v returned OK, but the key didn't exist. The lab requires ErrNoKey.", op)
 	case s.history.isNeedlessMaybe(op):
-		cause = NeedlessMaybe
+		cause = judge.NeedlessMaybe
 		text = fmt.Sprintf("%v returned ErrMaybe, but its only try got ErrVersion. The lab requires ErrVersion.", op)
 	case op.returnsInvalidError():
 		allowed := "OK or ErrNoKey"
@@ -54,7 +55,7 @@ func explainDefiniteError(s *symptom) *diagnosis {
 		return nil
 	}
 	text := fmt.Sprintf("%v returned ErrVersion, although an earlier try had taken effect. ErrVersion means that the Put had no effect, so the lab requires ErrMaybe.", op)
-	d := newDiagnosis(s, DefiniteError, text)
+	d := newDiagnosis(s, judge.DefiniteError, text)
 	d.addOperation(op)
 	return d
 }
@@ -105,7 +106,7 @@ func explainChangedVersion(s *symptom) *diagnosis {
 	if firstVersion == "" || retryVersion == "" || firstVersion == retryVersion {
 		return nil
 	}
-	d := newDiagnosis(s, ChangedRetry, fmt.Sprintf("%v returned OK, but only after a retry changed the version to %s. A retry must send the same version.", op, retryVersion))
+	d := newDiagnosis(s, judge.ChangedRetry, fmt.Sprintf("%v returned OK, but only after a retry changed the version to %s. A retry must send the same version.", op, retryVersion))
 	d.addOperation(op)
 	d.add(first.request, "", "%v has version %s", first, firstVersion)
 	return d
@@ -118,7 +119,7 @@ func explainClerkSuccess(s *symptom) *diagnosis {
 		return nil
 	}
 	text := fmt.Sprintf("%v returned OK, but %s had refused it, and the key had version %d.", op, s.history.nameOf(op.answeredAttempt.reply), versionAt(s.log, op))
-	d := newDiagnosis(s, ClerkSuccess, text)
+	d := newDiagnosis(s, judge.ClerkSuccess, text)
 	addPutAndPredecessor(&d.explanation, s.log, op)
 	return d
 }
@@ -134,7 +135,7 @@ func explainIgnoredVersion(s *symptom) *diagnosis {
 	// If the shard moved, the server may have compared correctly against a version that the move corrupted.
 	moved := predecessor != nil && s.history.mayHaveMovedBetween(op, predecessor, op.acceptedAttempts()[0])
 	if !moved {
-		d.cause = IgnoredVersion
+		d.cause = judge.IgnoredVersion
 	}
 	return d
 }

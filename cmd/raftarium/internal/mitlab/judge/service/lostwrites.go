@@ -1,10 +1,11 @@
-package judge
+package service
 
 import (
 	"fmt"
 	"slices"
 	"sort"
 
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -30,14 +31,14 @@ func explainMissingEffect(s *symptom) *diagnosis {
 		return nil
 	}
 
-	d := newDiagnosis(s, NoEffect, missingWriteText(s, missing))
+	d := newDiagnosis(s, judge.NoEffect, missingWriteText(s, missing))
 	d.addOperation(missing)
 	looksLikeDuplicate := d.addArguments(missing)
 	server := s.wrong.answeredAttempt.incarnation
 	entry := missing.acceptedAttempts()[0]
 	inSnapshot := entry.inGroupOf(server) && d.addSnapshotBetween(server, entry.index(), never)
 	if inSnapshot && !looksLikeDuplicate {
-		d.cause = LostState
+		d.cause = judge.LostState
 	}
 	d.addOperation(s.wrong)
 	return d
@@ -81,7 +82,7 @@ func explainLostState(s *symptom) *diagnosis {
 			continue
 		}
 
-		d := newDiagnosis(s, LostState, missingWriteText(s, lost.op))
+		d := newDiagnosis(s, judge.LostState, missingWriteText(s, lost.op))
 		d.addOperation(lost.op)
 		d.addSnapshot(server, snapshot, lost.attempt.indexIn(server))
 		// A lost version can also undo a Put after the snapshot, whose version no longer matches.

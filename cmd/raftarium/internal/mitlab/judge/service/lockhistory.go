@@ -1,17 +1,15 @@
-package judge
+package service
 
 import (
 	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/sliceutil"
 )
 
 // This file checks mutual exclusion: at most one client holds a lock, from when its Acquire returns until it calls
 // Release. The check needs only those calls. The Puts that they issue are used to explain a violation or a hung call.
-
-// MutualExclusion is the property that the lock must satisfy.
-const MutualExclusion = "mutual exclusion"
 
 // lockHistory holds the calls to the student's Locks, up to the first violation of mutual exclusion.
 type lockHistory struct {
@@ -98,19 +96,19 @@ func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
 // explainSecondHolder explains an Acquire that returned while another client held the lock. Either one of the two
 // Acquires returned without writing the lock's key, or someone overwrote the first holder's value.
 func (locks *lockHistory) explainSecondHolder() *explanation {
-	e := &explanation{history: locks.history, layer: LockLayer}
+	e := &explanation{history: locks.history, layer: judge.LockLayer}
 	effective := locks.putsThatTookEffect(locks.secondHolder.name)
 
 	locks.holder.addTo(e, effective)
 	if put := locks.putAfter(locks.holder, effective); put != nil {
-		e.cause = Overwritten
+		e.cause = judge.Overwritten
 		e.add(put.committedAttempts()[0].reply, "", "%v takes effect, in %v", put, locks.callOf(put))
 		locks.callOf(put).addTo(e, effective)
 	}
 	locks.secondHolder.addTo(e, effective)
 
 	if locks.holder.lastOf(effective) == nil || locks.secondHolder.lastOf(effective) == nil {
-		e.cause = NotAcquired
+		e.cause = judge.NotAcquired
 	}
 	return e
 }
@@ -130,17 +128,17 @@ func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *oper
 // explainHang explains a call that hangs although the lock is free. It looks at the call that last changed the lock's
 // key: either that call didn't notice its own success, or it's an Acquire whose Release had no effect.
 func (locks *lockHistory) explainHang() *explanation {
-	e := &explanation{history: locks.history, layer: LockLayer}
+	e := &explanation{history: locks.history, layer: judge.LockLayer}
 	effective := locks.putsThatTookEffect(locks.hanging.name)
 
 	if len(effective) > 0 {
 		lastWriter := locks.callOf(effective[len(effective)-1])
 		lastWriter.addTo(e, effective)
 		if lastWriter.end == nil {
-			e.cause = StillWaits
+			e.cause = judge.StillWaits
 		}
 		if release := locks.releaseOf(lastWriter); release != nil {
-			e.cause = NotReleased
+			e.cause = judge.NotReleased
 			release.addTo(e, effective)
 		}
 	}

@@ -1,10 +1,11 @@
-package judge
+package service
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/sliceutil"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/recording/tape"
@@ -104,7 +105,7 @@ func fitsIfRepeated(wrong *operation, log []execution, writes []*operation) bool
 // diagnoseDuplicate returns the diagnosis for dup, with its attempts as evidence and its cause, if known.
 func diagnoseDuplicate(s *symptom, dup duplicate) *diagnosis {
 	d := newDiagnosis(s, "", fmt.Sprintf("%v took effect %s: %s", dup.write, words.Times(dup.times), s.wrongResultText()))
-	d.rule = ExactlyOnce
+	d.rule = judge.ExactlyOnce
 	d.addOperation(dup.write)
 
 	// To name a cause, we need two of the write's entries and the server that gave the wrong result.
@@ -114,14 +115,14 @@ func diagnoseDuplicate(s *symptom, dup duplicate) *diagnosis {
 	}
 	switch {
 	case isChangedRetry(first, last):
-		d.cause = ChangedRetry
+		d.cause = judge.ChangedRetry
 	case !first.inGroupOf(last.incarnation):
-		d.cause = AcrossGroups // the key moved to another Raft group between the entries
+		d.cause = judge.AcrossGroups // the key moved to another Raft group between the entries
 	default:
-		d.cause = BothEntries
+		d.cause = judge.BothEntries
 		replier := s.wrong.answeredAttempt.incarnation
 		if server, snapshot, found := findSnapshotBetween(first, last, replier, s.history.incarnations); found {
-			d.cause = AcrossSnapshot // the snapshot probably omits the duplicate table
+			d.cause = judge.AcrossSnapshot // the snapshot probably omits the duplicate table
 			d.addSnapshot(server, snapshot, first.index())
 		} else if next := findWriteBetween(dup.write, first, last, s.history.operations); next != nil {
 			d.text += fmt.Sprintf(" C%d had already moved on to a later operation when an old try took effect again. "+
@@ -195,7 +196,7 @@ func explainLaterValue(s *symptom) *diagnosis {
 	if !returnsLaterValue(s.wrong, s.executionsBefore(s.wrong)) {
 		return nil
 	}
-	d := newDiagnosis(s, LaterValue, "A retried Append returned the key's newer value, instead of the first try's result: "+s.wrongResultText())
+	d := newDiagnosis(s, judge.LaterValue, "A retried Append returned the key's newer value, instead of the first try's result: "+s.wrongResultText())
 	d.addOperation(s.wrong)
 	return d
 }

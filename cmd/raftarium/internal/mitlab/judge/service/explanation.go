@@ -1,4 +1,4 @@
-package judge
+package service
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/sliceutil"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -17,15 +18,15 @@ import (
 type explanation struct {
 	history *history
 
-	cause string // see Verdict.Cause
-	layer string // see Verdict.Layer
+	cause string // see judge.Verdict.Cause
+	layer string // see judge.Verdict.Layer
 	facts []job.Line
 	calls []*tape.Event // the Call events of the operations involved
 }
 
-// add adds a fact unless it's already present. It takes the same arguments as newFact.
+// add adds a fact unless it's already present. It takes the same arguments as judge.NewFact.
 func (e *explanation) add(event *tape.Event, site, format string, args ...any) {
-	fact := newFact(event, site, format, args...)
+	fact := judge.NewFact(event, site, format, args...)
 	isSame := func(old job.Line) bool {
 		return old.Event == event && old.Text == fact.Text && slices.Equal(old.Site, fact.Site)
 	}
@@ -76,7 +77,7 @@ func (e *explanation) addWriteSummary(op *operation) {
 // addAttempt adds how far t's request got, and its reply. If first isn't nil, it also compares the two attempts' arguments.
 func (e *explanation) addAttempt(t, first *attempt) {
 	server := e.history.nameOf(t.request)
-	from := sourcePositionOf(t.request)
+	from := judge.SourcePositionOf(t.request)
 	comparison := ""
 	if first != nil {
 		comparison = ", with " + describeDifference(first.arguments().fields, t.arguments().fields) + ","
@@ -86,7 +87,7 @@ func (e *explanation) addAttempt(t, first *attempt) {
 	case e.history.single && t.arrival != nil:
 		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s", t, from, comparison, server)
 	case t.start != nil:
-		e.add(t.start, "", "%v (%v)%s reaches Start on %s (%v) and becomes entry %d", t, from, comparison, server, sourcePositionOf(t.start), t.index())
+		e.add(t.start, "", "%v (%v)%s reaches Start on %s (%v) and becomes entry %d", t, from, comparison, server, judge.SourcePositionOf(t.start), t.index())
 	case t.arrival == nil:
 		e.add(t.request, "", "%v (%v)%s has not reached %s", t, from, comparison, server)
 	case e.history.mayHaveEntry(t):
@@ -190,7 +191,7 @@ func (e *explanation) addSnapshot(inc *incarnation, snapshot restoredSnapshot, e
 func (e *explanation) addRaftIrregularities(t *attempt) {
 	if len(e.history.misplacedSnapshots) > 0 { // on any server, because later snapshots can spread the corruption
 		snapshot := e.history.misplacedSnapshots[0]
-		e.layer = UnknownLayer
+		e.layer = judge.UnknownLayer
 		e.add(snapshot.event, snapshot.event.Site, "Raft on %s treats a snapshot taken at index %d as if it were taken at index %d",
 			e.history.nameOf(snapshot.event), snapshot.dataIndex, snapshot.index)
 	}
@@ -201,7 +202,7 @@ func (e *explanation) addRaftIrregularities(t *attempt) {
 	}
 	if server != nil && server.outOfOrder != nil {
 		message := server.outOfOrder
-		e.layer = UnknownLayer
+		e.layer = judge.UnknownLayer
 		e.add(message, message.Site, "Raft on %s sends %s on applyCh after index %d",
 			e.history.nameOf(message), describeApplyMsg(message), server.indexBeforeOutOfOrder)
 	}
@@ -210,15 +211,15 @@ func (e *explanation) addRaftIrregularities(t *attempt) {
 	if d, found := likeliestDrop(e.history.drops, server, named); found {
 		e.addUnsent(d.message)
 		if d.certain && d.server == server {
-			e.layer = RaftLayer
-			e.cause = DroppedMessage
+			e.layer = judge.RaftLayer
+			e.cause = judge.DroppedMessage
 		}
 	}
 }
 
 // addUnsent adds a message that a select didn't send on applyCh, and makes the layer unknown.
 func (e *explanation) addUnsent(message *tape.Event) {
-	e.layer = UnknownLayer
+	e.layer = judge.UnknownLayer
 	e.add(message, message.Site, "Raft on %s doesn't send %s on applyCh, because its select takes another branch",
 		e.history.nameOf(message), describeApplyMsg(message))
 }
