@@ -89,7 +89,7 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 			expect.Equal(t, "the JSON report has a command with --warn", failed.Tests[0].Failure.Warn != "", true)
 
 			r.Warn = []string{c.rule}
-			warned := expectReport(t, r, 0, c.test+"  ENDED EARLY  in 1 of 1 run\n", c.unchecked, "can't continue after this finding: "+c.rule)
+			warned := expectReport(t, r, statusNotJudged, c.test+"  ENDED EARLY  in 1 of 1 run\n", c.unchecked, "can't continue after this finding: "+c.rule)
 			text := plainText(t, warned)
 			for _, unwanted := range []string{"passed", "more seeds"} {
 				if strings.Contains(text, unwanted) {

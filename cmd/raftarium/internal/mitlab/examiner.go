@@ -3,6 +3,7 @@ package mitlab
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -101,10 +102,18 @@ func (e examiner) newFailure(o *outcome) *Failure {
 		f.AddedLatency = o.addedLatency
 	}
 
+	for _, w := range o.suspects() {
+		if !slices.Contains(f.Suspects, w.Rule) {
+			f.Suspects = append(f.Suspects, w.Rule)
+			f.suspects = append(f.suspects, Warning{Finding: w, Open: e.commands.openCommand(o.runSpec, w.Rule)})
+		}
+	}
+
 	shown := *o.Failure.Finding
 	if f.Layer == judge.ServiceLayer {
 		shown.Lines = e.layers.withoutIdleRaft(shown.Lines)
 	}
+	f.finding = &shown
 	f.index = shown.Index
 	f.cutOff = cutOffServers(shown.Wait)
 	f.namesServer = shown.UsesNames()

@@ -118,7 +118,6 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 		status                    int
 	}{
 		{"negative-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: negative-snapshot-term"), cli.StatusUnsafe},
-		{"unsaved-snapshot-term", snapshotTest, judge.SnapshotTerm, "restarts from its Persister", cli.StatusUnsafe},
 		{"current-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: current-snapshot-term"), cli.StatusUnsafe},
 	} {
 		t.Run(c.bug+" explains a later failure", func(t *testing.T) {
@@ -130,6 +129,16 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 			expectWarning(t, report, c.rule, c.evidence)
 		})
 	}
+
+	t.Run("a failure doesn't point at a warning that its own run lacks", func(t *testing.T) {
+		r := defaultCommand(t, "unsaved-snapshot-term", 1)
+		r.Tests = []string{snapshotTest}
+
+		report := expectReport(t, r, cli.StatusUnsafe, "in its extra run empty-log")
+
+		expectWarning(t, report, judge.SnapshotTerm, "restarts from its Persister")
+		expect.Len(t, "suspect warnings", report.Tests[0].Failure.Suspects, 0)
+	})
 
 	for _, design := range []string{
 		"", "no-op", "slow-backup", "cuts-at-conflict", "dummy-heartbeats", "commits-a-second-later", "commits-only-current-term",

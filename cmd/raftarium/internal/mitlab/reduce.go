@@ -15,7 +15,8 @@ const (
 	maxReduceTime = 5 * time.Second
 )
 
-// reduction looks for a smaller run of one of our tests that breaks the same rule with the same cause.
+// reduction looks for a smaller run of one of our tests that breaks the same rule with the same cause, and that
+// keeps the warnings that could explain the failure.
 type reduction struct {
 	runner *runner
 	best   *outcome // the smallest such run so far; its keptSteps is never nil
@@ -81,7 +82,7 @@ func (rd *reduction) try(ctx context.Context, s runSpec) error {
 	}
 	rd.spent += o.cpu
 
-	failsSameWay := o.rule() == rd.best.rule() && o.Cause == rd.best.Cause
+	failsSameWay := o.rule() == rd.best.rule() && o.Cause == rd.best.Cause && o.keepsSuspectsOf(rd.best)
 	if failsSameWay && o.Failure.At <= rd.deadline {
 		rd.best = o
 		rd.deadline = min(rd.deadline, o.Failure.At+time.Second)

@@ -57,6 +57,13 @@ func (c commandPrinter) replayCommand(s runSpec, rule string, warn []string) str
 	return c.command(words, limit, warn)
 }
 
+// openCommand returns the command that opens s, a run with a warning for rule, in the visualizer.
+func (c commandPrinter) openCommand(s runSpec, rule string) string {
+	// The command must not tolerate this finding, or the visualizer would not stop at it.
+	others := slices.DeleteFunc(slices.Clone(c.Warn), func(tolerated string) bool { return tolerated == rule })
+	return c.replayCommand(s, "", others) + " --open"
+}
+
 // warnCommand returns the user's command with rule added to --warn, or "" if --warn doesn't accept it.
 func (c commandPrinter) warnCommand(rule string) string {
 	if !slices.Contains(judge.Tolerable(), rule) {

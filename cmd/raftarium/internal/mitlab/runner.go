@@ -48,10 +48,11 @@ func (s runSpec) plannedSteps() (kept []job.Step) {
 type runner struct {
 	// These fields do not change after the first run.
 	Options
-	target          target
-	program         string // the test program's path
-	temp            string // parent of each run's folder
-	changedHandlers bool   // see job.Job
+	target           target
+	program          string // the test program's path
+	temp             string // parent of each run's folder
+	changedHandlers  bool   // see job.Job
+	skipsCondInstall bool   // likewise
 
 	memoryLock sync.RWMutex // read-locked by ordinary runs; write-locked by a run that needs all the memory
 	inference  inference
@@ -112,7 +113,8 @@ func (r *runner) job(s runSpec, memory uint64) job.Job {
 		Service: s.service, Sharded: s.sharded, Single: r.target.withoutRaft(), Lock: r.target.runsLock(s.test),
 		Snapshots: needsRaftSnapshots(s.test) || serviceSnapshots,
 		Time:      r.Time, Memory: memory,
-		Tree: jobTree(r.Tree), Fields: slices.Concat(r.Fields, s.inferred), ChangedHandlers: r.changedHandlers,
+		Tree: jobTree(r.Tree), Fields: slices.Concat(r.Fields, s.inferred),
+		ChangedHandlers: r.changedHandlers, SkipsCondInstall: r.skipsCondInstall,
 	}
 }
 

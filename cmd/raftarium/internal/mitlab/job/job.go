@@ -35,6 +35,8 @@ type Job struct {
 	Fields []Mapping
 	// ChangedHandlers means that the student changed labrpc's rule for which methods are handlers.
 	ChangedHandlers bool
+	// SkipsCondInstall means that the student's Raft tester never calls CondInstallSnapshot, so our service doesn't either.
+	SkipsCondInstall bool
 }
 
 // Op is the operation that a step performs.
@@ -173,6 +175,9 @@ const (
 	// UnsentRemark says that a select took another branch instead of sending index N on applyCh. In a service test, it
 	// retracts the server's last Apply or Restore of that index. In our Raft-only tests, the payload is the send's site.
 	UnsentRemark = "unsent "
+	// RefusedRemark says that CondInstallSnapshot returned false for the snapshot up to index N. The payload is the site
+	// of the snapshot's send on applyCh.
+	RefusedRemark = "refused "
 	// OutdatedRemark says that the server's state changed under a lock that's still held. The payload is the Lock
 	// call's site.
 	OutdatedRemark = "outdated "

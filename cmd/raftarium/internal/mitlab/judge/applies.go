@@ -53,9 +53,10 @@ type applyChannel struct {
 	lastAppliedAtBoot int           // lastApplied right after Make, or 0
 	unsent            []*tape.Event // the remarks on messages that a select didn't send
 	overtaken         []*tape.Event // the remarks on overtaken snapshots, including future ones
+	refusal           *tape.Event   // the last RefusedRemark for a snapshot beyond appliedUpTo, or nil
 	restart           *tape.Event   // the first Change, if the server had crashed before
 	commitChanges     []*tape.Event // the Changes that led to the current commitIndex, in ascending order of commitIndex
-	gapExplained      bool          // the last command skipped an unsent message, or overtook a snapshot
+	gapExplained      bool          // the last command skipped an unsent message or a refused snapshot, or overtook a snapshot
 }
 
 // firstCovering returns the position in commitChanges of the first commitIndex that covers index, or else the length.
@@ -93,6 +94,16 @@ func (ch *applyChannel) overtakenBy(index int) *tape.Event {
 	return nil
 }
 
+// refusalFacts describes the last snapshot that CondInstallSnapshot refused, if the service still lacks its entries.
+func (ch *applyChannel) refusalFacts() []job.Line {
+	remark := ch.refusal
+	if remark == nil || remark.N <= ch.appliedUpTo {
+		return nil
+	}
+	const text = "sends a snapshot up to index %d on applyCh, but its CondInstallSnapshot returns false, so the service drops that snapshot"
+	return []job.Line{serverFact(remark, siteOfRemark(remark).String(), text, remark.N)}
+}
+
 func (a *applies) onBoot(e *tape.Event) {
 	a.channels[e.Server] = applyChannel{overtaken: a.overtaken[e]}
 }
@@ -105,6 +116,8 @@ func (a *applies) onRemark(e *tape.Event) {
 		a.channels[e.Server].senders = append(a.channels[e.Server].senders, e)
 	case strings.HasPrefix(e.Text, job.UnsentRemark):
 		a.channels[e.Server].unsent = append(a.channels[e.Server].unsent, e)
+	case strings.HasPrefix(e.Text, job.RefusedRemark) && e.N > a.channels[e.Server].appliedUpTo:
+		a.channels[e.Server].refusal = e
 	}
 }
 
@@ -129,7 +142,7 @@ func (a *applies) onApply(e *tape.Event) {
 		a.first[e.N] = a.newApplication(e)
 	}
 	ch := &a.channels[e.Server]
-	ch.gapExplained = ch.droppedBefore(e.N) != nil || ch.overtakenBy(e.N) != nil
+	ch.gapExplained = ch.droppedBefore(e.N) != nil || ch.overtakenBy(e.N) != nil || ch.refusalFacts() != nil
 	ch.appliedUpTo = max(ch.appliedUpTo, e.N)
 	ch.unsent = sliceutil.Filter(ch.unsent, func(remark *tape.Event) bool { return remark.N > ch.appliedUpTo })
 	ch.commands++
@@ -197,15 +210,15 @@ func (a *applies) differentCommandsViolation(first, second *application) *job.Fi
 	return f
 }
 
-// checkNoGap checks that e doesn't skip an index. The evidence cites a select that didn't send a skipped index, and
-// the go statements of any goroutines that were competing to send on applyCh.
+// checkNoGap checks that e doesn't skip an index. The evidence cites a refused snapshot, a select that didn't send a
+// skipped index, and the go statements of any goroutines that were competing to send on applyCh.
 func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 	ch := &a.channels[e.Server]
 	if !a.inOrder || e.N <= ch.appliedUpTo+1 {
 		return nil
 	}
 
-	var evidence []job.Line
+	evidence := ch.refusalFacts()
 	if remark := ch.droppedBefore(e.N); remark != nil {
 		const text = "doesn't send index %d on applyCh, because its select takes another branch"
 		evidence = append(evidence, serverFact(remark, siteOfRemark(remark).String(), text, remark.N))
@@ -220,6 +233,14 @@ func (a *applies) checkNoGap(e *tape.Event) *job.Finding {
 			"If a new leader appends such an entry, remove that step, because the lab's own tests reject it.", ch.appliedUpTo+1)
 	}
 	return violation(ApplyOrder, "§5.3", text, evidence...)
+}
+
+// refusalFacts describes a refused snapshot that may explain why the failing server made no progress.
+func (a *applies) refusalFacts(failure *tape.Event, rule string) []job.Line {
+	if rule != job.Progress || failure.Server == tape.None {
+		return nil
+	}
+	return a.channels[failure.Server].refusalFacts()
 }
 
 // senderFacts names the goroutines that the command at index has overtaken, or may have.

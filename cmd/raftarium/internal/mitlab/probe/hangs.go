@@ -76,7 +76,7 @@ func deadlockFinding(server int, call string) job.Finding {
 	return job.Finding{
 		Rule:        job.Deadlock,
 		Text:        fmt.Sprintf("%s on %s didn't return within %v.", call, job.Name(id), stuckAfter),
-		Lines:       slices.Concat(heldLocks(time.Second, server), longCalls, listGoroutines(blockedGoroutines, server)),
+		Lines:       holdersSendsFirst(slices.Concat(heldLocks(time.Second, server), longCalls, listGoroutines(blockedGoroutines, server))),
 		NamesServer: true,
 	}
 }
@@ -146,6 +146,6 @@ func failWithStuckOperation(op *operation) {
 		f.Wait = newWait(max(now()-stuckAfter, servers.lastFault), majority)
 		f.Wait.Unreliable = slices.ContainsFunc(servers.networks, func(n *Network) bool { return n.lossPerMillion > 0 || n.latePercent > 0 })
 	}
-	f.Lines = append(held, listGoroutines(blockedGoroutines, server)...)
+	f.Lines = holdersSendsFirst(append(held, listGoroutines(blockedGoroutines, server)...))
 	failNow(server, f)
 }

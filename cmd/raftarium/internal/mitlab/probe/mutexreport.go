@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -137,6 +138,52 @@ func (m *RWMutex) describeHolders(minDuration time.Duration, described map[site]
 		lines = append(lines, m.waiters()...)
 	}
 	return lines
+}
+
+// holdersSendsFirst reorders a hang's evidence. A send that blocks while it holds a lock is the usual cause, and the
+// waiters merely follow from it, so such sends come first.
+func holdersSendsFirst(lines []job.Line) []job.Line {
+	var sites []job.Site
+	for _, line := range lines {
+		if line.Kind == job.HeldLock {
+			sites = append(sites, sendsUnder(line.Site)...)
+		}
+	}
+
+	var first, rest []job.Line
+	for _, line := range lines {
+		if line.Sending && slices.ContainsFunc(sites, line.Site.Contains) {
+			first = append(first, line)
+		} else {
+			rest = append(rest, line)
+		}
+	}
+	return append(first, rest...)
+}
+
+// sendsUnder returns the sites of the blocked sends inside the function that took a lock. The probe doesn't know which
+// goroutine holds a mutex, so it goes by that function. If no goroutine is in it, it's a helper such as rf.lock, and its
+// caller counts.
+func sendsUnder(lock job.Site) (sends []job.Site) {
+	for _, locker := range lock {
+		isLocker := func(c job.Call) bool { return c.File == locker.File && c.Function == locker.Function }
+		found := false
+		for _, stack := range allStacks() {
+			frames := job.Stack(stack)
+			calls := thisJob.Tree.Site(frames, len(frames))
+			if strings.Contains(stack, markMutex) || !slices.ContainsFunc(calls, isLocker) {
+				continue
+			}
+			found = true
+			if activityOf(stack) == sending {
+				sends = append(sends, thisJob.Tree.Site(frames, reportedCalls))
+			}
+		}
+		if found {
+			break
+		}
+	}
+	return sends
 }
 
 // warnOfLongHolds warns, at the end of the run, about every line that held a mutex too long. The caller holds mu.

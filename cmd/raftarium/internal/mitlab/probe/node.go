@@ -179,11 +179,12 @@ func (n *node) install(m applyMsg) {
 	if m.index <= 0 && len(m.snapshot) == 0 { // some Rafts send an empty snapshot on startup
 		return
 	}
-	if r, ok := n.raft.(conditionalInstaller); ok {
+	if r, ok := n.raft.(conditionalInstaller); ok && !thisJob.SkipsCondInstall {
 		if m.term == tape.Unknown {
 			refuseApplyMsg("SnapshotTerm int")
 		}
 		if !r.CondInstallSnapshot(m.term, m.index, m.snapshot) {
+			n.recordRefusal(m)
 			return
 		}
 	}
@@ -210,6 +211,13 @@ func (n *node) install(m applyMsg) {
 		Lines:       evidence,
 		NamesServer: true,
 	})
+}
+
+// recordRefusal records that CondInstallSnapshot has refused the snapshot m.
+func (n *node) recordRefusal(m applyMsg) {
+	mu.Lock()
+	defer mu.Unlock()
+	n.recordOnApplyCh(tape.Event{Kind: tape.Remark, N: m.index, Text: job.RefusedRemark + m.sentAt.String()}, site{})
 }
 
 // execute handles a command from applyCh. It fails the run if Start promised a different index for that command. Other

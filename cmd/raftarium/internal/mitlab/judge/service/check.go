@@ -41,7 +41,7 @@ func (v verdict) noteJudged(wrong *operation, decided bool) {
 		v.Judged = append(v.Judged, judge.Linearizability, judge.ExactlyOnce)
 	} else if wrong == nil {
 		const text = "Too many operations on one key overlapped in a run, so `lab` gave up checking whether their results are linearizable."
-		v.Warnings = append(v.Warnings, *judge.NewWarning("history not judged", text))
+		v.Warnings = append(v.Warnings, *judge.NewWarning(judge.HistoryNotJudged, text))
 	}
 }
 
