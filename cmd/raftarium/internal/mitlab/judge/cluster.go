@@ -45,6 +45,8 @@ func (c *cluster) onBoot(e *tape.Event) {
 	c.size = e.N
 	s := &c.servers[e.Server]
 	s.boot = e
+	s.saveCrashBeforeBoot = s.saveCrash
+	s.saveCrash = nil
 	s.down = false
 
 	s.stateBeforeCrash = s.state
@@ -68,6 +70,8 @@ func (c *cluster) onRemark(e *tape.Event) {
 		c.servers[e.Server].nextTermSite = strings.TrimPrefix(e.Text, job.TermRemark)
 	case strings.HasPrefix(e.Text, job.HandlerRemark):
 		c.servers[e.Server].handlerSites[e.N] = strings.TrimPrefix(e.Text, job.HandlerRemark)
+	case strings.HasPrefix(e.Text, job.SaveCrashRemark):
+		c.servers[e.Server].saveCrash = e
 	case isLockedRemark(e):
 		c.servers[e.Server].locked = e
 		c.servers[e.Server].outdated = nil
@@ -82,7 +86,7 @@ func (c *cluster) onSend(e *tape.Event) {
 	if e.Message.RPC == tape.Other && c.requestOf(e).RPC != tape.Other {
 		c.sawUnreadableReply = true
 	}
-	if !isRequest(e.Message) {
+	if !IsRequest(e.Message) {
 		c.onReply(e)
 	}
 }
@@ -107,7 +111,7 @@ func (c *cluster) onReply(e *tape.Event) {
 func (c *cluster) onDeliver(e *tape.Event) {
 	c.servers[e.Server].lastDelivery = e
 	m := c.sent[e.N].Message
-	if !isRequest(m) || m.RPC == tape.RequestVote {
+	if !IsRequest(m) || m.RPC == tape.RequestVote {
 		return
 	}
 
@@ -142,7 +146,7 @@ func (c *cluster) onChange(e *tape.Event) (before *tape.State, logBefore tape.Lo
 
 // requestOf returns send's message if it's a request, or else the request that it replies to.
 func (c *cluster) requestOf(send *tape.Event) *tape.Message {
-	if isRequest(send.Message) {
+	if IsRequest(send.Message) {
 		return send.Message
 	}
 	return c.sent[send.Message.Request].Message
@@ -214,6 +218,8 @@ type server struct {
 	boot             *tape.Event
 	stateBeforeCrash *tape.State // nil on its first start
 	logBeforeCrash   tape.Log
+	// The SaveCrashRemarks of its current life and of the previous one.
+	saveCrash, saveCrashBeforeBoot *tape.Event
 
 	// Messages that it has received.
 	lastDelivery      *tape.Event
