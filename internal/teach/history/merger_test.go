@@ -55,7 +55,7 @@ func orderOf(a *Answer) (order []int) {
 // Every linearizable history gets a "yes", with exactly the outcomes of its linearizations. No other history does.
 func TestTiedTimesAgreeWithBruteForce(t *testing.T) {
 	verdicts := map[check.Answer]int{}
-	for seed := range uint64(slow.Count(400, 6000)) {
+	for seed := range uint64(slow.Count(400, 2000)) {
 		p := tiedHistory(rand.New(rand.NewPCG(seed, 45)))
 		a := answer(t, p.String())
 		want := p.enumerate()

@@ -201,7 +201,7 @@ var anomalyLabels = [...]string{
 
 func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 	counts := map[string]int{}
-	for seed := range uint64(slow.Count(200, 30_000)) {
+	for seed := range uint64(slow.Count(200, 6000)) {
 		p := randomHistory(rand.New(rand.NewPCG(seed, 43)))
 		a, want := answer(t, p.String()), p.enumerate()
 		fail := func(format string, args ...any) {

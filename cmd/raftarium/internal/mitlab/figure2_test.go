@@ -128,7 +128,7 @@ func TestFigure2(t *testing.T) {
 
 			expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), c.evidence)
 			expectPlayback(t, r, o)
-			expectOnlyAWarning(t, r, o)
+			expectOnlyAWarning(t, o)
 		})
 	}
 

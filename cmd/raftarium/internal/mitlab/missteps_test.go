@@ -92,7 +92,7 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 			expect.Equal(t, "the failed run", o.test, cmp.Or(c.run, o.test))
 			expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), c.evidence)
 			expectPlayback(t, r, o)
-			expectOnlyAWarning(t, r, o)
+			expectOnlyAWarning(t, o)
 		})
 	}
 

@@ -142,7 +142,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 			expect.Contains(t, "the finding", fmt.Sprint(f), c.evidence)
 			expectBlame(t, c.bug, f)
 			expectPlayback(t, r, o)
-			expectOnlyAWarning(t, r, o)
+			expectOnlyAWarning(t, o)
 		})
 	}
 }

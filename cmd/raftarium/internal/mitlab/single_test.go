@@ -80,7 +80,7 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 				expect.Contains(t, "the evidence", fmt.Sprint(f.Lines), lockPackage+"/lock.go:")
 			}
 			expectPlayback(t, r, o)
-			expectOnlyAWarning(t, r, o)
+			expectOnlyAWarning(t, o)
 		})
 	}
 }

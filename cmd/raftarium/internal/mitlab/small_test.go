@@ -256,7 +256,7 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 				t.Error("the tape has no duplicate, want the repeated vote request marked as one")
 			}
 			expectPlayback(t, r, o)
-			expectOnlyAWarning(t, r, o)
+			expectOnlyAWarning(t, o)
 		})
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 // expectOnlyAWarning judges a failed run again with --warn for its rule, and then for all rules. The program doesn't
 // know about --warn, so it needn't run again.
-func expectOnlyAWarning(t *testing.T, _ *runner, failed *outcome) {
+func expectOnlyAWarning(t *testing.T, failed *outcome) {
 	t.Helper()
 	want := failed.Failure.Finding.Rule
 	for _, warn := range [][]string{{want}, judge.Tolerable()} {
