@@ -61,15 +61,15 @@ var latexCommands = byName([]latexCommand{
 	{names: "textendash textemdash emptyset varnothing", text: "-"},
 	{names: "textsubscript _", text: "_"},
 	{names: "textbackslash backslash slash", text: "/"},
-	{names: "%", text: "%"},
-	{names: "&", text: "&"},
 	{names: "gets leftarrow", text: "←"},
 	{names: "to rightarrow", text: "→"},
-	{names: "{ } $ #"},
 })
 
 func byName(commands []latexCommand) map[string]latexCommand {
 	named := map[string]latexCommand{"": {}, " ": {text: " "}} // a backslash before a line break or a space
+	for _, escaped := range []string{"%", "&", "#", "$", "{", "}"} {
+		named[escaped] = latexCommand{text: escaped}
+	}
 	for _, command := range commands {
 		for name := range strings.FieldsSeq(command.names) {
 			named[name] = command

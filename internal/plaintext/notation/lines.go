@@ -104,7 +104,7 @@ func (l Line) IsComment() bool { return l.Text == "" && l.Typed != "" }
 func (l Line) Bare() string {
 	text := strings.TrimSpace(trimPadding(l.Text))
 	if strings.HasPrefix(text, `"`) {
-		if cells, err := splitCSV(text, Commas); err == nil && len(cells) == 1 {
+		if cells, _, err := splitCSV(text, Commas); err == nil && len(cells) == 1 {
 			return cells[0]
 		}
 	}

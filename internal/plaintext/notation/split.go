@@ -27,6 +27,8 @@ type Row struct {
 	Cells []string // without the empty ones at the end, so an empty row has none
 	Width int      // the number of cells including those; 0 for a blank line
 	Err   error    // why the line has no cells, or nil
+	// Spaced maps a cell's index to its whole text, if CSV's quotes protect spaces at its ends. Cells lacks such spaces.
+	Spaced map[int]string
 }
 
 // IsEmpty reports whether the row is a blank line, or has only empty cells.
@@ -135,23 +137,46 @@ func (f Format) splitLine(line Line) Row {
 		return newRow(line, splitAtBars(text))
 	}
 
-	cells, err := splitCSV(text, f)
+	cells, spaced, err := splitCSV(text, f)
 	if err != nil {
 		return Row{Line: line, Err: err}
 	}
-	return newRow(line, cells)
+	row := newRow(line, cells)
+	row.Spaced = spaced
+	return row
 }
 
-// splitCSV reads one line by itself, so that a missing quote can't swallow the next lines.
-func splitCSV(text string, f Format) ([]string, error) {
+// CheckComment returns an error if the row's comment could also be the rest of its last cell, as in "put,x,Room #4".
+func (f Format) CheckComment(row Row) error {
+	hasCells := f != Plain && f != LaTeX
+	touchesMark := row.Comment != "" && row.Comment[0] != ' '
+	if !hasCells || !touchesMark || len(row.Cells) < row.Width {
+		return nil
+	}
+	return TwoReadings("#"+row.Comment, "a comment or part of the cell: put a space after the #, or the cell in quotes")
+}
+
+// splitCSV reads one line by itself, so that a missing quote can't swallow the next lines. See [Row] for spaced.
+func splitCSV(text string, f Format) (cells []string, spaced map[int]string, err error) {
 	if strings.Count(text, `"`)%2 == 1 {
-		return nil, Expected(text[strings.LastIndex(text, `"`):], "a closing quote")
+		return nil, nil, Expected(text[strings.LastIndex(text, `"`):], "a closing quote")
 	}
 	reader := csv.NewReader(strings.NewReader(strings.TrimRight(text, " ")))
 	reader.Comma = rune(f)
 	reader.LazyQuotes = true // a copied spreadsheet doesn't quote the cell put x "a b"
 	reader.TrimLeadingSpace = f != Tabs
-	return reader.Read()
+	if cells, err = reader.Read(); err != nil {
+		return nil, nil, err
+	}
+
+	spaced = map[int]string{}
+	for i, cell := range cells {
+		_, column := reader.FieldPos(i)
+		if cell != strings.TrimSpace(cell) && text[column-1] == '"' {
+			spaced[i] = cell
+		}
+	}
+	return cells, spaced, nil
 }
 
 // splitAtBars splits a row of a Markdown table, whose outer bars are optional. A cell may be in backticks.

@@ -17,7 +17,7 @@ import (
 )
 
 // awkwardValues would change their meaning if a cell were split again.
-var awkwardValues = []string{"1", "draft v1", "draft v2", "build", "build ok", "a,b", "1,500", "a; b", "café", "значение 2", "値", "x -> y", "a=b", "A", "a", "f(x)", "C#", "a|b", "1."}
+var awkwardValues = []string{"1", "draft v1", "draft v2", "build", "build ok", "a,b", "1,500", "a; b", "café", "значение 2", "値", "x -> y", "a=b", "A", "a", "f(x)", "C#", "a|b", "1.", " world"}
 
 // cellOp is an operation by column, with "" for an unused one.
 type cellOp map[string]string
@@ -112,6 +112,9 @@ func writeCells(random *rand.Rand, ops []cellOp) string {
 		for _, cells := range rows {
 			b.WriteString("|")
 			for _, cell := range cells {
+				if cell != strings.TrimSpace(cell) {
+					cell = `"` + cell + `"`
+				}
 				b.WriteString(" " + strings.ReplaceAll(cell, "|", `\|`) + " |")
 			}
 			b.WriteString("\n")
@@ -135,6 +138,25 @@ func TestEveryFormatOfAHistoryGivesThePlainFormsAnswer(t *testing.T) {
 			t.Fatalf("the text\n%sis read as\n%s%s\nwant\n%s%s", text, table(got.History), said(got), table(want.History), said(want))
 		}
 		expect.Equal(t, "Is for\n"+text, Is(text), true)
+	}
+}
+
+func TestAHashThatMayBelongToACellIsRefused(t *testing.T) {
+	for _, text := range []string{
+		"client,start,end,operation,key,value\nc1,0,1,put,room,Room #4",
+		"| client | start | end | operation | key | value |\n| c1 | 0 | 1 | put | room | Room #4 |",
+	} {
+		expect.Contains(t, "the response to\n"+text, response(text), "line 2", "a comment or part of the cell")
+	}
+	for _, row := range []string{"c1,0,1,put,x,1 # first", "c1,0,1,put,x,1,#first", "c1 0 1 put x 1 #first"} {
+		expect.Equal(t, "the operations of "+row, table(answer(t, row).History), "c1 0 1 Put(x,1)\n")
+	}
+}
+
+func TestAnEscapedCharacterInLatexIsPartOfTheValue(t *testing.T) {
+	for _, character := range []string{"#", "$", "{", "}", "%", "&"} {
+		text := "\\begin{tabular}{llllll}\nc1 & 0 & 1 & put & x & C\\" + character + " \\\\\n\\end{tabular}"
+		expect.Equal(t, "the value in\n"+text, answer(t, text).Ops[0].Value, "C"+character)
 	}
 }
 

@@ -59,10 +59,10 @@ func isHeading(line notation.Line) bool {
 		return false
 	}
 	lines := []notation.Line{line}
-	for _, row := range notation.FormatOf(lines).Split(lines) {
-		if ok, _ := new(tableReader).readHeading(row); ok {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(notation.FormatOf(lines).Split(lines), isHeadingRow)
+}
+
+func isHeadingRow(row notation.Row) bool {
+	ok, _ := new(tableReader).readHeading(row)
+	return ok
 }

@@ -86,7 +86,13 @@ func Is(text string) bool {
 }
 
 // HasHeading reports whether text names the columns of a history.
-func HasHeading(text string) bool { return slices.ContainsFunc(linesOfHead(text), isHeading) }
+func HasHeading(text string) bool {
+	lines := linesOfHead(text)
+	if notation.FormatOf(lines) == notation.LaTeX { // its lines can't be split one by one
+		return slices.ContainsFunc(notation.LaTeX.Split(lines), isHeadingRow)
+	}
+	return slices.ContainsFunc(lines, isHeading)
+}
 
 func linesOfHead(text string) []notation.Line {
 	lines := notation.Lines(plaintext.Text([]byte(text[:min(len(text), MaxText)])))
@@ -105,7 +111,7 @@ func isTableRow(text string) bool {
 		return true
 	}
 
-	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|[]\"`", r) })
+	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|&[]\"`", r) })
 	for i := operationColumn; i < len(words); i++ {
 		verb, _, isCall := strings.Cut(words[i], "(")
 		isClearVerb := isVerb(verb) && (isCall || len(verb) >= len("put")) // unlike the word "a"

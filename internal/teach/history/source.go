@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -106,7 +107,7 @@ func (s *source) readTable(lines []notation.Line) {
 		}
 
 		c, err := t.readRow(row)
-		if !s.refuseIf(row.Line, err) {
+		if !s.refuseIf(row.Line, cmp.Or(format.CheckComment(row), err)) {
 			s.calls = append(s.calls, c)
 		}
 	}

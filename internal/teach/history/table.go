@@ -50,7 +50,7 @@ func (t *tableReader) readRow(row notation.Row) (c call, err error) {
 			c.words = split(cell, false)
 		case unknownColumn: // the heading is unread
 		default:
-			c.parts[column] = cellWord(cell)
+			c.parts[column] = wordInCell(row, i, cell)
 		}
 		if err != nil {
 			return c, err
@@ -58,13 +58,13 @@ func (t *tableReader) readRow(row notation.Row) (c call, err error) {
 	}
 
 	// Without a heading, the operation's words may go on in further cells, as in "c1,0,4,put,x,1".
-	for _, cell := range cells[min(len(columns), len(cells)):] {
-		switch {
+	for i := len(columns); i < len(cells); i++ {
+		switch cell := cells[i]; {
 		case cell == "":
 		case t.hasHeading:
 			return c, notation.Expected(cell, "the end of the row, because the heading has no more columns")
 		default:
-			c.words = append(c.words, cellWord(cell))
+			c.words = append(c.words, wordInCell(row, i, cell))
 		}
 	}
 	if isPlain && len(columns) < len(t.columns) { // a dash fills an unused column
@@ -72,6 +72,14 @@ func (t *tableReader) readRow(row notation.Row) (c call, err error) {
 	}
 	c.times, err = readInterval(start, end)
 	return c, err
+}
+
+// wordInCell returns a row's cell i as one word, with any spaces that CSV's quotes protect.
+func wordInCell(row notation.Row, i int, cell string) word {
+	if whole, isSpaced := row.Spaced[i]; isSpaced {
+		return word{text: whole, quoted: true, isCell: true}
+	}
+	return cellWord(cell)
 }
 
 func checkTime(cell string, fits bool, want string) error {

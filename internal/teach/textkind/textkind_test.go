@@ -33,6 +33,16 @@ var samples = map[string]Kind{
 	"Dear colleague,":                                         Unknown,
 }
 
+func TestALatexTableCanBeAHistory(t *testing.T) {
+	for _, rows := range []string{
+		`c1 & 0 & 1 & put & x & 1 \\`,
+		`operation & client & start & end \\ \hline` + "\n" + `put x 1 & c1 & 0 & 1 \\`,
+	} {
+		text := "\\begin{tabular}{llllll}\n" + rows + "\n\\end{tabular}"
+		expect.Equal(t, "the kind of\n"+text, Of(text), History)
+	}
+}
+
 func TestTheFormDecidesTheKind(t *testing.T) {
 	for text, want := range samples {
 		expect.Equal(t, "the kind of\n"+text, Of(text), want)

@@ -278,6 +278,23 @@ func TestProseIsRefusedUntilItIsAComment(t *testing.T) {
 	}
 }
 
+func TestSpacesInACommandMatterOnlyBetweenWordsAndInQuotes(t *testing.T) {
+	for _, c := range []struct {
+		first, second string
+		areEqual      bool
+	}{
+		{`x="a b"`, `x="ab"`, false},
+		{`x="a, b"`, `x="a,b"`, false},
+		{"put x 12", "put x1 2", false},
+		{"put x 1", "put  x 1", true},
+		{"put(x, 1)", "put(x,1)", true},
+		{"x <- 1", "x=1", true},
+	} {
+		_, err := reading(fmt.Sprintf("S1: 1(%s)\nS2: 1(%s)\nS3: -", c.first, c.second))
+		expect.Equal(t, fmt.Sprintf("%s equals %s (error: %v)", c.first, c.second, err), err == nil, c.areEqual)
+	}
+}
+
 func TestCommandsKeepTheirCaseButNotTheirEncoding(t *testing.T) {
 	_, err := reading("S1: 1(x=A)\nS2: 1(x=a)\nS3: -")
 	expect.Contains(t, "the refusal of x=A and x=a", fmt.Sprint(err), "Log Matching")

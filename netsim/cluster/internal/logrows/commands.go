@@ -39,8 +39,19 @@ func beginsWithKeyword(command string) bool {
 	return len(parts) > 0 && oneOf(parts[0], downWords+" "+roleWords+" term currentterm committed uncommitted commit commitindex")
 }
 
-// normalizeCommand makes different spellings of a command compare equal.
-var normalizeCommand = strings.NewReplacer(" ", "", "←", "=", "<-", "=", ":=", "=").Replace
+// commandPiece matches a quoted string, a word, an arrow or any other character in a command.
+var commandPiece = regexp.MustCompile(`"[^"]*"|“[^”]*”|[\pL\pM\pN_]+|<-|:=|\S`)
+
+// normalizeCommand makes different spellings of a command compare equal, such as "x <- 1" and "x=1".
+func normalizeCommand(command string) string {
+	pieces := commandPiece.FindAllString(command, -1)
+	for i, piece := range pieces {
+		if oneOf(piece, "← <- :=") {
+			pieces[i] = "="
+		}
+	}
+	return strings.Join(pieces, " ")
+}
 
 // CompareCommands describes the first two entries that have the same index and term, but different commands. It returns
 // "" if there are none.
@@ -48,11 +59,12 @@ func CompareCommands(rows []Row, labels words.Labels) string {
 	for k, b := range rows {
 		for _, a := range rows[:k] {
 			for i := range min(len(a.Log), len(b.Log)) {
-				first, second := normalizeCommand(a.Commands[i]), normalizeCommand(b.Commands[i])
-				if a.Log[i] == b.Log[i] && first != "" && second != "" && first != second {
+				first, second := a.Commands[i], b.Commands[i]
+				areComparable := a.Log[i] == b.Log[i] && first != "" && second != ""
+				if areComparable && first != second && normalizeCommand(first) != normalizeCommand(second) {
 					return fmt.Sprintf("At index %d, in term %d, %s has %.30q and %s has %.30q. "+
 						"A leader creates at most one entry for each index in its term (Log Matching, §5.3).",
-						i+1, a.Log[i], labels.Name(a.ID), a.Commands[i], labels.Name(b.ID), b.Commands[i])
+						i+1, a.Log[i], labels.Name(a.ID), first, labels.Name(b.ID), second)
 				}
 			}
 		}

@@ -157,7 +157,7 @@ func parseHeading(cells notation.Row) (h heading, ok bool) {
 
 	corner := text[:first]
 	h.indexes = splitWords(text[first:])
-	hasCorner := hasLetter(corner) || strings.HasPrefix(corner, ",")
+	hasCorner := hasLetter(corner) || strings.HasPrefix(corner, ",") || strings.HasPrefix(corner, "#")
 	cornerIsWhole := cells.Width == 1 || strings.HasSuffix(corner, ",") // unlike "Server 1,2,3"
 	hasOnlyNumbers := !slices.ContainsFunc(h.indexes, func(index string) bool { return !isNumber(index) })
 	mayBeRow := cells.Width == 1 && shortLabel.MatchString(text) // "Server 2 1 1"
