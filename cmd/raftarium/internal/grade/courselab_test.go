@@ -233,7 +233,7 @@ func TestLooseFilesInsideTheTeachersLabEarnNoPointsFromTheTeachersRaft(t *testin
 
 func TestAnExtraRunCostsThePointsOfItsTest(t *testing.T) {
 	slow.Test(t, "builds a lab")
-	dir := labWithBug(t, "equal-only")
+	dir := labWithBug(t, "equal-at-apply")
 	all, err := Run(t.Context(), Options{
 		Dirs: []string{dir}, Exercises: []string{serviceExercise},
 		Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
@@ -241,9 +241,8 @@ func TestAnExtraRunCostsThePointsOfItsTest(t *testing.T) {
 	if err != nil {
 		t.Fatalf("grading the small lab: %v", err)
 	}
-	retry, lostReply := all[0].Tests[1], all[0].Tests[2]
-	expect.Equal(t, "the points", all[0].Points, 60)
+	lostReply := all[0].Tests[2]
+	expect.Equal(t, "the points", all[0].Points, 70)
 	expect.Equal(t, "the possible points", all[0].Of, 80)
-	expect.Contains(t, "why "+retry.Name+" failed", retry.Reason, "took effect twice", "extra run late-request")
 	expect.Contains(t, "why "+lostReply.Name+" failed", lostReply.Reason, "took effect twice", "extra run old-try")
 }

@@ -76,7 +76,7 @@ func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
 		status          int
 		unchecked       string
 	}{
-		{"erased-snapshot", snapshotTest, judge.StateMachineSafety, cli.StatusUnsafe, `not checked: the rest of the test "snapshots"`}, // it fails in its last step
+		{"erased-snapshot", snapshotTest, judge.StateMachineSafety, cli.StatusUnsafe, ` steps in the test "snapshots", which check persistence`},
 		{"no-election", "election", job.Progress, cli.StatusNoProgress, ` steps in the test "election", which check progress`},
 		{"panic", "election", job.Panic, cli.StatusUnsafe, "not checked: the last "},
 	} {

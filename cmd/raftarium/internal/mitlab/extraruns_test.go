@@ -10,16 +10,13 @@ import (
 )
 
 func TestALateRequestExposesADuplicateTableThatKnowsOnlyTheLastOperation(t *testing.T) {
-	r := smallService(t, "kvraft", "equal-only", 1)
-	r.Tests = []string{"retry"}
+	r := smallService(t, "kvraft", "equal-only", DefaultSeeds)
+	r.Tests = []string{"concurrent"}
 
 	o := requireFailure(t, r, judge.ExactlyOnce)
 
 	f := o.Failure.Finding.Format()
-	expect.Equal(t, "the failed run", o.test, "late-request")
-	expect.Contains(t, "the finding", f.Text, `returned "[1][2][3][2]", not "[1][2][3]"`)
-	expect.Contains(t, "the finding", f.Text, `". C1 had already moved on`, "with <= instead of ==", "If it uses random IDs")
-	expect.Contains(t, "the evidence", strings.Join(f.Lines, "\n"), `C1's Append("k", "[3]") returns`)
+	expect.Contains(t, "the finding", f.Text, "took effect twice", "had already moved on", "with <= instead of ==", "If it uses random IDs")
 	expectPlayback(t, r, o)
 }
 

@@ -2,6 +2,8 @@ package mitlab
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -16,15 +18,59 @@ import (
 
 // faultPlants has the edits that add this file's mistakes and designs to the small Raft.
 var faultPlants = []string{
+	"func() { r.deliver(out) })", `func() { if bug == "gated-sends" { go r.deliver(out) } else { r.deliver(out) } })`,
+	"\tstop                         chan struct{}\n", "\tstop chan struct{}\n\tgate *struct{ turn sync.Mutex }\n",
+	"\tr.firstBase = r.Base\n", "\tr.firstBase = r.Base\n\tr.gate = new(struct{ turn sync.Mutex })\n",
+	`	if bug == "parallel-apply" {`, `	if bug == "gated-sends" {
+		for _, m := range batch {
+			r.gate.turn.Lock()
+			out <- m
+			r.gate.turn.Unlock()
+		}
+	} else if bug == "parallel-apply" {`,
+	`if bug == "blocked-applier-under-lock" {`, `if bug == "blocked-applier-under-lock" || bug == "sends-under-lock" {`,
+
+	"\tr.Log, r.Base, r.image = rest, index, image", `	if bug == "two-saves" {
+		r.Log, r.Base = rest, index
+		r.save()
+	}
+	if bug == "saves-twice" {
+		r.save()
+	}
+	r.Log, r.Base, r.image = rest, index, image`,
+
 	"func (r *Raft) Kill() {", `func (r *Raft) CondInstallSnapshot(_, _ int, _ []byte) bool { return bug != "refuses-snapshots" }
 
 func (r *Raft) Kill() {`,
+}
+
+// plantLateGet lets a Get lower its clerk's number in the small service.
+func plantLateGet(t *testing.T, dir string) {
+	const before = "\tfor _, done := range s.waiters[m.CommandIndex] {"
+	const plant = `if ok && c.Method == "Get" && bug == "late-get" { s.Sessions[c.Clerk] = c.Number }`
+	text := string(must(os.ReadFile(filepath.Join(dir, "kvraft", "server.go"))))
+	writeFiles(t, dir, "kvraft/server.go", strings.Replace(text, before, plant+"\n"+before, 1))
+}
+
+// countLateSnapshots counts the InstallSnapshots that arrive although the network had lost them.
+func countLateSnapshots(events []tape.Event) (count int) {
+	var sent []*tape.Message
+	for _, e := range events {
+		if e.Kind == tape.Send {
+			sent = append(sent, e.Message)
+		}
+		if e.Kind == tape.Deliver && sent[e.N].RPC == tape.InstallSnapshot && sent[e.N].Latency == 0 {
+			count++
+		}
+	}
+	return count
 }
 
 // The subtests share one build.
 func TestGeneralFaults(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	dir := edited(t, faultPlants...)
+	plantLateGet(t, dir)
 	built := variant(t, dir, "kvraft")
 	planted := func(t *testing.T, bug string, seeds int, tests ...string) *runner {
 		r := small(t, bug, seeds, tests...)
@@ -35,6 +81,9 @@ func TestGeneralFaults(t *testing.T) {
 	}
 
 	for _, c := range []struct{ bug, test, rule, evidence string }{
+		{"late-get", "concurrent", judge.ExactlyOnce, `'s Get("k"), sent at `},
+		{"gated-sends", "agreement", judge.ApplyOrder, "the test delays the service"},
+		{"two-saves", snapshotTest, judge.StateMachineSafety, "crashes right after this save"},
 		{"refuses-snapshots", snapshotTest, judge.ApplyOrder, "its CondInstallSnapshot returns false"},
 	} {
 		t.Run(c.bug+" fails with "+c.rule, func(t *testing.T) {
@@ -43,6 +92,29 @@ func TestGeneralFaults(t *testing.T) {
 			o := requireFailure(t, r, c.rule)
 
 			expect.Contains(t, "the evidence", fmt.Sprint(o.Failure.Finding.Lines), c.evidence)
+			expectPlayback(t, r, o)
+		})
+	}
+
+	for _, c := range []struct{ design, test string }{
+		{"sends-under-lock", "agreement"}, {"saves-twice", snapshotTest}, {"saves-twice", faultsTest},
+	} {
+		t.Run(c.design+" passes "+c.test, func(t *testing.T) {
+			report := requirePass(t, planted(t, c.design, 2, c.test))
+
+			expect.Len(t, "warnings", report.Warnings, 0)
+			expect.Len(t, "unread fields", report.Unread, 0)
+		})
+	}
+
+	for _, test := range []string{snapshotTest, faultsTest} {
+		t.Run("lost snapshots still arrive in "+test, func(t *testing.T) {
+			r := planted(t, "", 1, test)
+
+			o := must(r.run(t.Context(), newSearch(r).spec(0, 1)))
+
+			expect.Equal(t, "the broken rule", o.rule(), "")
+			expect.Equal(t, "a lost snapshot arrives", countLateSnapshots(o.events) > 0, true)
 			expectPlayback(t, r, o)
 		})
 	}

@@ -36,7 +36,7 @@ var figure2Calls = []string{
 	"\tswitch {\n\tcase time.Now()", "\tr.beforeTick()\n\tswitch {\n\tcase time.Now()",
 	"\tknown := ", "\tif !r.beforeVote(b, a) {\n\t\treturn\n\t}\n\tknown := ",
 	"r.see(u.Term) || bug == \"stale-leader\"\n\ta.Term = r.Term\n", "r.obeys(u)\n\ta.Term = r.replyTerm(current)\n",
-	"r.role = roleFollower // blame: term-after-unlock", "r.role = r.followerRole()",
+	"r.role = roleFollower", "r.role = r.followerRole()",
 	"\tif bug == \"commit-unchecked\"", "\tif r.answersInsideSnapshot(u, a) {\n\t\treturn\n\t}\n\tif bug == \"commit-unchecked\"",
 	`bug != "unsaved-start"`, "!savesLater()",
 	"\tfor peer, next := range", "\tr.beforeApply()\n\tr.beforeBroadcast()\n\tfor peer, next := range",

@@ -117,7 +117,7 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 		bug, test, rule, evidence string
 		status                    int
 	}{
-		{"negative-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: negative-snapshot-term"), cli.StatusUnsafe},
+		{"negative-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: negative-snapshot-term"), cli.StatusNoProgress},
 		{"current-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: current-snapshot-term"), cli.StatusUnsafe},
 	} {
 		t.Run(c.bug+" explains a later failure", func(t *testing.T) {

@@ -139,7 +139,15 @@ func (p *plan) reorderRequests() *plan {
 	return p.delayUpTo(off).wait(delay, delay).loadEvery(off)
 }
 
-// stallWhileCuttingOff delays random goroutines under load, and cuts off each set of servers for a while.
+// crashAfterSaves cuts off a follower under load, and then lets it catch up. Throughout, servers crash right after
+// some of their saves, and restart.
+func (p *plan) crashAfterSaves(loadInterval time.Duration) *plan {
+	const cutOffMillis, healedMillis = 2000, 700
+	p.loadEvery(loadInterval).cutOff(follower).set(job.AtSaves, cutOffMillis)
+	return p.heal().set(job.AtSaves, healedMillis).loadEvery(off)
+}
+
+// stallWhileCuttingOff delays random goroutines and services under load, and cuts off each set of servers for a while.
 func (p *plan) stallWhileCuttingOff(sets ...int) {
 	p.stallPercent(20).loadEvery(50 * ms)
 	for _, servers := range sets {

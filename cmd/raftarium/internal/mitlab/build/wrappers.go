@@ -60,7 +60,7 @@ func (r functionHooks) observeMethod(d *ast.FuncDecl) {
 	results := d.Type.Results.NumFields()
 
 	savesSnapshot := (name == "Save" || name == "SaveStateAndSnapshot") && slices.Equal(parameters, []string{"[]byte", "[]byte"})
-	savesState := name == "SaveRaftState" && slices.Equal(parameters, []string{"[]byte"})
+	savesPart := (name == "SaveRaftState" || name == "SaveSnapshot") && slices.Equal(parameters, []string{"[]byte"})
 	isStart := r.pkg == r.tree.Raft && owner == "*Raft" && name == "Start" && len(parameters) == 1 && results == 3
 	isSubmit := isRSM(r.pkg) && r.isStudentFile() && name == "Submit" && len(parameters) == 1 && results == 2
 	switch {
@@ -68,8 +68,8 @@ func (r functionHooks) observeMethod(d *ast.FuncDecl) {
 		r.wrap(d, "MakeGroup")
 	case owner == "*Persister" && savesSnapshot:
 		r.wrap(d, "Save")
-	case owner == "*Persister" && savesState:
-		r.wrap(d, "SaveState")
+	case owner == "*Persister" && savesPart:
+		r.wrap(d, "SavePart")
 	case isStart && (r.observed.service != "" || r.observed.rsm):
 		r.wrap(d, "Propose")
 	case isSubmit && owner == "*RSM":

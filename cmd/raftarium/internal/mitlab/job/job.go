@@ -61,12 +61,13 @@ const (
 	Late       // N% of replies arrive up to 2.2 s late
 	AtVote     // the next server that grants a vote crashes and restarts
 	AtAck      // the next server that acknowledges entries crashes and restarts
-	Stall      // N% of Raft locks and applyCh sends are delayed; in service tests, service locks instead
+	Stall      // N% of Raft locks and applyCh sends and reads are delayed; in service tests, service locks instead
 	Hold       // holds back replies to the leader for the next N ms, until Release
 	Reelect    // lets the leader at the last Hold, or the server of the last Mark, win a term
 	Release    // the held messages arrive
 	Stay       // the leader should keep its term for N ms
 	Trimmed    // up-to-date servers must have small logs
+	AtSaves    // for N ms, servers crash right after some of their saves, and restart
 
 	// The following operations are only for extra runs.
 
@@ -178,6 +179,8 @@ const (
 	// RefusedRemark says that CondInstallSnapshot returned false for the snapshot up to index N. The payload is the site
 	// of the snapshot's send on applyCh.
 	RefusedRemark = "refused "
+	// SaveCrashRemark precedes a Crash that comes right after a save. The payload is the save's site.
+	SaveCrashRemark = "save "
 	// OutdatedRemark says that the server's state changed under a lock that's still held. The payload is the Lock
 	// call's site.
 	OutdatedRemark = "outdated "
@@ -220,6 +223,9 @@ const TesterPrint = 1
 
 // ApplySend labels a stall before a send on applyCh.
 const ApplySend = "send on applyCh"
+
+// ApplyRead labels a stall of our minimal service before it reads applyCh.
+const ApplyRead = "read from applyCh"
 
 // Time formats a time, rounding down like the visualizer's clock.
 func Time(at time.Duration) string {

@@ -45,6 +45,8 @@ func (c *cluster) onBoot(e *tape.Event) {
 	c.size = e.N
 	s := &c.servers[e.Server]
 	s.boot = e
+	s.saveCrashBeforeBoot = s.saveCrash
+	s.saveCrash = nil
 	s.down = false
 
 	s.stateBeforeCrash = s.state
@@ -68,6 +70,8 @@ func (c *cluster) onRemark(e *tape.Event) {
 		c.servers[e.Server].nextTermSite = strings.TrimPrefix(e.Text, job.TermRemark)
 	case strings.HasPrefix(e.Text, job.HandlerRemark):
 		c.servers[e.Server].handlerSites[e.N] = strings.TrimPrefix(e.Text, job.HandlerRemark)
+	case strings.HasPrefix(e.Text, job.SaveCrashRemark):
+		c.servers[e.Server].saveCrash = e
 	case isLockedRemark(e):
 		c.servers[e.Server].locked = e
 		c.servers[e.Server].outdated = nil
@@ -214,6 +218,8 @@ type server struct {
 	boot             *tape.Event
 	stateBeforeCrash *tape.State // nil on its first start
 	logBeforeCrash   tape.Log
+	// The SaveCrashRemarks of its current life and of the previous one.
+	saveCrash, saveCrashBeforeBoot *tape.Event
 
 	// Messages that it has received.
 	lastDelivery      *tape.Event

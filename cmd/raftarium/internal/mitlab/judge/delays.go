@@ -3,6 +3,7 @@ package judge
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -31,8 +32,11 @@ type stall struct {
 // onStall handles a stall's start (N is 0) or end (N is its length in µs).
 func (d *delays) onStall(e *tape.Event) {
 	if e.N == 0 {
-		state := d.cluster.servers[e.Server].upToDateState()
-		d.openStalls = append(d.openStalls, stall{start: e, state: state, delivery: d.deliveryHandledAt(e)})
+		begun := stall{start: e, state: d.cluster.servers[e.Server].upToDateState()}
+		if e.Text != job.ApplyRead { // the service handles no RPCs
+			begun.delivery = d.deliveryHandledAt(e)
+		}
+		d.openStalls = append(d.openStalls, begun)
 		return
 	}
 
@@ -121,6 +125,9 @@ func stallFact(s stall) job.Line {
 	until := ""
 	if s.end != nil {
 		until = ", until " + job.Time(s.end.At)
+	}
+	if s.start.Text == job.ApplyRead {
+		return NewFact(s.start, "", "the test delays the service on %s, which doesn't read applyCh%s", NameOf(s.start), strings.TrimPrefix(until, ","))
 	}
 	return NewFact(s.start, s.start.Site, "the test delays a goroutine on %s%s just before a %s%s", NameOf(s.start), state, s.start.Text, until)
 }

@@ -68,6 +68,11 @@ func applyFact(apply *tape.Event) job.Line {
 	return serverFact(apply, apply.Site, "applies index %d", apply.N)
 }
 
+// SaveCrashFact describes a job.SaveCrashRemark.
+func SaveCrashFact(remark *tape.Event) job.Line {
+	return serverFact(remark, siteOfRemark(remark).String(), "crashes right after this save, and restarts with what it had saved by then")
+}
+
 // describeRequest formats m like "an AppendEntries of term 2 up to index 7".
 func describeRequest(m *tape.Message) string {
 	kind, isLeaderRPC := leaderRPCs[m.RPC]

@@ -43,8 +43,8 @@ func IsRequest(m *tape.Message) bool { return m.Request == tape.None }
 // isVote reports whether m is a reply that grants a vote.
 func isVote(m *tape.Message) bool { return m.RPC == tape.RequestVote && m.OK }
 
-// IsDropped reports whether the network dropped m as it was sent.
-func IsDropped(m *tape.Message) bool { return m.Latency <= 0 }
+// isDropped reports whether the network dropped m as it was sent.
+func isDropped(m *tape.Message) bool { return m.Latency <= 0 }
 
 // hasIndex reports whether m's prevLogIndex, lastLogIndex or lastIncludedIndex is readable.
 func hasIndex(m *tape.Message) bool { return m.Index >= 0 }

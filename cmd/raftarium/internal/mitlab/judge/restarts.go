@@ -118,6 +118,20 @@ func (r *restarts) checkAcknowledgedEntrySaved(e *tape.Event) *job.Finding {
 	return nil
 }
 
+// rulesAfterPartialSave lists the rules that a server can break by restarting with only the first of two saves.
+var rulesAfterPartialSave = slices.Concat(rulesAfterRestart, []string{Persistence, OneVote, OutdatedVote, job.Panic, job.Exit, job.Progress})
+
+// saveCrashFacts describes the crash that the failing server restarted from, if it came right after a save.
+func (r *restarts) saveCrashFacts(failure *tape.Event, rule string) []job.Line {
+	if failure.Server == tape.None || !slices.Contains(rulesAfterPartialSave, rule) {
+		return nil
+	}
+	if remark := r.cluster.servers[failure.Server].saveCrashBeforeBoot; remark != nil {
+		return []job.Line{SaveCrashFact(remark)}
+	}
+	return nil
+}
+
 // rulesAfterRestart lists the rules that a server can break by restarting with too little state.
 var rulesAfterRestart = []string{LogMatching, LeaderCompleteness, StateMachineSafety, ApplyOrder}
 

@@ -21,7 +21,8 @@ import (
 //	sendReply        in the scheduler: drops the reply, or sets a timer for its arrival
 //	deliverReply     in the scheduler: gives the reply to the waiting sender
 //
-// If the request or the reply is lost, failAfter ends the sender's wait instead.
+// If the request or the reply is lost, failAfter ends the sender's wait instead. A lost request may still reach deliver
+// later; see laterequests.go.
 
 // call is an RPC in progress. It is guarded by mu.
 type call struct {
@@ -29,8 +30,10 @@ type call struct {
 	method string
 	args   reflect.Value      // a pointer to the receiver's copy
 	result chan reflect.Value // receives the reply, or the zero Value if the call fails
-	// handled means that the handler has returned, or that watchServer has stopped waiting for it.
+	// handled means that the handler has returned, or that the sender's Call fails without waiting for it.
 	handled bool
+	// losesReply means that the network drops the reply, whatever drawLoss decides.
+	losesReply bool
 
 	// These fields are for RPCs within a Raft group.
 	request       tape.Message
@@ -47,6 +50,12 @@ type call struct {
 // failAfter makes the sender's Call return false after baseLatency plus d. The caller holds mu.
 func (c *call) failAfter(d time.Duration) {
 	afterDelay(baseLatency+d, func() { c.finish(reflect.Value{}) })
+}
+
+// loseRequest is failAfter for a request that the network can't deliver now. The caller holds mu.
+func (c *call) loseRequest(d time.Duration) {
+	c.failAfter(d)
+	c.late.keep(c)
 }
 
 // finish unblocks the sender's Call. A zero reply Value means failure. The caller holds mu.
@@ -67,9 +76,9 @@ func (c *call) send(at site, duplicate bool) {
 	extraLatency := c.upTo(baseLatency+c.net.maxDelay) + c.addedLatency()
 	switch {
 	case c.reachableServer() == nil:
-		c.failAfter(c.upTo(c.net.timeout))
+		c.loseRequest(c.upTo(c.net.timeout))
 	case c.drawLoss() || c.net.replyHold.dropsRequestsOf(c.sender):
-		c.failAfter(extraLatency)
+		c.loseRequest(extraLatency)
 	case c.net.requestHold.wants(c):
 		c.request.Latency = int(longestHold.Microseconds()) // matters only if the run ends first
 		c.net.requestHold.add(c)
@@ -156,8 +165,11 @@ func postponeIfPaused(receiver *incarnation, retry func()) bool {
 // deliver starts the request's handler if the server is still reachable. The caller holds mu.
 func (c *call) deliver() {
 	server := c.reachableServer()
+	isLate := c.handled // its Call has already failed
 	if server == nil {
-		c.failAfter(c.upTo(shortTimeout))
+		if !isLate {
+			c.loseRequest(c.upTo(shortTimeout))
+		}
 		return
 	}
 	receiver := incarnationAt(c.address()) // nil if the probe didn't see this server start
@@ -178,6 +190,10 @@ func (c *call) deliver() {
 		if c.sender != nil {
 			c.handlerCall = receiver.openCalls.begin("the handler of " + c.method)
 		}
+	}
+
+	if !isLate {
+		c.late.follow(c)
 	}
 
 	go c.handle(server, receiver)
@@ -272,7 +288,7 @@ func (c *call) handle(server *Server, receiver *incarnation) {
 		switch {
 		case alreadyFailed:
 			// The sender has stopped waiting, but the reply is still recorded.
-		case !c.replyCanReturn(server, receiver) || c.drawLoss():
+		case !c.replyCanReturn(server, receiver) || c.drawLoss() || c.losesReply:
 			c.failAfter(0)
 		default:
 			c.net.bytes += int64(size)

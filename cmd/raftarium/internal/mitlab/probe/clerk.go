@@ -44,6 +44,7 @@ type operation struct {
 	lockCall *lockCall // the Lock call that issued it, or nil
 	began    time.Duration
 	returned bool
+	status   tape.Status // its result, once it has returned
 
 	attempts          int           // number of RPCs so far
 	lastUnreachable   time.Duration // when it last sent an RPC to an unreachable server
@@ -140,8 +141,16 @@ func (op *operation) end(results []any) {
 	op.returned = true
 	clerks.pending = slices.DeleteFunc(clerks.pending, func(other *operation) bool { return other == op })
 	if oneServiceRuns() {
-		emit(op.returnEvent(results))
+		e := op.returnEvent(results)
+		op.status = e.Op.Status
+		emit(e)
 	}
+}
+
+// isRefusedPut reports whether op is a versioned Put that has returned a definite error. The lab lets a clerk rely on
+// such a Put never taking effect, although the key may yet reach its version. The caller holds mu.
+func (op *operation) isRefusedPut() bool {
+	return op.call.Method == tape.PutIf && (op.status == tape.WrongVersion || op.status == tape.NoKey)
 }
 
 // statuses maps the course's Err values to statuses. Any other string yields the zero value, tape.Uninterpreted.

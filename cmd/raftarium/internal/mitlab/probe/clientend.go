@@ -21,6 +21,7 @@ type ClientEnd struct {
 	receiverID int          // its server's ID within the group; valid if sender or clerk is set
 
 	lastRequest *requestTiming // sender's latest request on this end, or nil
+	late        lateRequests
 }
 
 // Call sends a request and waits for the reply, returning false if none arrives. stacks.go matches this method by name.

@@ -17,7 +17,7 @@
 //	in the Raft         Boot, Enter, Writes, Assigns, Offer, Propose, Snapshot, Pace
 //	in a service        StartService, Submit, ClerkGet, ClerkPut, ClerkAppend, ClerkPutAppend
 //	in the lock         LockMakeLock, LockAcquire, LockRelease
-//	in the tester       MakeGroup, Save, RealTime
+//	in the tester       MakeGroup, Save, SavePart, RealTime
 //	anywhere            Loop.Turn, LogTo
 //
 // A run executes either a course test or one of our own tests, which the driver (driver.go) performs from a list of
@@ -61,6 +61,8 @@
 //	heartbeats  the intervals between leaders' requests         mu
 //	commands    the commands that the driver has submitted      mu
 //	stalls      random goroutine delays                         mu
+//	lateness    random choices about late requests              mu
+//	saveCrashes crashes right after saves                       mu
 //	pacing      throttling for fast clients                     mu
 //	mutexes     data for reports on the student's mutexes       its own
 //	watchdog    real-time and memory limits                     mu

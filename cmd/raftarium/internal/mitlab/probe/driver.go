@@ -169,6 +169,8 @@ func (d *driver) perform(step job.Step) {
 		d.cluster.holdVotes()
 	case job.Compact:
 		d.expect.commitUntilSnapshot()
+	case job.AtSaves:
+		d.crashAfterSaves(millis)
 	case job.AtVote:
 		d.cluster.crashAfter(tape.RequestVote)
 	case job.AtAck:
@@ -206,6 +208,24 @@ func (d *driver) awaitFirstApply(chosen int) {
 		case <-applied:
 			return
 		case <-time.After(cmp.Or(d.loadInterval, limit)):
+		}
+	}
+}
+
+// crashAfterSaves waits for the given time, in which servers crash right after some of their saves. It restarts them
+// within pollEvery.
+func (d *driver) crashAfterSaves(length time.Duration) {
+	end := now() + length
+	for now() < end {
+		setSaveCrashes(d.cluster)
+		d.wait(pollEvery)
+		setSaveCrashes(nil) // so that no server is left half crashed when the step ends
+
+		for id, n := range d.cluster.nodes {
+			if n != nil && n.crashed.Load() {
+				d.cluster.crash(id)
+				d.cluster.restart(id)
+			}
 		}
 	}
 }

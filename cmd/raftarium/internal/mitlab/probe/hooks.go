@@ -49,10 +49,12 @@ func Enter(raft any, method string) (leave func()) {
 	}
 }
 
-// SaveState is the hook before SaveRaftState, with which older labs save state without a snapshot.
-func SaveState(any, []byte) func(...any) {
-	currentServer().beforeSave(caller(1)) // skip package build's wrapper
-	return ignoreResults
+// SavePart is the hook before SaveRaftState and SaveSnapshot, with which older labs save one without the other.
+func SavePart(any, []byte) func(...any) {
+	inc := currentServer()
+	at := caller(1) // skip package build's wrapper
+	inc.beforeSave(at)
+	return func(...any) { afterSave(inc, at) }
 }
 
 // Offer is the hook in a send statement: package build turns `ch <- v` into `ch <- Offer(ch)(v)`. The returned

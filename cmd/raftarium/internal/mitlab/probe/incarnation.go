@@ -29,15 +29,16 @@ type incarnation struct {
 	applyCh    unsafe.Pointer // used only for identity comparisons
 
 	// The student's goroutines use these fields without mu.
-	crashed        atomic.Bool
-	stopsAt        time.Duration                 // when the probe starts blocking its goroutines; written before crashed
-	noKnownLocks   bool                          // the probe found no mutex in its Raft; written before crashed
-	paused         atomic.Pointer[chan struct{}] // nil unless it is paused; resume closes the channel
-	locksHeld      atomic.Int32                  // number of mutexes that its goroutines hold; 0 if raceDetectorOn
-	firstLock      site                          // where locksHeld last rose from 0; used only by the running goroutine
-	saveLock       site                          // firstLock at its last save under a mutex; used likewise
-	stallsSaves    atomic.Bool                   // job.AtApply is delaying its saves
-	mayHaveChanged atomic.Bool                   // the scheduler must read its state again
+	crashed          atomic.Bool
+	stopsAt          time.Duration                 // when the probe starts blocking its goroutines; written before crashed
+	noKnownLocks     bool                          // the probe found no mutex in its Raft; written before crashed
+	paused           atomic.Pointer[chan struct{}] // nil unless it is paused; resume closes the channel
+	locksHeld        atomic.Int32                  // number of mutexes that its goroutines hold; 0 if raceDetectorOn
+	firstLock        site                          // where locksHeld last rose from 0; used only by the running goroutine
+	saveLock         site                          // firstLock at its last save under a mutex; used likewise
+	serviceSlowUntil time.Duration                 // the end of its minimal service's last stall; used likewise
+	stallsSaves      atomic.Bool                   // job.AtApply is delaying its saves
+	mayHaveChanged   atomic.Bool                   // the scheduler must read its state again
 
 	// mu guards all remaining fields.
 	reader        stateReader

@@ -50,6 +50,9 @@ func (m *RWMutex) noteLongHold(holder lockRequest) {
 	if duration <= 0 || !delaysOthers || !holder.ofRunningServer() {
 		return
 	}
+	if holder.since < holder.incarnation.serviceSlowUntil { // it may have waited for a service that the test itself delayed
+		return
+	}
 
 	at := holder.site.String()
 	mutexes.Lock()

@@ -131,6 +131,7 @@ func (n *node) serve(applyCh reflect.Value, made chan struct{}, snapshot []byte)
 			return
 		}
 		n.apply(readApply(v))
+		n.maybeStallService()
 	}
 }
 

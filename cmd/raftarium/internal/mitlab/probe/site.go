@@ -46,6 +46,10 @@ func (s site) resolve() *knownSite {
 // studentCalls returns the calls in the student's files, innermost first.
 func (s site) studentCalls() job.Site { return s.resolve().calls }
 
+// allStudentCalls is like studentCalls, but isn't limited to reportedCalls. A save needs that, because the Persister is
+// often called through two helpers.
+func (s site) allStudentCalls() job.Site { return thisJob.Tree.Site(frames(s[:]), len(s)) }
+
 // String formats s.studentCalls, and returns "" if there are none.
 func (s site) String() string { return s.resolve().text }
 

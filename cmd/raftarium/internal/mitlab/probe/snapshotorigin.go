@@ -42,15 +42,14 @@ func Save(_ any, _, snapshot []byte) func(...any) {
 	inc := currentServer()
 	at := caller(1) // skip package build's wrapper
 	inc.beforeSave(at)
-	if !followsSnapshots() || !inc.isRecorded() {
-		return ignoreResults
+	if followsSnapshots() && inc.isRecorded() {
+		mu.Lock()
+		defer mu.Unlock()
+		if !saves[inc.id].has(snapshot) {
+			saves[inc.id] = &snapshotSave{server: inc.id, data: bytes.Clone(snapshot), at: at, time: now()}
+		}
 	}
-	mu.Lock()
-	defer mu.Unlock()
-	if !saves[inc.id].has(snapshot) {
-		saves[inc.id] = &snapshotSave{server: inc.id, data: bytes.Clone(snapshot), at: at, time: now()}
-	}
-	return ignoreResults
+	return func(...any) { afterSave(inc, at) }
 }
 
 // forgetSave is called before a server takes a new snapshot, so that its next save gets the blame if it stores the old
@@ -76,8 +75,6 @@ func (s *snapshotSave) evidenceFor(data []byte) []job.Line {
 	if !s.has(data) {
 		return nil
 	}
-	// The Persister is often called through two helpers, so show every frame.
-	calls := thisJob.Tree.Site(frames(s.at[:]), len(s.at))
 	text := fmt.Sprintf("%s saved these bytes as its snapshot at %s", job.Name(s.server), job.Time(s.time))
-	return []job.Line{{Text: text, Site: calls, NamesServer: true}}
+	return []job.Line{{Text: text, Site: s.at.allStudentCalls(), NamesServer: true}}
 }

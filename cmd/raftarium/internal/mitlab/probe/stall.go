@@ -4,13 +4,14 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
 // In virtual time, a goroutine runs until it blocks. A real one can be preempted anywhere, and the term or the log can
 // change between its Unlock and its next Lock. A stall creates such a gap: it delays a goroutine before a Lock or a
-// send on applyCh. Stalls are much longer than real gaps, so that a rare failure becomes frequent. Only our own tests
-// switch them on.
+// send on applyCh, or the minimal service before it reads that channel. Stalls are much longer than real gaps, so that
+// a rare failure becomes frequent. Only our own tests switch them on.
 
 // longestStall caps the random part of a stall, and a handler's delay in delayUntilApplied.
 const longestStall = 600 * time.Millisecond
@@ -23,25 +24,41 @@ type stallState struct {
 
 var stalls = stallState{random: rng(splitMix(^thisJob.Seed))}
 
+// drawStall decides at random whether one of inc's goroutines stalls, and returns the stall's length, or 0.
+func (inc *incarnation) drawStall() time.Duration {
+	percent := int(stalls.percent.Load())
+	if percent == 0 || raceDetectorOn || !inc.isRecorded() {
+		return 0
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	if stalls.random.draw(100) >= percent {
+		return 0
+	}
+	return time.Millisecond + stalls.random.upTo(stalls.random.upTo(longestStall)) // two draws favour short stalls
+}
+
 // maybeStall randomly delays the calling goroutine before the named action at the given site. inc is its server, and
 // may be nil. Nothing stalls while the server holds a mutex, and service tests stall only service code.
 func (inc *incarnation) maybeStall(at site, action string) {
-	percent := int(stalls.percent.Load())
-	if percent == 0 || raceDetectorOn || !inc.isRecorded() || inc.locksHeld.Load() > 0 {
+	if stalls.percent.Load() == 0 || inc == nil || inc.locksHeld.Load() > 0 {
 		return
 	}
 	if thisJob.Service && !at.inService() {
 		return
 	}
-
-	mu.Lock()
-	if stalls.random.draw(100) >= percent {
-		mu.Unlock()
-		return
+	if length := inc.drawStall(); length > 0 {
+		inc.stall(at, action, length)
 	}
-	length := time.Millisecond + stalls.random.upTo(stalls.random.upTo(longestStall)) // two draws favour short stalls
-	mu.Unlock()
-	inc.stall(at, action, length)
+}
+
+// maybeStallService randomly delays the minimal service before it reads applyCh again. A real service can be slow
+// whatever its Raft is doing, so this stall also happens while a sender holds a mutex.
+func (inc *incarnation) maybeStallService() {
+	if length := inc.drawStall(); length > 0 {
+		inc.serviceSlowUntil = now() + length
+		inc.stall(site{}, job.ApplyRead, length)
+	}
 }
 
 // saveStall is long enough for a heartbeat to carry a new entry, and for a polling applier to notice its commit.

@@ -130,6 +130,8 @@ func diagnoseDuplicate(s *symptom, dup duplicate) *diagnosis {
 				"If the clerk numbers its operations in increasing order, compare the numbers with <= instead of ==. "+
 				"If it uses random IDs, switch to increasing numbers first, or have the server remember every ID.", next.call.Op.Client+1)
 			d.addWriteSummary(next)
+		} else {
+			d.addLateAttempts(dup.write, first, last)
 		}
 	}
 	return d

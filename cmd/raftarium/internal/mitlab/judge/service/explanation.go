@@ -74,6 +74,23 @@ func (e *explanation) addWriteSummary(op *operation) {
 	e.addResult(op)
 }
 
+// addLateAttempts adds the attempts at earlier operations of write's clerk whose entries lie between those of first and
+// last. The service saw them after write, although the clerk had sent them before it.
+func (e *explanation) addLateAttempts(write *operation, first, last *attempt) {
+	for _, op := range e.history.operations {
+		isEarlier := op.call.Op.Client == write.call.Op.Client && op.callPos < write.callPos
+		if !isEarlier {
+			continue
+		}
+		for _, t := range op.committedAttempts() {
+			if first.order() < t.order() && t.order() < last.order() {
+				e.add(t.start, "", "a late try of %v, sent at %s, reaches Start on %s and becomes entry %d",
+					op, job.Time(t.request.At), e.history.nameOf(t.start), t.index())
+			}
+		}
+	}
+}
+
 // addAttempt adds how far t's request got, and its reply. If first isn't nil, it also compares the two attempts' arguments.
 func (e *explanation) addAttempt(t, first *attempt) {
 	server := e.history.nameOf(t.request)
@@ -200,6 +217,7 @@ func (e *explanation) addRaftIrregularities(t *attempt) {
 	if t != nil {
 		server = t.incarnation
 	}
+	e.addSaveCrash(server)
 	if server != nil && server.outOfOrder != nil {
 		message := server.outOfOrder
 		e.layer = judge.UnknownLayer
@@ -214,6 +232,14 @@ func (e *explanation) addRaftIrregularities(t *attempt) {
 			e.layer = judge.RaftLayer
 			e.cause = judge.DroppedMessage
 		}
+	}
+}
+
+// addSaveCrash adds the crash that inc restarted from, if it came right after a save. inc may be nil.
+func (e *explanation) addSaveCrash(inc *incarnation) {
+	if inc != nil && inc.previous != nil && inc.previous.saveCrash != nil {
+		fact := judge.SaveCrashFact(inc.previous.saveCrash)
+		e.add(fact.Event, fact.Site.String(), "%s", fact.Text)
 	}
 }
 

@@ -16,6 +16,7 @@ type historyReader struct {
 	group      int                  // the group that upcoming events belong to
 	nextShard  int                  // the next Call's shard, or None
 	unsent     map[*tape.Event]bool // see unsentMessages
+	sent       []*tape.Message      // by message number
 }
 
 // operationID links an attempt's events to their operation.
@@ -67,6 +68,8 @@ func (r *historyReader) read(e *tape.Event, pos int) {
 		r.server(e.Server).crash = e
 	case tape.Send:
 		r.readSend(e)
+	case tape.Deliver:
+		r.readDelivery(e)
 	case tape.Apply:
 		inc := r.server(e.Server)
 		if inc.positions != nil && inc.firstInGroup[e.N] == nil {
@@ -114,6 +117,8 @@ func (r *historyReader) readRemark(e *tape.Event, pos int) {
 		if gid, ok := job.GID(strings.TrimPrefix(e.Text, job.GroupRemark)); ok {
 			r.gids[r.group] = gid
 		}
+	case strings.HasPrefix(e.Text, job.SaveCrashRemark):
+		r.server(e.Server).saveCrash = e
 	case strings.HasPrefix(e.Text, job.MoveRemark):
 		r.shardMoves = append(r.shardMoves, e)
 	case strings.HasPrefix(e.Text, job.LockRemark):
@@ -130,23 +135,26 @@ func (r *historyReader) readBoot(e *tape.Event) {
 			g.log.positions = map[int]int{}
 		}
 	}
-	inc := &incarnation{groupLog: g.log, boot: e, ownApplies: map[int]*tape.Event{}}
+	inc := &incarnation{groupLog: g.log, boot: e, previous: g.servers[e.Server], ownApplies: map[int]*tape.Event{}}
 	g.servers[e.Server] = inc
 	r.incarnations = append(r.incarnations, inc)
 }
 
-// readSend notes a request between servers that shows a working leader, or that may carry a snapshot.
+// readSend notes a message between servers, which may show a working leader.
 func (r *historyReader) readSend(e *tape.Event) {
 	m := e.Message
-	if !judge.IsRequest(m) {
-		return
-	}
-	if m.RPC == tape.AppendEntries && judge.HasLeaderCommit(m) {
+	r.sent = append(r.sent, m)
+	if judge.IsRequest(m) && m.RPC == tape.AppendEntries && judge.HasLeaderCommit(m) {
 		r.server(e.Server).lastAppendEntries = e
 	}
-	mayCarrySnapshot := m.RPC == tape.InstallSnapshot || m.RPC == tape.Other
-	if receiver := r.server(m.To); receiver != nil && mayCarrySnapshot && !judge.IsDropped(m) {
-		receiver.mayHaveInstalled = true
+}
+
+// readDelivery notes a request that may carry a snapshot. Its Send can't tell, because a request that was lost may still
+// arrive, even after its receiver has restarted.
+func (r *historyReader) readDelivery(e *tape.Event) {
+	m := r.sent[e.N]
+	if judge.IsRequest(m) && (m.RPC == tape.InstallSnapshot || m.RPC == tape.Other) {
+		r.server(e.Server).mayHaveInstalled = true
 	}
 }
 

@@ -11,8 +11,10 @@ import (
 // the service, to help explain a wrong result.
 type incarnation struct {
 	*groupLog
-	boot  *tape.Event
-	crash *tape.Event // nil while it's running
+	boot      *tape.Event
+	crash     *tape.Event  // nil while it's running
+	saveCrash *tape.Event  // the SaveCrashRemark if it crashed right after a save, or nil
+	previous  *incarnation // the same server's last life, or nil
 
 	// What it received on applyCh.
 	ownApplies map[int]*tape.Event // by index
@@ -28,7 +30,7 @@ type incarnation struct {
 	// Its snapshots.
 	restores          []restoredSnapshot
 	bootSnapshot      bool // it started with a snapshot in its Persister
-	mayHaveInstalled  bool // a leader has sent it an InstallSnapshot, or an unknown RPC
+	mayHaveInstalled  bool // it has received an InstallSnapshot, or an unknown RPC
 	snapshotDataIndex int  // the dataIndex of the next snapshot that it restores
 
 	// Its activity as leader.
