@@ -47,8 +47,9 @@ func raftarium(t *testing.T, args ...string) *exec.Cmd {
 }
 
 // timeLimit returns the limit for one run. Only a loop gets a short one, so that no other row fails for lack of time.
+// A client's loop needs no limit, because lab lets virtual time pass until the client has waited too long.
 func (r row) timeLimit() string {
-	if r.flaw == "loops" {
+	if r.flaw == "loops" && r.machine != aClient {
 		return "1s"
 	}
 	return "1m"
