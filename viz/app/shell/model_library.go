@@ -187,13 +187,10 @@ func (m *model) saveProgress() {
 
 	stops := m.guide.Stops()
 	isUnfinished := stops[stop].Task && !solved
-	isUntouched := !m.entry.hasLeft && !hasActed
 	switch {
 	case m.guide.InCase(): // saveSolvedCase ticks it
 		isUnfinished = true
-	case isUntouched && stop > m.progress.Lessons[m.origin.file.Name].Resume(stops): // only a link opens there
-		return
-	case isUntouched: // the lesson has only begun
+	case !m.entry.hasLeft && !hasActed: // the lesson has only begun
 		stop = 0
 	}
 	m.library.SaveProgress(m.host, &m.progress, m.origin.file.Name, stops, stop, isUnfinished, moves)

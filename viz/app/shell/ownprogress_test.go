@@ -85,12 +85,3 @@ func TestSomebodyElsesSolutionSolvesNoPuzzle(t *testing.T) {
 		expect.Equal(t, "solved for a friend who opens "+name, friend.savedBookmark("puzzle-1").Done, false)
 	}
 }
-
-func TestALinkIntoAnotherLessonKeepsThePlaceInTheCourse(t *testing.T) {
-	r := lessonStop(t, laptop, "lesson-11", 1)
-
-	r.OpenAddress("open=lesson-4&step=6", false)
-	r.settle()
-
-	expect.Equal(t, "the lesson to continue", r.library.LoadProgress(r.host).Last, "lesson-11")
-}
