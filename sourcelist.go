@@ -1537,7 +1537,7 @@ import "embed"
 //go:embed netsim/cluster/script/given_leaders.go
 //go:embed netsim/cluster/script/given_logtable.go
 //go:embed netsim/cluster/script/given_origin.go
-//go:embed netsim/cluster/script/given_pasted.go
+//go:embed netsim/cluster/script/given_plaintable.go
 //go:embed netsim/cluster/script/given_premises.go
 //go:embed netsim/cluster/script/given_rowextras.go
 //go:embed netsim/cluster/script/grammar.go
@@ -2170,6 +2170,7 @@ import "embed"
 //go:embed viz/app/shell/help.go
 //go:embed viz/app/shell/host.go
 //go:embed viz/app/shell/input.go
+//go:embed viz/app/shell/input_editor.go
 //go:embed viz/app/shell/input_keyboard.go
 //go:embed viz/app/shell/input_pointer.go
 //go:embed viz/app/shell/input_text.go
@@ -2193,6 +2194,7 @@ import "embed"
 //go:embed viz/app/shell/model_dialogs.go
 //go:embed viz/app/shell/model_display.go
 //go:embed viz/app/shell/model_drawer.go
+//go:embed viz/app/shell/model_editor.go
 //go:embed viz/app/shell/model_exercises.go
 //go:embed viz/app/shell/model_files.go
 //go:embed viz/app/shell/model_harm.go
@@ -2226,6 +2228,7 @@ import "embed"
 //go:embed viz/app/shell/watched.go
 //go:embed viz/app/stack.go
 //go:embed viz/app/statefile.go
+//go:embed viz/app/textarea_js.go
 //go:embed viz/app/typing_js.go
 //go:embed viz/draw/icons.go
 //go:embed viz/draw/list.go
@@ -2356,16 +2359,18 @@ import "embed"
 //go:embed viz/internal/dialog/library/progress.go
 //go:embed viz/internal/dialog/library/search.go
 //go:embed viz/internal/dialog/library/thumbnails.go
-//go:embed viz/internal/dialog/logeditor/draw.go
-//go:embed viz/internal/dialog/logeditor/editor.go
-//go:embed viz/internal/dialog/logeditor/intents.go
-//go:embed viz/internal/dialog/logeditor/premises.go
-//go:embed viz/internal/dialog/logeditor/status.go
-//go:embed viz/internal/dialog/logeditor/terms.go
-//go:embed viz/internal/dialog/logeditor/typing.go
 //go:embed viz/internal/dialog/position.go
 //go:embed viz/internal/dialog/prompt.go
 //go:embed viz/internal/dialog/prompts.go
+//go:embed viz/internal/dialog/questioneditor/answerpanel.go
+//go:embed viz/internal/dialog/questioneditor/dialog.go
+//go:embed viz/internal/dialog/questioneditor/editor.go
+//go:embed viz/internal/dialog/questioneditor/intents.go
+//go:embed viz/internal/dialog/questioneditor/logspicture.go
+//go:embed viz/internal/dialog/questioneditor/marks.go
+//go:embed viz/internal/dialog/questioneditor/offers.go
+//go:embed viz/internal/dialog/questioneditor/reading.go
+//go:embed viz/internal/dialog/questioneditor/verdict.go
 //go:embed viz/internal/dialog/rulelist/in.go
 //go:embed viz/internal/dialog/rulelist/intents.go
 //go:embed viz/internal/dialog/rulelist/presets.go
@@ -2510,6 +2515,7 @@ import "embed"
 //go:embed viz/internal/player/address/open.go
 //go:embed viz/internal/player/address/pasted.go
 //go:embed viz/internal/player/address/position.go
+//go:embed viz/internal/player/address/remarks.go
 //go:embed viz/internal/player/address/share.go
 //go:embed viz/internal/player/address/shelf.go
 //go:embed viz/internal/player/choices/choices.go
@@ -2569,6 +2575,7 @@ import "embed"
 //go:embed viz/internal/widget/sentence.go
 //go:embed viz/internal/widget/store.go
 //go:embed viz/internal/widget/surface.go
+//go:embed viz/internal/widget/undostack.go
 //go:embed viz/paint/atlas.go
 //go:embed viz/paint/build.go
 //go:embed viz/paint/clip.go
@@ -2797,6 +2804,7 @@ import "embed"
 //go:embed viz/text/text.go
 //go:embed viz/ui/context.go
 //go:embed viz/ui/contrast.go
+//go:embed viz/ui/fieldlayout.go
 //go:embed viz/ui/focus.go
 //go:embed viz/ui/input.go
 //go:embed viz/ui/keyboard.go
@@ -2843,6 +2851,7 @@ import "embed"
 //go:embed web/page/sleep.js
 //go:embed web/page/style.css
 //go:embed web/page/sw.js
+//go:embed web/page/textarea.js
 //go:embed web/page/translate.js
 //go:embed web/poster.go
 //go:embed web/preview.go

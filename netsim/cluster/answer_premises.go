@@ -27,6 +27,9 @@ type situation struct {
 	chosenTerms map[raft.ID]raft.Term // initial terms that only the answer states; they're all equal
 }
 
+// PremisesOfTable returns the [Answer].Premises of a question about a scenario's initial logs.
+func PremisesOfTable(sc *script.Scenario) []string { return situationOfTable(sc).premises() }
+
 // situationOfTable returns the situation that a scenario's text describes.
 func situationOfTable(sc *script.Scenario) situation {
 	p, given := sc.Premises(), sc.Config.Given

@@ -6,7 +6,6 @@ import (
 
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
-	"raftarium/viz/ui"
 )
 
 // Our text fields are drawn on the canvas, but on-screen keyboards, dead keys and input methods need a real HTML
@@ -28,8 +27,8 @@ func (h *pageHost) sendField(g *game) {
 		scale := float32(g.scale)
 		b, err := json.Marshal(map[string]any{
 			"label": t.Label, "mode": t.Mode, "before": t.Before, "selection": t.Selection, "after": t.After,
-			"onButton": t.OnButton, "keysOnly": t.KeysOnly,
-			"rect": [4]float32{t.Rect.X * scale, t.Rect.Y * scale, t.Rect.W * scale, t.Rect.H * scale},
+			"onButton": t.OnButton,
+			"rect":     [4]float32{t.Rect.X * scale, t.Rect.Y * scale, t.Rect.W * scale, t.Rect.H * scale},
 		})
 		if err == nil { // encoding can't fail
 			message = string(b)
@@ -57,6 +56,7 @@ func (g *game) updateAfterInput() {
 		h.resendFieldAt = g.tick
 	}
 	h.sendField(g)
+	h.sendTextArea(g)
 }
 
 // installTypingFunctions installs the page's callbacks for text fields and for the keys that it handles itself.
@@ -80,16 +80,6 @@ func (h *pageHost) installTypingFunctions(g *game) {
 			g.shell.Type(before, after)
 			h.resendFieldAt = g.tick // the page's text no longer matches what we sent
 		}
-		return nil
-	}))
-
-	// composed(text) types the result of a dead key or an input method.
-	h.host.Set("composed", h.callback(func(_ js.Value, args []js.Value) any {
-		text, _ := stringArgument(args)
-		for _, r := range text {
-			g.pressKeys(ui.Stroke{Runes: []rune{r}})
-		}
-		g.updateAfterInput()
 		return nil
 	}))
 

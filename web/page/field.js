@@ -9,18 +9,16 @@
 //
 // window.raftariumHost provides, in addition to the functions in loader.js:
 //   field(json)        describes the open field as JSON, or "" for none: {label, mode, before, after, selection,
-//                      onButton, keysOnly, rect: [x, y, w, h] in screen pixels}. before and after surround the
-//                      selection, which is "" for a plain caret. mode is an HTML inputmode. onButton means that a
-//                      button beside the field has focus. keysOnly means that the field holds no text and treats
-//                      each character as a key press.
+//                      onButton, rect: [x, y, w, h] in screen pixels}. before and after surround the selection, which
+//                      is "" for a plain caret. mode is an HTML inputmode. onButton means that a button beside the
+//                      field has focus.
 // The program sets:
 //   textAt(x, y)       returns the mode of the field that a tap at (x, y), in CSS pixels, would hit or open, or
 //                      "". After returning a mode, the program calls field within a few frames, even if no field
 //                      opened.
 //   typed(before, after)  receives the field's new contents.
-//   composed(text)     receives composed text for a keysOnly field.
 //   enter(), leave()   submit and close the field, respectively.
-//   pasted(text)       receives pasted text, unless it came from a phone's keyboard.
+//   pasted(text)       receives pasted text, unless it came from a phone's keyboard or went into the text area.
 (() => {
   'use strict';
   const host = window.raftariumHost;
@@ -34,8 +32,6 @@
   let closing = false;   // we're blurring the input ourselves
   let touched = false;   // the last input on the canvas was a touch
   let composing = false; // an input method or dead key is mid-composition
-  let afterDead = false; // the last key was a dead key
-  let keysOnly = false;  // copied from the open field
 
   function open(mode, x, y) {
     input.inputMode = mode;
@@ -53,13 +49,8 @@
     closing = true;
     if ([input, document.body].includes(document.activeElement) && canvas()) canvas().focus({ preventScroll: true });
     input.hidden = true;
-    setComposing(false);
+    composing = false;
     closing = false;
-  }
-
-  function setComposing(on) {
-    composing = on;
-    input.classList.toggle('composing', on && keysOnly);
   }
 
   host.field = (json) => {
@@ -68,7 +59,6 @@
       close();
       return;
     }
-    keysOnly = Boolean(field.keysOnly);
     const style = input.style;
     [style.left, style.top, style.width, style.height] = field.rect.map((n) => n + 'px');
     input.setAttribute('aria-label', field.label);
@@ -96,20 +86,14 @@
   function sendText() {
     if (input.hidden || closing || !host.typed) return;
     const { value, selectionStart, selectionEnd } = input;
-    if (keysOnly) {
-      if (composing || !value) return;
-      input.value = '';
-      host.composed(value);
-      return;
-    }
     host.typed(value.slice(0, selectionEnd), value.slice(selectionEnd));
     const whole = selectionStart === 0 && selectionEnd > 0 && selectionEnd === value.length;
     if (whole) host.shortcut?.('A');
   }
   input.addEventListener('input', sendText);
-  input.addEventListener('compositionstart', () => setComposing(true));
+  input.addEventListener('compositionstart', () => { composing = true; });
   input.addEventListener('compositionend', () => {
-    setComposing(false);
+    composing = false;
     sendText();
   });
   document.addEventListener('selectionchange', () => { if (touched && document.activeElement === input) sendText(); });
@@ -129,7 +113,7 @@
     if (event.key === 'Dead' || event.key === 'Unidentified') return true;
     const shortcut = (event.ctrlKey || event.metaKey) && !event.altKey && !event.getModifierState('AltGraph');
     const named = /^[A-Z]\w+$/.test(event.key); // such as Enter or F5
-    return !named && !shortcut && (!keysOnly || afterDead);
+    return !named && !shortcut;
   }
 
   input.addEventListener('keydown', (event) => {
@@ -144,19 +128,18 @@
     } else if (!touched && !makesText(event)) {
       passOn(event);
     }
-    afterDead = event.key === 'Dead';
   });
 
   // Browser automation may send a keypress even though the canvas consumed the keydown.
   let lastKey = null;
   addEventListener('keydown', (event) => { if (event.isTrusted) lastKey = event; }, true);
-  input.addEventListener('keypress', (event) => { if (lastKey?.defaultPrevented) event.preventDefault(); });
+  addEventListener('keypress', (event) => { if (lastKey?.defaultPrevented) event.preventDefault(); });
 
   // A blur means that the user dismissed the keyboard, unless the whole window lost focus.
   input.addEventListener('blur', () => { if (!closing && !restoringFocus && document.hasFocus()) close(); });
 
   addEventListener('paste', (event) => {
-    if (event.target === input && touched || !host.pasted) return;
+    if (event.target === input && touched || event.target.id === 'question' || !host.pasted) return;
     event.preventDefault();
     host.pasted(event.clipboardData.getData('text/plain'));
   });

@@ -133,3 +133,17 @@ func FirstStatement(lines []Line) int {
 	}
 	return -1
 }
+
+// Uncommented returns text without its comments, apart from those for which keeps returns true.
+func Uncommented(text string, keeps func(comment string) bool) string {
+	var b strings.Builder
+	for _, line := range Lines(text) {
+		switch {
+		case line.Comment == "" || keeps(line.Comment):
+			b.WriteString(line.Typed + "\n")
+		case !line.IsComment():
+			b.WriteString(strings.TrimRight(line.Text, " ") + "\n")
+		}
+	}
+	return b.String()
+}

@@ -80,3 +80,9 @@ func (d *directives) introduction() string {
 func (d *directives) partsBetween(first, last int) []directive {
 	return sliceutil.Filter(d.parts, func(part directive) bool { return first < part.line && part.line < last })
 }
+
+// IsDirective reports whether a comment, without its "#", is a directive of a teacher's file.
+func IsDirective(comment string) bool {
+	name, _ := plaintext.CutDirective(comment)
+	return name == directiveAbout || name == directivePart || name == directiveText
+}

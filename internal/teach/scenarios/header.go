@@ -156,6 +156,12 @@ func cutColon(text, colon string) (before, after string, found bool) {
 	return strings.Cut(text, colon)
 }
 
+// IsDirective reports whether a comment, without its "#", has one of the keys of a scenario's header.
+func IsDirective(comment string) bool {
+	key, _ := parseField(comment)
+	return key != ""
+}
+
 // parseField splits a comment into a key and value. The key is "" if the comment doesn't start with a known key.
 func parseField(comment string) (key, value string) {
 	name, value := plaintext.CutDirective(comment)

@@ -65,13 +65,16 @@ func (e *Error) Error() string {
 	case e.header != "":
 		b.WriteString(e.header + ": ")
 	}
-	if e.Found != "" {
-		b.WriteString("found ")
-		b.WriteString(e.Found)
-		b.WriteString(", but ")
-	}
-	b.WriteString(e.Want)
+	b.WriteString(e.Message())
 	return b.String()
+}
+
+// Message returns the message without its position.
+func (e *Error) Message() string {
+	if e.Found == "" {
+		return e.Want
+	}
+	return "found " + e.Found + ", but " + e.Want
 }
 
 // Header returns the name of the invalid setting if the error has no position, as when the value came from a flag.

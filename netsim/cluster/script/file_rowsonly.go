@@ -261,3 +261,18 @@ func readRowsOnlyFile(s Source) (*Scenario, error) {
 }
 
 func crashOf(servers []raft.ID) Action { return Crash{Target{IDs: servers}} }
+
+// resemblesHeader guesses whether a line is a header from its first two words. Table headings such as "log index 1 2 3"
+// and "term 1 1 2" start the same way, so the second word decides. The test is deliberately loose, so that mistakes
+// like "servers -1" get the parser's error.
+func resemblesHeader(name, value string) bool {
+	switch name {
+	case "servers", "committed":
+		startsLikeNumber := value[0] <= '9' // digits and signs come before all letters
+		return startsLikeNumber && len(value) <= len("999")
+	case "log", "term":
+		word := strings.TrimRight(value, "0123456789,:=[]-")
+		return word == "s" || word == "server" // as in "s1" or "server 1", but not "slot"
+	}
+	return false
+}

@@ -4,12 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
-	"text/tabwriter"
 
 	"raftarium/internal/plaintext/notation"
 	"raftarium/internal/words"
+	"raftarium/netsim/cluster/internal/logrows"
 	"raftarium/raft"
 )
 
@@ -37,6 +36,8 @@ type Premises struct {
 	Partition [][]raft.ID
 	Lasting   bool // the servers in Down never restart, and Partition never heals
 
+	Names map[raft.ID]string // the rows' labels, without their keywords in brackets
+
 	// Title is the first line if it's skipped as a title, such as "Question 3". Its author may have meant it as a premise.
 	Title string
 	// Unread lists the unread lines in order. A run ignores them, but a question gets no answer.
@@ -60,8 +61,12 @@ func newPremises(source Source, g Given, n int, extras rowExtras) Premises {
 		Leaders: extras.leaders, OldLeaders: extras.oldLeaders, Down: extras.down,
 		Partition: extras.faults.partition, Lasting: extras.faults.lasting,
 		Unread: notation.Sorted(slices.Concat(extras.unread, proseLines(source))),
+		Names:  map[raft.ID]string{},
 		Title:  extras.title,
 		file:   source.Name,
+	}
+	for _, row := range extras.rows {
+		p.Names[row.ID] = row.Name
 	}
 	p.refuse(AboutAll, extras.damage)
 	if p.Unread != nil {
@@ -116,48 +121,9 @@ func (p Premises) Check(about Questions) error {
 	return nil
 }
 
-// Table writes the logs g of an n-server cluster with these premises, as a file that [Parse] and [ReadTable] read back.
-// It leaves out the unread lines. Its run begins with the crashes and the partition.
-func (p Premises) Table(g Given, n int) string {
-	var b strings.Builder
-	w := tabwriter.NewWriter(&b, 0, 0, 1, ' ', 0)
-	longest := 1
-	for _, log := range g.Logs {
-		longest = max(longest, len(log))
-	}
-	writeRow := func(label string, cells []string) {
-		padding := make([]string, longest-len(cells)) // keeps the columns of later rows aligned
-		fmt.Fprintf(w, "%s:\t%s\n", label, strings.Join(append(cells, padding...), "\t"))
-	}
-
-	// The heading makes this a rows-only file, in which a label crashes its server.
-	if n > 1 {
-		var indexes []string
-		for i := range longest {
-			indexes = append(indexes, strconv.Itoa(i+1))
-		}
-		writeRow("index", indexes)
-	}
-	for _, id := range FirstServers(n) {
-		writeRow(p.label(g, id), cellsOf(g.Log(id)))
-	}
-	_ = w.Flush() // a strings.Builder can't fail
-
-	var lines []string
-	for line := range strings.Lines(b.String()) {
-		lines = append(lines, strings.TrimSpace(line))
-	}
-	if g.Committed > 0 {
-		lines = append(lines, fmt.Sprint("committed ", g.Committed))
-	}
-	if p.Partition != nil {
-		lines = append(lines, partitionOf(p.Partition).String())
-	}
-	if p.Lasting {
-		lines = append(lines, faultsLast)
-	}
-	return strings.Join(lines, "\n") + "\n"
-}
+// Table writes the logs g of an n-server cluster with these premises, as a file that [Parse] reads back. It leaves out
+// the unread lines. Its run begins with the crashes and the partition.
+func (p Premises) Table(g Given, n int) string { return newPlainTable(g, n, p).String() }
 
 // Header is like [Given.String], but keeps the premises that only a label can state. Each server with such a label gets
 // a row in place of its "log" and "term" lines. The scenario's steps must state the crashes and the partition.
@@ -171,7 +137,8 @@ func (p Premises) Header(g Given) string {
 			case words[1] != id.String():
 				kept += line
 			case words[0] == "log":
-				kept += p.label(g, id) + ": " + strings.Join(cellsOf(g.Log(id)), " ") + "\n"
+				row := p.row(g, id)
+				kept += row.Label() + ": " + strings.Join(cellsOf(row), " ") + "\n"
 			}
 		}
 		header = kept
@@ -179,36 +146,12 @@ func (p Premises) Header(g Given) string {
 	return header
 }
 
-// cellsOf returns a log's terms as a row writes them.
-func cellsOf(log []raft.Term) []string {
-	switch {
-	case len(log) == 0:
-		return []string{"-"}
-	case len(log) == 1 && log[0] > 9:
-		return []string{fmt.Sprint(log)} // "12" could be two entries
+// row returns a server's row in a table of the logs g, with a name like "S1".
+func (p Premises) row(g Given, id raft.ID) logrows.Row {
+	return logrows.Row{
+		ID: id, Name: words.Name(id), Log: g.Log(id), Term: g.Terms[id], HasTerm: g.hasExplicitTerm(id),
+		Leader: slices.Contains(p.Leaders, id), OldLeader: slices.Contains(p.OldLeaders, id), Down: slices.Contains(p.Down, id),
 	}
-	return strings.Fields(strings.Trim(fmt.Sprint(log), "[]"))
-}
-
-// label returns a row's label, such as "S1 (leader, term 3)".
-func (p Premises) label(g Given, id raft.ID) string {
-	var keywords []string
-	if slices.Contains(p.Leaders, id) {
-		keywords = append(keywords, "leader")
-	}
-	if slices.Contains(p.OldLeaders, id) {
-		keywords = append(keywords, "old leader")
-	}
-	if g.hasExplicitTerm(id) {
-		keywords = append(keywords, fmt.Sprint("term ", g.Terms[id]))
-	}
-	if slices.Contains(p.Down, id) {
-		keywords = append(keywords, "crashed")
-	}
-	if keywords == nil {
-		return words.Name(id)
-	}
-	return words.Name(id) + " (" + strings.Join(keywords, ", ") + ")"
 }
 
 // leaderAdvice asks for the term of a labelled leader that has none, and can't be the leader of the latest term or the

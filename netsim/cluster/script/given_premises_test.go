@@ -59,7 +59,7 @@ Write logs like this:
 }
 
 func TestTheEditorGetsTheUnreadLinesAsData(t *testing.T) {
-	_, err := script.ReadTable("S1: 1\n S2: 1 x # y\n")
+	_, err := reading("S1: 1\n S2: 1 x # y\n")
 	refusal, ok := errors.AsType[*notation.Refusal](err)
 	if !ok {
 		t.Fatalf("got the error %v, want a refusal", err)
@@ -124,12 +124,9 @@ func TestAWrittenTableReadsBack(t *testing.T) {
 		}
 
 		text := want.Table(g, n)
-		pasted, err := script.ReadTable(text)
-		if err != nil {
-			t.Fatalf("reading\n%s%v", text, err)
-		}
-		got := pasted.Premises
-		expect.Equal(t, text+"the logs", pasted.Given.String(), g.String())
+		sc := parse(t, text)
+		got := sc.Premises()
+		expect.Equal(t, text+"the logs", sc.Config.Given.String(), g.String())
 		expect.Equal(t, text+"the premises",
 			fmt.Sprint(got.Down, got.Leaders, got.OldLeaders, got.Partition, got.Lasting, got.Unread, got.DownOnlyInLabel),
 			fmt.Sprint(want.Down, want.Leaders, want.OldLeaders, want.Partition, want.Lasting, want.Unread, want.DownOnlyInLabel))

@@ -87,6 +87,7 @@ func headerRowExtras(source Source, g Given) (extras rowExtras) {
 		if row.Down {
 			extras.down = append(extras.down, row.ID)
 		}
+		row.Line = n
 		extras.rows = append(extras.rows, row)
 	}
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"raftarium/raft"
 )
@@ -152,6 +153,29 @@ func (s *Scenario) Premises() Premises {
 	p.readSteps(s.Steps)
 	p.refuse(AboutAll, sizeAdvice(s))
 	return p
+}
+
+// Rewrite returns a scenario with the logs g and the premises p, whose text is a table in plain notation. That text has
+// the labels, commands and comments of s, which must have the same entries and no unread lines. If a label contradicts
+// p, as "Leader" may, all labels become comments.
+func (s *Scenario) Rewrite(g Given, p Premises) (*Scenario, error) {
+	n := s.Config.Servers
+	if !s.Config.Given.fits(n) {
+		return nil, s.Check(nil)
+	}
+	table := newPlainTable(g, n, p)
+	want := table.String()
+	table.keepWording(s.Source.Text, readRowExtras(s.Source, s.Config.Given))
+
+	labelled, err := Parse(strings.NewReader(table.String()), "")
+	if err == nil {
+		read := labelled.Premises()
+		if read.Unread == nil && read.Table(labelled.Config.Given, labelled.Config.Servers) == want {
+			return labelled, nil
+		}
+	}
+	table.numberRows()
+	return Parse(strings.NewReader(table.String()), "")
 }
 
 // Figure returns a row for each server, to print the initial logs in an exam. It returns an *[Error] if the scenario

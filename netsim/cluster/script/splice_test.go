@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"io"
 	"regexp"
 	"strings"
@@ -60,7 +61,13 @@ func TestSplicedActionsAreRefusedOrPrintAsValidLines(t *testing.T) {
 
 func TestSplicedPastedLogsDoNotPanic(t *testing.T) {
 	parse := func(text string) error {
-		_, err := ReadLogs(text)
+		sc, err := Parse(strings.NewReader(text), "")
+		if err == nil && sc.Config.Given.IsZero() {
+			return errors.New("there are no logs")
+		}
+		if err == nil {
+			_, _ = sc.Rewrite(sc.Config.Given, sc.Premises()) // it may refuse
+		}
 		return err
 	}
 	splice.Test(t, splice.Literals(t, parse, "*_test.go", "../internal/logrows/*_test.go"), parse)

@@ -1,13 +1,11 @@
 package script_test
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
 
 	"raftarium/internal/testutil/expect"
-	"raftarium/netsim/cluster/script"
 )
 
 func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
@@ -43,17 +41,8 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 			expect.Equal(t, fmt.Sprintf("Origin().Possible for %q", c.text), o.Possible, c.possible)
 			expect.Equal(t, fmt.Sprintf("Origin().Impossible for %q", c.text), o.Impossible, !c.possible)
 			expect.Contains(t, fmt.Sprintf("Origin().Reason for %q", c.text), o.Reason, c.reason)
-			pasted, err := script.ReadLogs(c.text)
-			if err != nil && c.possible {
-				t.Fatalf("ReadLogs(%q) failed: %v", c.text, err)
-			}
 			if !c.possible {
 				expect.Contains(t, fmt.Sprintf("warnings of Parse(%q)", c.text), strings.Join(sc.Warnings(), " "), c.reason)
-				if err == nil { // the editor keeps the labels, and asks about the table that it writes
-					again, _ := parse(t, pasted.Premises.Table(pasted.Given, len(pasted.Given.Logs))).Origin()
-					err = errors.New(again.Reason)
-				}
-				expect.Contains(t, fmt.Sprintf("the objection to ReadLogs(%q)", c.text), err.Error(), c.reason)
 			}
 		})
 	}

@@ -93,7 +93,7 @@ func TestFieldsTakeComposedText(t *testing.T) {
 		r.ok(r.Key(kb.Tab, kb.Tab, kb.Enter)) // Close
 		r.until("Tab, Tab and Enter close the action box", func() bool { return !r.has("field") })
 	})
-	r.part("the log editor", func(t *testing.T, r *rig) {
+	r.part("the question editor", func(t *testing.T, r *rig) {
 		r.ok(r.Key("@"))
 		r.compose("１", "１、１、２", "１、１、２")
 		r.ok(r.Key(kb.Enter, "1"))

@@ -112,8 +112,8 @@ func TestNoProofIgnoresALabelledLeader(t *testing.T) {
 			expect.Equal(t, fmt.Sprintf("%swhether entry %d can be lost", text, index), a.Decision, want)
 			expect.Equal(t, fmt.Sprintf("%sIsSafe for entry %d", text, index), v.IsSafe(raft.Index(index), raft.Term(index)), want == cluster.No)
 		}
-		pasted, _ := script.ReadLogs(text)
-		expect.DeepEqual(t, text+"the pasted leaders", append(pasted.Premises.Leaders, pasted.Premises.OldLeaders...), []raft.ID{3})
+		premises := parse(t, text).Premises()
+		expect.DeepEqual(t, text+"the leaders", append(premises.Leaders, premises.OldLeaders...), []raft.ID{3})
 	}
 
 	// S3 can append an entry of term 3, win term 5, and commit its second entry.

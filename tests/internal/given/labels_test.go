@@ -128,7 +128,6 @@ func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
 	if expect.Len(t, "steps that the label (crashed) adds", sc.Steps, 1) {
 		expect.Equal(t, "the step that the label (crashed) adds", sc.Steps[0].Action.String(), "crash s1")
 	}
-	pasted, _ := script.ReadLogs(rows)
-	expect.DeepEqual(t, "the crashed servers in pasted logs", pasted.Premises.Down, []raft.ID{1})
+	expect.DeepEqual(t, "the crashed servers in the premises", sc.Premises().Down, []raft.ID{1})
 	expect.Contains(t, "the remarks on a file with steps", strings.Join(parse(t, rows+"at 1s heal").Warnings(), " "), "doesn't crash S1")
 }

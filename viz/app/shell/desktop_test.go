@@ -221,7 +221,7 @@ func TestOnlyTheWindowsKeyListMentionsCtrlO(t *testing.T) {
 }
 
 func TestALinkWithAMistakeKeepsTheRun(t *testing.T) {
-	for _, fragment := range []string{"", "#top", "#at=soon", "#digest=0123abcd", "#s=servers%200", "#no-such-lesson", "#history=c1%200"} {
+	for _, fragment := range []string{"", "#top", "#at=soon", "#digest=0123abcd", "#s=servers%200", "#no-such-lesson"} {
 		r := open(t, laptop)
 		before := r.travel
 		r.Apply(Paste{"http://127.0.0.1:8777/" + fragment})

@@ -2,15 +2,11 @@ package shell
 
 import (
 	"slices"
-	"strings"
-
-	"golang.org/x/text/unicode/norm"
 
 	"raftarium/kv"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/library"
-	"raftarium/viz/internal/dialog/logeditor"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/cards"
@@ -18,7 +14,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file passes typed and pasted text to the open field, the log editor or the answer to "Find the bug".
+// This file passes typed and pasted text to the open field, or the answer to "Find the bug".
 
 // On-screen keyboards, dead keys and input methods only work with real HTML fields. The page therefore overlays an
 // input element on the field drawn in the canvas, and the user types into that.
@@ -33,8 +29,6 @@ type Typing struct {
 	Rect                     draw.Rect
 	// OnButton is true if the user has tabbed from the field to one of the dialog's buttons.
 	OnButton bool
-	// KeysOnly is true if there's no text to edit, because the log editor's grid treats each character as a key press.
-	KeysOnly bool
 }
 
 // inputModeOf returns the HTML inputmode for d's text field, or "" if it has none.
@@ -58,8 +52,8 @@ func (s *Shell) setFocus(node string) {
 // Typing describes the open text field as of the last layout. ok is false if there is none.
 func (s *Shell) Typing() (t Typing, ok bool) {
 	m := &s.model
-	if m.screen.Dialog() == onscreen.DialogLogs {
-		return s.typingInGrid()
+	if m.isEditing() { // see [Shell.TextArea]
+		return t, false
 	}
 	f, n := m.openField(), s.tree.Find(m.focus)
 	if m.dialogHasField() {
@@ -75,16 +69,6 @@ func (s *Shell) Typing() (t Typing, ok bool) {
 	return t, true
 }
 
-// typingInGrid presents the log editor's cursor as a field. ok is false on a touch screen, where the editor draws its
-// own keypad.
-func (s *Shell) typingInGrid() (t Typing, ok bool) {
-	n := s.tree.Find(logeditor.CursorID)
-	if n == nil || s.model.usesTouch || !s.inGrid() {
-		return t, false
-	}
-	return Typing{Label: n.Label + ", " + n.Value, Mode: "numeric", Rect: n.Rect, KeysOnly: true}, true
-}
-
 // onDialogButton reports whether the focus is on a button in a dialog with a text field.
 func (s *Shell) onDialogButton() bool {
 	return s.model.dialogHasField() && dialog.IsButton(&s.tree, s.model.focus)
@@ -94,7 +78,7 @@ func (s *Shell) onDialogButton() bool {
 // there is none, and has no side effects.
 func (s *Shell) TextAt(p draw.Point) string {
 	n := s.tree.At(p)
-	if n == nil || n.Disabled {
+	if n == nil || n.Disabled || s.model.isEditing() {
 		return ""
 	}
 	if s.model.screen.Menu() != nil && n.Role != ui.RoleMenuItem { // the tap only closes the menu
@@ -215,21 +199,24 @@ func (s *Shell) typeInField(f *widget.Field, in *ui.Input) {
 // places the caret, a drag or a click with Shift selects text, and a double click selects a word. A page leaves all that
 // to its input element.
 func (s *Shell) pointInField(in *ui.Input) bool {
-	f, line := s.model.openField(), s.ctx.FocusedField
+	f, drawn := s.model.openField(), s.ctx.FocusedField
 	mouseIsPressed := (in.Down || in.Released) && !in.Touch
 	if !s.desktop || f == nil || !mouseIsPressed {
 		return false
 	}
-	if n := s.nodeAt(in.Start); n == nil || n.ID != line.ID {
+	if n := s.nodeAt(in.Start); n == nil || n.ID != drawn.ID {
 		return false
 	}
 
 	if in.Pressed {
-		f.PointAt(line, in.Start.X, s.shiftHeld)
+		f.PointAt(drawn, in.Start, s.shiftHeld)
+		if s.model.isEditing() { // a button may have had the focus
+			s.model.focus = ""
+		}
 	}
 	if in.Dragging {
 		const extend = true
-		f.PointAt(line, in.Pointer.X, extend)
+		f.PointAt(drawn, in.Pointer, extend)
 	}
 	if in.Double {
 		f.SelectWord()
@@ -292,44 +279,6 @@ func (s *Shell) pasteKey(in *ui.Input) {
 	}
 	s.Apply(Paste{text})
 }
-
-// editorKeys handles the keyboard in the log editor. Once the user tabs to a button, keys go there until a character
-// other than a space is typed.
-func (s *Shell) editorKeys(in *ui.Input) {
-	m := &s.model
-	if m.focus == "button/logs" { // the button that opened the editor
-		m.focus = ""
-	}
-	// Japanese input methods produce full-width digits and an ideographic comma.
-	typed := strings.ReplaceAll(norm.NFKC.String(string(in.Runes)), "、", ",")
-	// A browser reports the letter of Ctrl+Z as typed. Windows reports AltGr as Ctrl and Alt.
-	if slices.ContainsFunc(in.Keys, func(k ui.Key) bool { return k.Ctrl && !k.Alt }) {
-		typed = ""
-	}
-	for _, r := range strings.ReplaceAll(typed, "@", "") { // the key that opened the editor may repeat
-		if r != ' ' {
-			m.focus = ""
-		}
-		if s.inGrid() {
-			s.Apply(logeditor.Key(r))
-		}
-	}
-	for _, k := range in.Keys {
-		editorClosed := m.screen.Dialog() != onscreen.DialogLogs // by an earlier key in this tick
-		if k.Ctrl || k.Alt || editorClosed {
-			continue
-		}
-		switch {
-		case k.Name == "Tab" || k.Name == "Escape" || !s.inGrid():
-			s.handleKey(k)
-		case logeditor.IsEditingKey(k.Name):
-			s.Apply(logeditor.Key(k.Name))
-		}
-	}
-}
-
-// inGrid reports whether keys go to the editor's grid of terms rather than to a button.
-func (s *Shell) inGrid() bool { return s.model.focus == "" || s.model.focus == logeditor.CursorID }
 
 // bugAnswerKeys handles typing the event number in "Find the bug".
 func (s *Shell) bugAnswerKeys(in *ui.Input) {

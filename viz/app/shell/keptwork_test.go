@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/format/link"
 	"raftarium/internal/testutil/expect"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
@@ -269,15 +268,6 @@ func TestAPastedLinkSetsThePresentationMode(t *testing.T) {
 	expect.Equal(t, "presenting after a link with present=1", r.presenting, true)
 	r.Apply(Paste{"#lesson-2"})
 	expect.Equal(t, "presenting after a link without it", r.presenting, false)
-}
-
-func TestAPastedLinkDoesNotDiscardTheEditorsDraft(t *testing.T) {
-	r := open(t, laptop)
-	r.Apply(Paste{"1 1\n1\n1"})
-	r.Apply(Paste{link.DefaultPage + "#lesson-1"})
-	r.tick(1)
-	expect.Contains(t, "the editor's status", r.node("editor/status").Label, "is a link", "close the editor")
-	expect.Equal(t, "the draft", r.editor.String(), "log s1 1 1\nlog s2 1\nlog s3 1\n")
 }
 
 func TestUndoAfterACoursesFileIsReadAgainRestoresTheOldText(t *testing.T) {

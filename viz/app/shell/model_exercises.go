@@ -10,9 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/dialog/logeditor"
 	"raftarium/viz/internal/frame/onscreen"
-	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
@@ -20,8 +18,7 @@ import (
 	"raftarium/viz/scene"
 )
 
-// This file handles the exercises outside the course: exam questions, the log editor, written histories and seeded
-// bugs.
+// This file handles the exercises outside the course: exam questions, written histories and seeded bugs.
 
 // An exam question asks what the current logs allow, such as whether S3 can become leader. The answer replaces the
 // cluster view. It may come with a demonstration, which is a future in which the event happens. The Practice dialog
@@ -68,7 +65,7 @@ func (m *model) askExamQuestion(question exam.Ask) {
 	m.screen.MakeRoomForAnswer()
 	m.logs.Follow()
 	m.examAnswer = &examAnswer{
-		AnswerPanel: exam.AnswerPanel{Asked: question, Answer: answer, Remarks: p.Base.Warnings()},
+		AnswerPanel: exam.AnswerPanel{Asked: question, Answer: answer, Remarks: p.Base.LogWarnings()},
 		askedAt:     p.Playhead(),
 	}
 }
@@ -173,99 +170,11 @@ func (m *model) openPracticeRun() {
 	}
 }
 
-// The log editor lets the user type each server's log as a list of terms, as in an exam, and start a run from there.
-// The "draft" is the editor's current contents.
-
-// editLogs opens the editor. It still has any draft that the user hasn't started, unless they have since opened other
-// prepared logs (Config.Given). Otherwise it gets the run's prepared logs, which a demonstration can't change, or else
-// the logs at the playhead.
-func (m *model) editLogs() {
-	c := &m.player.Base.Config
-	isOtherQuestion := m.hasInitialLogs() && m.questionOfRun() != m.editorQuestion
-	switch {
-	case m.editor.HasWork() && !isOtherQuestion:
-	case m.hasInitialLogs():
-		m.editor.Load(logeditor.WithoutInferredTerms(c.Given, c.Servers), c.Servers, m.player.Base.Premises())
-	default:
-		m.editor.Load(logeditor.LogsOf(m.view), len(m.view.Servers), script.Premises{})
-	}
-	m.showEditor()
-}
-
-// questionOfRun returns the run's prepared logs and their premises as a table.
-func (m *model) questionOfRun() string {
-	sc := m.player.Base
-	return sc.Premises().Table(sc.Config.Given, sc.Config.Servers)
-}
-
-// showEditor pauses the run and shows the draft.
-func (m *model) showEditor() {
-	if m.hasInitialLogs() {
-		m.editorQuestion = m.questionOfRun()
-	}
-	m.player.Halt()
-	showDialog{onscreen.DialogLogs}.apply(m)
-}
-
-// startFromLogs starts a paused run from the draft.
-func (m *model) startFromLogs() {
-	if !m.editor.Valid() {
-		return
-	}
-	question, err := m.editor.Scenario()
-	if err != nil {
-		m.editor.ShowProblem(err.Error())
-		return
-	}
-	o := openRequest{
-		scenario: m.setup().WithLogs(question, m.rules),
-		name:     freePlay,
-		from:     onscreen.FromLogEditor,
-		toast:    popup.Toast{Text: "Started a new run from your logs.", Silent: true}, // the caption introduces the questions
-	}
-	if err := m.inNewHistoryEntry(func() error { return m.open(o) }); err != nil {
-		m.sayError(err)
-		m.screen.CloseDialog() // it would cover the toast
-	} else {
-		m.hasOwnLogs = true
-		m.editor.Keep(false)
-	}
-	m.player.Playing = false
-	m.showRunWarnings()
-}
-
 // showRunWarnings shows the scenario's warnings, most of which concern prepared logs.
 func (m *model) showRunWarnings() {
 	if warnings := m.player.Base.Warnings(); len(warnings) > 0 {
 		m.screen.Warn(strings.Join(warnings, " "))
 	}
-}
-
-// showOriginOfLogs shows that Raft can reach the draft's logs, by opening a run that builds them up from empty.
-func (m *model) showOriginOfLogs() {
-	sc, err := m.editor.Scenario()
-	if err != nil {
-		m.editor.ShowProblem(err.Error())
-		return
-	}
-	a, err := cluster.Possible(m.code, sc)
-	if err != nil || a.Demo == nil {
-		m.editor.ShowProblem("These logs are possible, but raftarium can't show a run that produces them.")
-		return
-	}
-	o := openRequest{
-		scenario: a.Demo.Scenario,
-		name:     a.Demo.Title,
-		from:     onscreen.FromLogsOrigin,
-		toast:    popup.Toast{Text: a.Demo.Title + ".", Silent: true},
-	}
-	if err := m.inNewHistoryEntry(func() error { return m.open(o) }); err != nil {
-		m.sayError(err)
-		return
-	}
-	m.editor.Keep(true) // the run that had these logs is gone
-	m.player.Playing = false
-	m.guide.PlayDemo(guide.Demo{Title: a.Demo.Title, Last: widget.Item{Label: "Edit logs", Intent: (*model).editLogs}})
 }
 
 // A written history is a list of client operations in text form, perhaps from a lecture or exam, which the user pastes,
@@ -274,24 +183,31 @@ func (m *model) showOriginOfLogs() {
 
 func (m *model) showsWrittenHistory() bool { return m.charts.ShowsWritten(m.chart()) }
 
-// openWrittenHistory parses and checks a history, and shows the result.
+// openWrittenHistory parses and checks a history, and shows the result. One with a mistake opens in the editor.
 type openWrittenHistory struct {
 	text   string
 	linked bool // it came from the URL, so the browser already has an entry for it
 }
 
 func (i openWrittenHistory) apply(m *model) {
-	h, err := history.Read(i.text)
-	if err != nil {
-		m.showError("The history was not opened", err.Error())
-		return
+	var answer *history.Answer
+	if h, err := history.Read(i.text); err == nil {
+		answer = h.Check()
 	}
-	if i.linked {
-		m.showWritten(h.Check())
-		return
+	switch {
+	case answer == nil || answer.Refused:
+		m.editText(i.text)
+	case i.linked:
+		m.showWritten(answer)
+	default:
+		m.visitWritten(answer)
 	}
+}
+
+// visitWritten is like showWritten, but adds an entry to the browser's history.
+func (m *model) visitWritten(a *history.Answer) {
 	m.pauseAndSaveAddress()
-	m.showWritten(h.Check())
+	m.showWritten(a)
 	m.addHistoryEntry()
 }
 

@@ -341,6 +341,7 @@ func (m *model) openUserFile(f File) {
 	if m.openScenarioFile(f) && !m.goToSavedPosition() {
 		m.startFile()
 	}
+	m.editIfUnread(f.Text) // any run from the other rows is behind the editor
 }
 
 // openScenarioFile opens the user's scenario or recording, and reports whether it succeeded.

@@ -35,12 +35,3 @@ func TestAPastedScenarioWithAMistakeGetsTheParsersError(t *testing.T) {
 	r.Apply(Paste{"# mine\nservers 3\nat 1s crsh s1\n"})
 	expect.Contains(t, "the error for `crsh` in line 3", r.message.Text, ":3:", "crash")
 }
-
-func TestAPastedScenarioDoesNotDiscardTheEditorsDraft(t *testing.T) {
-	r := open(t, laptop)
-	r.Apply(Paste{"1 1\n1\n1"})
-	r.Apply(Paste{"servers 4\n"})
-	r.tick(1)
-	expect.Contains(t, "the editor's status", r.node("editor/status").Label, "close the editor")
-	expect.Equal(t, "the draft", r.editor.String(), "log s1 1 1\nlog s2 1\nlog s3 1\n")
-}

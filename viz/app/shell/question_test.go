@@ -36,54 +36,6 @@ func TestAPastedCrashIsAStateOfItsRow(t *testing.T) {
 	expect.Equal(t, "S2's state after Ctrl+Z", r.node("editor/state/2").Value, "crashed")
 }
 
-func TestUnreadLinesStayUntilTheyAreDismissed(t *testing.T) {
-	for _, size := range laptopAndPhone {
-		r := open(t, size)
-		r.Apply(Paste{"Fünf Server\n" + crashedTable + "Jetzt fällt S2 aus.\nWer gewinnt?\nWarum?"})
-		r.key("ArrowUp")
-		r.key("Escape")
-		r.key("@")
-		expect.Contains(t, "the text below the logs", r.node("editor/help").Label, "Fünf Server", "Jetzt fällt S2 aus.", "1 more")
-		expect.Contains(t, "the status", r.node("editor/status").Label, "wasn't read")
-		checkLayout(t, r)
-
-		r.click("editor/dismiss")
-		expect.Contains(t, "the text after one click", r.node("editor/help").Label, "Warum?")
-		expect.Equal(t, "Start is disabled while a line is unread", r.node("dialog/ok").Disabled, true)
-		r.click("editor/dismiss")
-		expect.Equal(t, "Start is disabled afterwards", r.node("dialog/ok").Disabled, false)
-	}
-}
-
-func TestRetypingTwoRowsSaysThatTheOthersAreGone(t *testing.T) {
-	r := open(t, editorWindow)
-	r.Apply(Paste{"S1: 1 1\nS2: 1 1\nS3: 1\nS4 (crashed): 1\nS5: 1"})
-	r.tick(1)
-	r.click("editor/1/1")
-	r.typeRows("1 1 2\n1 1 2")
-	expect.Contains(t, "the text below the logs", r.node("editor/help").Label, "removed S3, S4 and S5")
-
-	r.click("editor/keep")
-	expect.Equal(t, "the draft", r.editor.String(), "log s1 1 1 2\nlog s2 1 1 2\nlog s3 1\nlog s4 1\nlog s5 1\n")
-	expect.Equal(t, "S4's state", r.node("editor/state/4").Value, "crashed")
-}
-
-func TestRetypingLaterRowsKeepsTheOthers(t *testing.T) {
-	for rows, want := range map[string]string{
-		"S2: 1 2\nS4: 1 2\n": "log s1 1 1\nlog s2 1 2\nlog s3 1\nlog s4 1 2\nlog s5 1\n",
-		"S3: 1 2\nS4: 1 2\n": "log s1 1 1\nlog s2 1 1\nlog s3 1 2\nlog s4 1 2\nlog s5 1\n",
-		"S5: 1 2\nS1: 1 2\n": "log s1 1 2\nlog s2 1 1\nlog s3 1\nlog s4 1\nlog s5 1 2\n",
-	} {
-		r := open(t, editorWindow)
-		r.Apply(Paste{"S1: 1 1\nS2: 1 1\nS3: 1\nS4: 1\nS5: 1"})
-		r.tick(1)
-		r.click("editor/1/1")
-		r.typeRows(rows)
-		expect.Equal(t, "the draft after typing\n"+rows, r.editor.String(), want)
-		expect.Equal(t, "Start is disabled after typing\n"+rows, r.node("dialog/ok").Disabled, false)
-	}
-}
-
 func TestTheEditorChecksALeadersLabel(t *testing.T) {
 	r := open(t, editorWindow)
 	r.Apply(Paste{"S1: 1 2\nS2: 1 2\nS3 (leader, term 3): 1"})
@@ -146,8 +98,7 @@ func TestAQuestionSurvivesSaveShareAndReload(t *testing.T) {
 		"servers 3\nS1 (crashed): 1 1\nS2 (old leader, term 1): 1 1\nlog s3 1\n",
 	} {
 		pasted := open(t, laptop)
-		pasted.Apply(Paste{table})
-		pasted.key("Enter")
+		pasted.paste(table)
 		for start, r := range map[string]*rig{"pasted": pasted, "dropped": open(t, laptop)} {
 			if start == "dropped" {
 				r.openUserFile(File{Name: "a.txt", Text: table})
@@ -176,12 +127,11 @@ func TestAnEntrysCardSurvivesSaveShareAndReload(t *testing.T) {
 	}
 }
 
-func TestAnAnswersRemarksHaveNoBackticks(t *testing.T) {
+func TestAnAnswerHasNoRemarksAboutTheRun(t *testing.T) {
 	r := open(t, laptop)
-	r.openUserFile(File{Name: "a.txt", Text: crashedTable})
+	r.openUserFile(File{Name: "a.txt", Text: "Ann (crashed): 1 1\nBob: 1\nCy: 1\n"})
 	r.Apply(exam.Ask{About: script.Fact{Kind: script.FactElectable, Server: 3}})
-	r.settle()
-	expect.Contains(t, "the remark", r.node("outlook/remark/1").Label, "“crash s1”")
+	expect.DeepEqual(t, "the remarks", r.examAnswer.Remarks, []string{"Ann is S1, Bob is S2, Cy is S3."})
 }
 
 func TestAPremiseInTheEditorChangesNoSetting(t *testing.T) {

@@ -154,3 +154,24 @@ func TestALinkToTimeZeroOverridesTheFilesPosition(t *testing.T) {
 		}
 	}
 }
+
+// playAtRandom presses keys that act, play, go back and change the view, and ends with nothing open.
+func (r *rig) playAtRandom(random *rand.Rand, presses int) {
+	keys := strings.Fields("A A G F T R H | V V Escape Backspace Home ArrowLeft ArrowRight Shift+ArrowRight Space")
+	for range presses {
+		r.key(keys[random.IntN(len(keys))])
+		r.tick(random.IntN(20))
+	}
+	r.player.Halt()
+	for r.screen.Modal() || r.card != nil {
+		r.key("Escape")
+	}
+	r.settle()
+}
+
+func seedsUpTo(n uint64) (seeds []uint64) {
+	for seed := range n {
+		seeds = append(seeds, seed)
+	}
+	return seeds
+}

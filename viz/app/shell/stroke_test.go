@@ -36,7 +36,7 @@ func TestKeysPressedInOneFrameActAsInSeparateFrames(t *testing.T) {
 			}
 			slow.tick(1)
 			when := fmt.Sprintf("the keys %q in one frame, compared with one per frame", pressed)
-			expect.Equal(t, when+": the editor's text", slow.editor.String(), fast.editor.String())
+			expect.Equal(t, when+": the editor's text", slow.editor.Field.Text, fast.editor.Field.Text)
 			expect.Equal(t, when+": the open dialog", nameOf(slow.screen.Dialog()), nameOf(fast.screen.Dialog()))
 			expect.Equal(t, when+": the focus", slow.focus, fast.focus)
 			expect.DeepEqual(t, when+": the actions", slow.lines(), fast.lines())

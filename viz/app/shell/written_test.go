@@ -42,11 +42,8 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 	expect.Equal(t, "after Close: the history in the link", r.currentLink().History, "")
 }
 
-func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
+func TestADroppedHistoryOpens(t *testing.T) {
 	r := open(t, draw.Point{X: 1280, Y: 720})
-	r.openUserFile(File{Name: "h.txt", Text: "# Quiz\nc2 6 5 get x -> 1\n"})
-	expect.Equal(t, "a Get that ends before it starts: the open dialog", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
-	expect.Contains(t, "a Get that ends before it starts: the dialog's text", r.message.Text, "line 2, ", "before the start 6")
 	r.openUserFile(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
 	r.dirty = true
 	r.tick(1)

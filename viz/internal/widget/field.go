@@ -1,19 +1,25 @@
 package widget
 
 import (
+	"fmt"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"github.com/go-text/typesetting/segmenter"
 
+	"raftarium/internal/plaintext"
+	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
-// FieldBytes is the maximum length of a [Field]'s text, in bytes.
-const FieldBytes = 400
+// The maximum length of a [Field]'s text, in bytes.
+const (
+	FieldBytes     = 400       // for a single line
+	MultilineBytes = 128 << 10 // for a multiline field
+)
 
-// Field holds the state of a single-line text field. Editing the text clears the error and the selection.
+// Field holds the state of a text field. Editing the text clears the error and the selection.
 //
 // Positions are byte offsets, but the caret moves by grapheme cluster, so Backspace deletes a whole flag or accented
 // letter. The caret is stored relative to the end of the text, which is where it starts if only Text is set.
@@ -21,10 +27,15 @@ type Field struct {
 	Text  string
 	Error string // why the last submission failed
 	// Selected is true if the whole text is selected, so that typing replaces it.
-	Selected   bool
-	afterCaret int     // bytes of Text after the caret
-	extent     int     // byte offset from the caret to the selection's anchor; may be negative
-	scroll     float32 // see ui.TextField.Scroll
+	Selected bool
+	// Multiline allows line breaks and tabs, and lets Undo take back changes.
+	Multiline bool
+
+	afterCaret int        // bytes of Text after the caret
+	extent     int        // byte offset from the caret to the selection's anchor; may be negative
+	scroll     draw.Point // see ui.TextField.Scroll
+	isScrolled bool       // the user has scrolled since the caret last moved, so the caret may be out of view
+	edits      undoStack
 }
 
 // Caret returns the caret's byte offset in Text.
@@ -36,6 +47,20 @@ func (f *Field) View(id string) ui.TextField {
 	return ui.TextField{ID: id, Text: f.Text, Caret: f.Caret(), Error: f.Error, SelectedFrom: from, SelectedTo: to, Scroll: f.scroll}
 }
 
+// DrawLines draws a multiline field, and keeps the scroll position that shows its caret.
+func (f *Field) DrawLines(c Surface, r draw.Rect, id, label string) {
+	view := f.View(id)
+	view.Label = label
+	f.scroll = c.TextArea(r, view, !f.isScrolled).Scroll
+}
+
+// Scroll scrolls a multiline field without moving its caret.
+func (f *Field) Scroll(by draw.Point) {
+	f.scroll.X += by.X
+	f.scroll.Y += by.Y
+	f.isScrolled = true
+}
+
 // SelectAll selects the whole text.
 func (f *Field) SelectAll() {
 	f.Selected = f.Text != ""
@@ -43,26 +68,52 @@ func (f *Field) SelectAll() {
 	f.extent = 0
 }
 
-// Set replaces the text with before+after and puts the caret between them. It strips control characters and truncates
-// the text to [FieldBytes].
+// Set replaces the text with before+after and puts the caret between them. A field with a single line strips control
+// characters, and truncates the text to [FieldBytes].
 func (f *Field) Set(before, after string) {
-	before = sanitize(before, FieldBytes)
-	after = sanitize(after, FieldBytes-len(before))
+	if !f.Multiline {
+		before = sanitize(before, FieldBytes)
+		after = sanitize(after, FieldBytes-len(before))
+	}
 	if before+after != f.Text {
+		if f.Multiline {
+			f.edits.record(version{f.Text, f.Caret()}, version{before + after, len(before)})
+		}
 		f.Text = before + after
 		f.Error = ""
 	}
 	f.afterCaret = len(after)
 	f.Selected = false
 	f.extent = 0
+	f.isScrolled = false
 }
 
-// Insert inserts text at the caret, replacing any selection.
+// Insert inserts text at the caret, replacing any selection. A multiline field refuses text that doesn't fit, because
+// the rest could mean something else.
 func (f *Field) Insert(text string) {
 	before, after := f.unselected()
-	text = sanitize(text, FieldBytes-len(before)-len(after))
-	if text != "" {
+	if f.Multiline {
+		text = strings.ToValidUTF8(plaintext.Text([]byte(text)), "\ufffd")
+	} else {
+		text = sanitize(text, FieldBytes-len(before)-len(after))
+	}
+	switch {
+	case len(before)+len(text)+len(after) > MultilineBytes:
+		f.Error = fmt.Sprintf("Not inserted: the text can have at most %d kB.", MultilineBytes>>10)
+	case text != "":
 		f.Set(before+text, after)
+	}
+}
+
+// CanUndo reports whether Undo has a change to take back.
+func (f *Field) CanUndo() bool { return !f.edits.isEmpty() }
+
+// Undo takes back a multiline field's last change, if any.
+func (f *Field) Undo() {
+	if v, ok := f.edits.pop(); ok {
+		f.Text = v.text
+		f.Error = ""
+		f.MoveCaret(v.caret)
 	}
 }
 
@@ -77,51 +128,67 @@ func (f *Field) Key(name string) {
 	case name == "Backspace" || name == "Delete":
 		f.Set(f.unselected())
 	case name == "ArrowLeft" && from < to:
-		f.moveCaret(from)
+		f.MoveCaret(from)
 	case name == "ArrowRight" && from < to:
-		f.moveCaret(to)
-	case movesCaret(name):
-		f.moveCaret(f.destination(name))
+		f.MoveCaret(to)
+	case f.movesCaret(name):
+		f.MoveCaret(f.destination(name))
 	}
 }
 
 // ShiftKey is like Key with Shift held down, so moving the caret adjusts the selection.
 func (f *Field) ShiftKey(name string) {
-	if !movesCaret(name) {
+	if !f.movesCaret(name) {
 		f.Key(name)
 		return
 	}
 	anchor := f.anchor()
-	f.moveCaret(f.destination(name))
+	f.MoveCaret(f.destination(name))
 	f.extent = anchor - f.Caret()
 }
 
-// PointAt moves the caret to the boundary between characters that is nearest to x, given where the text was drawn. If
+// PointAt moves the caret to the boundary between characters that is nearest to p, given where the text was drawn. If
 // extend is set, it adjusts the selection, as a drag or a click with Shift does.
-func (f *Field) PointAt(line ui.FieldLine, x float32, extend bool) {
-	to := 0
-	for to < len(f.Text) {
-		next := to + firstClusterSize(f.Text[to:])
-		if middle := (line.X(f.Text[:to]) + line.X(f.Text[:next])) / 2; x < middle {
+func (f *Field) PointAt(drawn ui.FieldLayout, p draw.Point, extend bool) {
+	start, end := f.lineAround(LineStart(f.Text, drawn.Line(p.Y)))
+	to := start
+	for to < end {
+		next := to + firstClusterSize(f.Text[to:end])
+		if middle := (drawn.X(f.Text[start:to]) + drawn.X(f.Text[start:next])) / 2; p.X < middle {
 			break
 		}
 		to = next
 	}
 
 	anchor := f.anchor()
-	f.moveCaret(to)
-	f.scroll = line.Scroll // the text mustn't slip away under the pointer
+	f.MoveCaret(to)
+	f.scroll = drawn.Scroll // the text mustn't slip away under the pointer
 	if extend {
 		f.extent = anchor - to
 	}
 }
 
+// LineStart returns the byte offset of a line, counted from 0. Any line beyond the text stands for its last line.
+func LineStart(text string, line int) (offset int) {
+	for range line {
+		offset += strings.IndexByte(text[offset:], '\n') + 1
+	}
+	return offset
+}
+
+// lineAround returns the line that contains a byte offset, without its line break.
+func (f *Field) lineAround(offset int) (start, end int) {
+	rest, _, _ := strings.Cut(f.Text[offset:], "\n")
+	return strings.LastIndexByte(f.Text[:offset], '\n') + 1, offset + len(rest)
+}
+
 // SelectWord selects the word at the caret, which reaches from one space to the next.
 func (f *Field) SelectWord() {
-	from := strings.LastIndexByte(f.Text[:f.Caret()], ' ') + 1
-	word, _, _ := strings.Cut(f.Text[from:], " ")
-	f.moveCaret(from + len(word))
-	f.extent = -len(word)
+	const spaces = " \t\n"
+	from := strings.LastIndexAny(f.Text[:f.Caret()], spaces) + 1
+	length := strings.IndexAny(f.Text[from:]+" ", spaces)
+	f.MoveCaret(from + length)
+	f.extent = -length
 }
 
 // SelectedText returns the selected text, or "" if there is none.
@@ -130,23 +197,46 @@ func (f *Field) SelectedText() string {
 	return f.Text[from:to]
 }
 
-func movesCaret(key string) bool {
-	return key == "Home" || key == "End" || key == "ArrowLeft" || key == "ArrowRight"
+func (f *Field) movesCaret(key string) bool {
+	changesLine := f.Multiline && (key == "ArrowUp" || key == "ArrowDown")
+	return changesLine || key == "Home" || key == "End" || key == "ArrowLeft" || key == "ArrowRight"
 }
 
 // destination returns the offset that key would move the caret to.
 func (f *Field) destination(key string) int {
-	switch key {
-	case "Home":
-		return 0
-	case "ArrowLeft":
-		before, _ := boundariesAround(f.Text, f.Caret())
-		return before
-	case "ArrowRight":
-		_, after := boundariesAround(f.Text, f.Caret())
-		return after
+	caret := f.Caret()
+	start, end := f.lineAround(caret)
+	before, after := boundariesAround(f.Text[start:end], caret-start)
+	column := utf8.RuneCountInString(f.Text[start:caret])
+	switch {
+	case key == "ArrowLeft" && caret == start:
+		return max(start-1, 0)
+	case key == "ArrowLeft":
+		return start + before
+	case key == "ArrowRight" && caret == end:
+		return min(end+1, len(f.Text))
+	case key == "ArrowRight":
+		return start + after
+	case key == "ArrowUp" && start > 0:
+		return f.offsetOfColumn(start-1, column)
+	case key == "ArrowDown" && end < len(f.Text):
+		return f.offsetOfColumn(end+1, column)
+	case key == "Home" || key == "ArrowUp":
+		return start
 	}
-	return len(f.Text)
+	return end
+}
+
+// offsetOfColumn returns the boundary between characters that follows the given number of runes, in the line that
+// contains the byte offset inLine. If that line is shorter, it returns its end.
+func (f *Field) offsetOfColumn(inLine, column int) int {
+	offset, end := f.lineAround(inLine)
+	for column > 0 && offset < end {
+		next := offset + firstClusterSize(f.Text[offset:end])
+		column -= utf8.RuneCountInString(f.Text[offset:next])
+		offset = next
+	}
+	return offset
 }
 
 // boundariesAround returns the nearest grapheme cluster boundaries on either side of the given byte offset, stopping at
@@ -164,14 +254,16 @@ func boundariesAround(text string, offset int) (before, after int) {
 // firstClusterSize returns the length in bytes of text's first grapheme cluster. The segmenter can't be trusted beyond
 // that, because it splits a joined emoji that directly follows another emoji.
 func firstClusterSize(text string) int {
+	const maxClusterBytes = 128 // keeps a long line from taking quadratic time
 	var s segmenter.Segmenter
-	s.Init([]rune(text))
+	s.Init([]rune(text[:min(len(text), maxClusterBytes)]))
 	clusters := s.GraphemeIterator()
 	clusters.Next()
 	return min(clusters.Grapheme().LengthInBytes, len(text)) // an invalid byte counts as three
 }
 
-func (f *Field) moveCaret(to int) { f.Set(f.Text[:to], f.Text[to:]) }
+// MoveCaret puts the caret at a byte offset, and clears the selection.
+func (f *Field) MoveCaret(to int) { f.Set(f.Text[:to], f.Text[to:]) }
 
 // anchor returns the end of the selection opposite the caret, or the caret if nothing is selected.
 func (f *Field) anchor() int {

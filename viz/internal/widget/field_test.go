@@ -2,6 +2,7 @@ package widget
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -93,5 +94,54 @@ func TestKeysTreatACombinedCharacterAsOne(t *testing.T) {
 				t.Fatalf("pressing %s with the caret (|) after character %d of %+q:\n got %+q\nwant %+q", keys, at, text, got, want)
 			}
 		}
+	}
+}
+
+func TestAMultilineFieldMovesBetweenLines(t *testing.T) {
+	// Each case starts with "aé|c/d/efgh", where a slash is a line break.
+	for keys, want := range map[string]string{
+		"ArrowDown":                     "aéc/d|/efgh",
+		"ArrowDown ArrowDown":           "aéc/d/e|fgh",
+		"ArrowUp":                       "|aéc/d/efgh",
+		"ArrowDown ArrowDown ArrowDown": "aéc/d/efgh|",
+		"End ArrowRight":                "aéc/|d/efgh",
+		"ArrowDown Home Backspace":      "aéc|d/efgh",
+		"End Delete ArrowDown":          "aécd/efg|h",
+	} {
+		f := Field{Multiline: true}
+		f.Set("aé", "c\nd\nefgh")
+		for _, key := range strings.Fields(keys) {
+			f.Key(key)
+		}
+		got := strings.ReplaceAll(f.Text[:f.Caret()]+"|"+f.Text[f.Caret():], "\n", "/")
+		if got != want {
+			t.Errorf("after the keys %q, the field has %q, want %q", keys, got, want)
+		}
+	}
+}
+
+func TestUndoTakesBackALineOfTypingAtATime(t *testing.T) {
+	f := Field{Multiline: true}
+	for _, r := range "1 1\n2" {
+		f.Insert(string(r))
+	}
+	f.SelectAll()
+	f.Insert("a\tb\r\nc")
+
+	var got []string
+	for ; f.CanUndo(); f.Undo() {
+		got = append(got, f.Text)
+	}
+	want := []string{"a\tb\nc", "1 1\n2", "1 1\n", "1 1"}
+	if !slices.Equal(got, want) || f.Text != "" {
+		t.Errorf("Undo goes through %q and ends with %q, want %q and an empty field", got, f.Text, want)
+	}
+}
+
+func TestAMultilineFieldInsertsAllOfATextOrNothing(t *testing.T) {
+	f := Field{Multiline: true, Text: "1"}
+	f.Insert(strings.Repeat("1", MultilineBytes))
+	if f.Text != "1" || f.Error == "" {
+		t.Errorf("after too long a text, the field has %d bytes and the error %q, want 1 byte and an error", len(f.Text), f.Error)
 	}
 }

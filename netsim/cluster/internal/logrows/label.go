@@ -277,3 +277,28 @@ func isName(word string) bool {
 	first, _ := utf8.DecodeRuneInString(word)
 	return unicode.IsLetter(first) && !strings.ContainsFunc(word, isSign) && !slices.ContainsFunc(letterRuns(word), isKeyword)
 }
+
+// Label returns r's name, followed by the keywords that the name doesn't already contain, as in "Leader (term 3)".
+func (r Row) Label() string {
+	inName, _ := parseLabel(r.Name) // a name that is no label contains no keywords
+	var keywords []string
+	if r.Leader && !inName.Leader {
+		keywords = append(keywords, "leader")
+	}
+	if r.OldLeader && !strings.Contains(strings.ToLower(r.Name), "leader") {
+		keywords = append(keywords, "old leader")
+	}
+	if r.Candidate && !inName.Candidate {
+		keywords = append(keywords, "candidate")
+	}
+	if r.HasTerm {
+		keywords = append(keywords, fmt.Sprint("term ", r.Term))
+	}
+	if r.Down && !inName.Down {
+		keywords = append(keywords, "crashed")
+	}
+	if keywords == nil {
+		return r.Name
+	}
+	return r.Name + " (" + strings.Join(keywords, ", ") + ")"
+}

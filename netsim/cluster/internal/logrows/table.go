@@ -435,6 +435,7 @@ func (t *table) result() LogSet {
 		t.remark("Ignored: %s.", ignored)
 	}
 	for _, r := range t.rows {
+		r.Line = r.line.Number
 		t.set.add(r.Row)
 		if r.Doubt != nil {
 			t.set.Unread = append(t.set.Unread, r.line.Unread(r.Doubt))

@@ -105,7 +105,7 @@ const (
 	DialogLibrary            // the lessons, puzzles and scenarios
 	DialogSearch             // the library, with its search field active
 	DialogPractice           // a generated exam question
-	DialogLogs               // the log editor
+	DialogLogs               // the question editor
 	DialogPuzzleRules        // a recap of all the puzzles' rules
 )
 

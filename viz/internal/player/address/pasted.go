@@ -5,12 +5,13 @@ import (
 	"strings"
 
 	"raftarium/internal/plaintext"
+	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 )
 
 // IsRun reports whether pasted text is meant as a scenario or a recording. A scenario that only sets up logs doesn't
-// count, because it belongs in the log editor. One with a mistake counts if it begins like a scenario, so that the user
+// count, because it belongs in the question editor. One with a mistake counts if it begins like a scenario, so that the user
 // gets the parser's error.
 func IsRun(text string) bool {
 	if recording.Is(text) {
@@ -19,18 +20,22 @@ func IsRun(text string) bool {
 	if sc, err := script.Parse(strings.NewReader(text), ""); err == nil {
 		return describesRun(sc)
 	}
-	if _, err := script.ReadLogs(text); err == nil {
+	if textkind.Of(text) == textkind.Logs {
 		return false
 	}
 	sc, err := script.Parse(strings.NewReader(plaintext.FirstStatement(text)), "")
 	return err == nil && describesRun(sc)
 }
 
-// describesRun reports whether sc has more than the log editor can hold.
+// describesRun reports whether sc has more than the question editor can hold.
 func describesRun(sc *script.Scenario) bool {
-	hasActions := (len(sc.Steps) > 0 && !IsQuestion(sc)) || len(sc.Futures) > 0
 	hasOnlySettings := len(sc.Set) > 0 && sc.Config.Given.IsZero()
-	return hasActions || hasOnlySettings || len(sc.Config.Without) > 0
+	return hasOnlySettings || HasActions(sc)
+}
+
+// HasActions reports whether sc does anything that a question can't state, or switches a rule off.
+func HasActions(sc *script.Scenario) bool {
+	return (len(sc.Steps) > 0 && !IsQuestion(sc)) || len(sc.Futures) > 0 || len(sc.Config.Without) > 0
 }
 
 // IsQuestion reports whether sc has initial logs, and no steps apart from crashes and a partition at 0s. Those steps

@@ -1,6 +1,7 @@
 package script_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -21,7 +22,23 @@ func parse(t *testing.T, text string) *script.Scenario {
 	return sc
 }
 
-func TestReadLogsAcceptsCommonFormats(t *testing.T) {
+// readLogs returns the logs in a text, with a row for each server, or the reason why a question gets no answer.
+func readLogs(text string) (script.Given, error) {
+	sc, err := script.Parse(strings.NewReader(text), "f")
+	if err != nil {
+		return script.Given{}, err
+	}
+	g := sc.Config.Given
+	if g.IsZero() {
+		return g, errors.New("there are no logs")
+	}
+	for len(g.Logs) < sc.Config.Servers {
+		g.Logs = append(g.Logs, nil)
+	}
+	return g, sc.Premises().Check(script.AboutAll)
+}
+
+func TestAQuestionAcceptsCommonFormats(t *testing.T) {
 	for _, text := range []string{
 		"1 1 2\n1\n-", "1 1 2\r\n1\r\n-\r\n", "Server 1: 1, 1, 2\nServer 2: 1\nServer 3:", "(a)\t1\t1\t2\n(b)\t1\t\t\n(c)\t\t\t",
 		"| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | - | - |\n| S3 | | | |",
@@ -30,22 +47,22 @@ func TestReadLogsAcceptsCommonFormats(t *testing.T) {
 		"s1 = [1,1,2]\n\ns2 = [1]\ns3 = []", "servers 3\nlog s1 1 1 2\nlog s2 1",
 	} {
 		const want = "log s1 1 1 2\nlog s2 1\nlog s3\n"
-		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != want {
-			t.Errorf("ReadLogs(%q) = %q, %v; want %q", text, g.Given, err, want)
+		if g, err := readLogs(text); err != nil || g.String() != want {
+			t.Errorf("readLogs(%q) = %q, %v; want %q", text, g, err, want)
 		}
 	}
 	for _, text := range []string{"1 2\n1", "S1 1 2\nS2 1", "leader: 1 2\nfollower: 1"} {
 		const want = "log s1 1 2\nlog s2 1\n"
-		if g, err := script.ReadLogs(text); err != nil || g.Given.String() != want {
-			t.Errorf("ReadLogs(%q) = %q, %v; want %q, with no row taken for a heading", text, g.Given, err, want)
+		if g, err := readLogs(text); err != nil || g.String() != want {
+			t.Errorf("readLogs(%q) = %q, %v; want %q, with no row taken for a heading", text, g, err, want)
 		}
 	}
 }
 
-func TestReadLogsRefusesMalformedOrOversizedLogs(t *testing.T) {
+func TestAQuestionRefusesMalformedOrOversizedLogs(t *testing.T) {
 	for _, text := range []string{"", "hello", "1 x 2", "1 0", "1 -2", "1 - 2", "log s1 x", strings.Repeat("1\n", 26), strings.Repeat("1 ", 101)} {
-		if g, err := script.ReadLogs(text); err == nil {
-			t.Errorf("ReadLogs(%q) = %q, want an error", text, g.Given)
+		if g, err := readLogs(text); err == nil {
+			t.Errorf("readLogs(%q) = %q, want an error", text, g)
 		}
 	}
 }
@@ -87,13 +104,8 @@ func TestPrintedCurrentTermsAreRead(t *testing.T) {
 		"Candidate for term 3: 1 1\nFollower (current term: 2): 1", "S1 (term 3): 1 1\nS2: 1\nterm s2 2", "log s1 1 1\nterm s1 3\nS2 (term 2): 1\ncommitted 0",
 	} {
 		const want = "log s1 1 1\nlog s2 1\nterm s1 3\nterm s2 2\n"
-		pasted, err := script.ReadLogs(text)
 		g := parse(t, text).Config.Given
 		expect.Equal(t, fmt.Sprintf("logs and terms from Parse(%q)", text), g.String(), want)
-		if err != nil {
-			t.Fatalf("ReadLogs(%q) failed: %v", text, err)
-		}
-		expect.Equal(t, fmt.Sprintf("logs and terms from ReadLogs(%q)", text), pasted.Given.String(), want)
 	}
 }
 
@@ -143,8 +155,8 @@ func TestRandomTextIsReadOrRefused(t *testing.T) {
 		for range 1 + random.IntN(12) {
 			text += pieces[random.IntN(len(pieces))]
 		}
-		if p, err := script.ReadLogs(text); err == nil && slices.Contains(slices.Concat(p.Given.Logs...), 0) {
-			t.Fatalf("ReadLogs(%q) gives the logs %v, want no entry of term 0", text, p.Given.Logs)
+		if p, err := readLogs(text); err == nil && slices.Contains(slices.Concat(p.Logs...), 0) {
+			t.Fatalf("readLogs(%q) gives the logs %v, want no entry of term 0", text, p.Logs)
 		}
 		if sc, err := script.Parse(strings.NewReader(text), "f"); err == nil {
 			sc.Warnings()
@@ -152,11 +164,11 @@ func TestRandomTextIsReadOrRefused(t *testing.T) {
 	}
 }
 
-func TestDifferentCommandsGetAWarningInARunAndAnErrorInTheEditor(t *testing.T) {
+func TestDifferentCommandsGetAWarningInARunAndAnErrorInAQuestion(t *testing.T) {
 	const rows = "S1: 1(x=2)\nS2: 1(x=3)\nS3: -\n"
 	for _, text := range []string{rows, "servers 3\n" + rows} {
-		_, err := script.ReadLogs(text)
-		expect.Contains(t, fmt.Sprintf("the error of ReadLogs(%q)", text), fmt.Sprint(err), "Log Matching")
+		_, err := readLogs(text)
+		expect.Contains(t, fmt.Sprintf("the error of readLogs(%q)", text), fmt.Sprint(err), "Log Matching")
 		expect.Contains(t, fmt.Sprintf("the warnings for %q", text), strings.Join(parse(t, text).Warnings(), " "), "Log Matching")
 	}
 }
@@ -191,17 +203,15 @@ func TestRowWithAGenericCornerCellIsAHeading(t *testing.T) {
 		}
 		text += f.end
 
-		pasted, err := script.ReadLogs(text)
-		if err != nil || fmt.Sprint(pasted.Given.Logs) != fmt.Sprint(want) {
-			t.Errorf("ReadLogs(%q) = %v, %v; want %v", text, pasted.Given.Logs, err, want)
-			continue
-		}
-		if strings.Contains(fmt.Sprint(pasted.Remarks), "first row") {
-			t.Errorf("%q has the remarks %q, want none about the first row", text, pasted.Remarks)
-		}
 		sc, err := script.Parse(strings.NewReader(text), "f")
 		if err != nil {
 			t.Fatalf("Parse(%q) failed: %v", text, err)
+		}
+		if err := sc.Premises().Check(script.AboutElections); err != nil {
+			t.Errorf("the file %q gets no answer: %v", text, err)
+		}
+		if remarks := sc.Remarks(); strings.Contains(fmt.Sprint(remarks), "first row") {
+			t.Errorf("%q has the remarks %q, want none about the first row", text, remarks)
 		}
 		if fmt.Sprint(sc.Config.Given.Logs) != fmt.Sprint(want) {
 			t.Errorf("the file %q: got the logs %v, want %v", text, sc.Config.Given.Logs, want)
