@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/onscreen"
@@ -162,4 +163,20 @@ func TestAReloadDoesNotTurnARefusalIntoAnAnswer(t *testing.T) {
 	r.Apply(exam.Ask{About: script.Fact{Kind: script.FactElectable, Server: 3}})
 	expect.Contains(t, "the message", r.message.Text, "Jetzt fällt S2 aus.")
 	expect.Equal(t, "the message has backticks", strings.Contains(r.message.Text, "`"), false)
+}
+
+func TestLastingFaultsSurviveADemonstrationAndAReload(t *testing.T) {
+	r := open(t, laptop).paste("S1 (crashed): 1 1\nS2: 1 1\nS3: 1\nfaults last")
+	r.Apply(exam.Ask{About: script.Fact{Kind: script.FactElectable, Server: 2}})
+	end := endDemo{r.examAnswer.askedAt}
+	r.pressNodes("outlook/show")
+	r.toLastStop()
+	r.Apply(end)
+
+	for range 2 {
+		r = r.afterReload()
+		r.Apply(exam.Ask{About: script.Fact{Kind: script.FactElectable, Server: 1}})
+		expect.Contains(t, "the premises", strings.Join(r.examAnswer.Answer.Premises, " "), "never restarts")
+		expect.Equal(t, "whether the crashed S1 can win", r.examAnswer.Answer.Decision, cluster.No)
+	}
 }

@@ -65,6 +65,20 @@ func (p *answerPanel) showUnread(unread []notation.Unread, goTo func(line int), 
 	}
 }
 
+// addExamples shows how to write each kind of question.
+func (p *answerPanel) addExamples(examples []notation.Example) {
+	for i, example := range examples {
+		id := "editor/notation/" + strconv.Itoa(i+1)
+		p.addParagraph(id, "Write "+example.Kind+" like this:", p.c.Theme.Dim)
+		height := p.c.ParagraphHeight(p.width, example.Text, draw.Mono, ui.SizeSmall)
+		p.rows = append(p.rows, widget.Row{Height: height + rowGap, Draw: func(r draw.Rect) {
+			r.W = p.width
+			p.c.Paragraph(r, example.Text, draw.Mono, ui.SizeSmall, p.c.Theme.Dim)
+			p.c.Add(ui.Node{ID: id + "/text", Role: ui.RoleText, Label: example.Text, Rect: r})
+		}})
+	}
+}
+
 // showOffers introduces the two kinds of question. A click on an offer calls insert with its text.
 func (p *answerPanel) showOffers(offers []offer, insert func(text string)) {
 	p.heading = "Type or paste a question."

@@ -134,6 +134,7 @@ func (e *Editor) answer(c widget.Surface, width float32, run *cluster.View) *ans
 		p.showVerdict(&verdict{heading: "Checking…"})
 	case e.reading.unread != nil:
 		p.showUnread(e.reading.unread, e.goToLine, e.commentOutUnread)
+		p.addExamples(e.reading.examples())
 	case e.verdict.heading == "":
 		p.showOffers(offersFor(run), func(text string) { e.Replace(e.Field.Text + text) })
 	default:

@@ -17,6 +17,7 @@ import (
 // reading is what a text says. It has logs, a history or neither. If lines are unread, those come from the other lines.
 type reading struct {
 	text string
+	kind textkind.Kind
 
 	logs     *script.Scenario
 	premises script.Premises // of logs
@@ -46,7 +47,7 @@ const notAQuestion = "The editor takes logs, with crashes and a partition at 0s,
 	"To open a scenario or a recording, close the editor and paste it again."
 
 func readAs(kind textkind.Kind, text string) reading {
-	r := reading{text: text}
+	r := reading{text: text, kind: kind}
 	var err error
 	switch {
 	case plaintext.FirstStatement(text) == "":
@@ -129,6 +130,17 @@ func (r *reading) size() (n int) {
 		}
 	}
 	return n
+}
+
+// examples returns an example of each kind of question that the text may be meant as.
+func (r *reading) examples() []notation.Example {
+	switch r.kind {
+	case textkind.History:
+		return []notation.Example{notation.HistoryExample}
+	case textkind.Unknown:
+		return []notation.Example{notation.LogsExample, notation.HistoryExample}
+	}
+	return []notation.Example{notation.LogsExample}
 }
 
 // isWholeTable reports whether a table of the logs would say all that the text does.

@@ -47,7 +47,8 @@ func Resolve(l link.Start, library Library) (Target, error) {
 }
 
 // Base returns the scenario from which the user made run, the scenario in l. It returns nil if l doesn't say, as in a
-// shared link, or if someone has edited the run's settings in the address.
+// shared link, or if someone has edited the run's settings in the address. If that scenario is a table whose faults
+// last, run gets its text, because a run's own text can't say so.
 func Base(l link.Start, run *script.Scenario) *script.Scenario {
 	text := l.Reload.Base
 	if text == "" || l.Scenario == "" {
@@ -56,6 +57,9 @@ func Base(l link.Start, run *script.Scenario) *script.Scenario {
 	base, err := script.Parse(strings.NewReader(text), run.Source.Name)
 	if err != nil || !reflect.DeepEqual(base.Config, run.Config) {
 		return nil
+	}
+	if base.Premises().Lasting {
+		run.Source = base.Source
 	}
 	base.Source = run.Source // its comments hold the title, the hints and any test failure
 	return base

@@ -9,7 +9,7 @@ import (
 )
 
 // WithoutRemarks returns an exam question without its comments, apart from the directives. Teachers keep their
-// solutions in comments, so no link may contain those.
+// solutions in comments, so no link may contain those. A saved position goes too, because a link has its own.
 func WithoutRemarks(question string) string { return notation.Uncommented(question, isDirective) }
 
 // directivesOf returns a question's directives, each on a line of its own.
