@@ -74,8 +74,16 @@ check_out_as_on_windows() {
 
 # print_failures extracts the failures from the `go test -v` output in file $1.
 print_failures() {
-  # A test's messages come before its result line, while panics and build errors come after.
-  grep -a -E -B40 -A20 -e '--- FAIL' -e '^panic:' -e '^FAIL' "$1" | grep -a -v -e '^=== ' -e '--- PASS' || cat "$1"
+  grep -a -E -B10 -A40 -e '^panic:' -e '^fatal error:' -e '^# ' "$1" | grep -a -v -e '^=== ' -e '--- PASS' || true
+  # Parallel tests take turns in the output. Each turn begins with a line like "=== NAME TestX".
+  awk '
+    /^=== /         { test = $3; next }
+    /^ *--- FAIL/   { print; printf "%s", said[$3]; next }
+    /^ *--- /       { next }
+    /^FAIL[ \t]/    { print }
+    /^(ok|FAIL)[ \t]/ { split("", said); next }
+                    { said[test] = said[test] $0 "\n" }
+  ' "$1" | grep -a . || tail -n 100 "$1"
 }
 
 # without_skips runs a command whose output is in `go test -v` format. It exits if any test fails or is skipped for

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -52,13 +53,14 @@ var smallProgram = sync.OnceValue(func() string {
 	return must(must(build.Find(smallLab)).Build(context.Background(), build.Options{Package: "counter", Probe: probeSource, Temp: scratch}))
 })
 
-// small returns a runner for the small Raft with a bug. It has one job, because most searches fail in their first run,
-// and a second job's run would be wasted.
+// small returns a runner for the small Raft with a bug. It has few jobs, because most searches fail in their first run,
+// and the other jobs' runs are wasted.
 func small(t *testing.T, bug string, seeds int, tests ...string) *runner {
 	slow.Test(t, "builds a lab")
 	t.Setenv("BUG", bug)
+	jobs := min(max(runtime.NumCPU()/2, 1), 3)
 	r := &runner{program: smallProgram(), temp: scratch, Options: Options{
-		Tree: must(build.Find(smallLab)), Tests: tests, Config: script.DefaultConfig(), Jobs: 1, Time: defaultTime, Memory: defaultMemory,
+		Tree: must(build.Find(smallLab)), Tests: tests, Config: script.DefaultConfig(), Jobs: jobs, Time: defaultTime, Memory: defaultMemory,
 		Out: t.TempDir(), Program: "raftarium", SavePrints: true, Progress: func(int, int) {},
 	}}
 	for i := range seeds {
