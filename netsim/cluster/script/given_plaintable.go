@@ -11,6 +11,7 @@ import (
 	"raftarium/internal/plaintext/notation"
 	"raftarium/internal/words"
 	"raftarium/netsim/cluster/internal/logrows"
+	"raftarium/raft"
 )
 
 // plainTable writes logs and their premises in the plainest notation:
@@ -20,8 +21,10 @@ import (
 //	Bob (crashed):        1 1
 //	committed 1
 type plainTable struct {
-	rows     []plainRow
-	premises []string // the lines below the rows
+	rows      []plainRow
+	committed raft.Index
+	partition [][]raft.ID
+	lasting   bool
 	// above and below are the comment lines around the table.
 	above, below []string
 }
@@ -34,18 +37,9 @@ type plainRow struct {
 }
 
 func newPlainTable(g Given, n int, p Premises) *plainTable {
-	t := new(plainTable)
+	t := &plainTable{committed: g.Committed, partition: p.Partition, lasting: p.Lasting}
 	for _, id := range FirstServers(n) {
 		t.rows = append(t.rows, plainRow{Row: p.row(g, id)})
-	}
-	if g.Committed > 0 {
-		t.premises = append(t.premises, fmt.Sprint("committed ", g.Committed))
-	}
-	if p.Partition != nil {
-		t.premises = append(t.premises, partitionOf(p.Partition).String())
-	}
-	if p.Lasting {
-		t.premises = append(t.premises, faultsLast)
 	}
 	return t
 }
@@ -103,7 +97,40 @@ func (t *plainTable) String() string {
 		lines = append(lines, row.above...)
 		lines = append(lines, strings.TrimSpace(rows[i]+" "+row.beside))
 	}
-	return strings.Join(slices.Concat(lines, t.premises, t.below), "\n") + "\n"
+	return strings.Join(slices.Concat(lines, t.premiseLines(), t.below), "\n") + "\n"
+}
+
+// premiseLines returns the lines below the rows.
+func (t *plainTable) premiseLines() (lines []string) {
+	if t.committed > 0 {
+		lines = append(lines, fmt.Sprint("committed ", t.committed))
+	}
+	var groups []string
+	for _, group := range t.partition {
+		var names []string
+		for _, id := range group {
+			names = append(names, t.nameInPartition(id))
+		}
+		groups = append(groups, strings.Join(names, " "))
+	}
+	if groups != nil {
+		lines = append(lines, "partition "+strings.Join(groups, " | "))
+	}
+	if t.lasting {
+		lines = append(lines, faultsLast)
+	}
+	return lines
+}
+
+// nameInPartition returns a server's own label if no other row has it, and otherwise a name like "s1".
+func (t *plainTable) nameInPartition(id raft.ID) string {
+	for _, row := range t.rows {
+		isShared := slices.ContainsFunc(t.rows, func(other plainRow) bool { return other.ID != id && other.Name == row.Name })
+		if row.ID == id && row.Name != words.Name(id) && !isShared {
+			return row.Name
+		}
+	}
+	return id.String()
 }
 
 // alignedRows returns the line of indexes, and each row's label and entries, in columns.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
@@ -73,7 +74,8 @@ func TestAQuestionIsWrittenInATextArea(t *testing.T) {
 	r.wantVerdict("Raft can produce these logs.")
 	r.ok(r.Key(kb.Tab))
 	r.untilEqual("the text area has the focus after Tab", hasFocus, "false")
-	r.click("dialog/ok")
+	r.click("editor/text")
+	r.send(chromedp.KeyEvent(kb.Enter, chromedp.KeyModifiers(chromedp.ModifierCtrl)))
 	r.state("three logs, with 3 entries on S1", func(s State) bool { return len(s.Servers) == 3 && s.Servers[0].Last == 3 })
 	r.untilEqual("the text area is hidden after Start", element("#question")+".hidden", "true")
 }
@@ -130,7 +132,7 @@ func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
 	t.Parallel()
 	r := open(t, View{Width: 1366, Height: 657, Scale: small}, start(quiet))
 	// No frame can run during a script. The ! stands for Control and Enter.
-	_, err := Eval[bool](r.Page, `[...'@1 2/1/1 3!'].every((c) => {
+	_, err := Eval[bool](r.Page, `[...'@1 1/1/1 3!'].every((c) => {
 		const key = '/!'.includes(c) ? 'Enter' : c;
 		const code = {'@': 'Digit2', '/': 'Enter', '!': 'Enter', ' ': 'Space'}[c] || 'Digit' + c;
 		for (const type of ['keydown', 'keyup']) {

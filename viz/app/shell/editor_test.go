@@ -245,6 +245,12 @@ func TestALinkLeavesOutAQuestionsComments(t *testing.T) {
 	}
 }
 
+func TestSaveKeepsAQuestionsLabelsCommandsAndComments(t *testing.T) {
+	r := open(t, laptop).paste("Ann: 1(add) 2(mov) # newest\nBob: 1(add)\nCy: 1(add)\n# Solution: Ann")
+	r.shortcut("S")
+	expect.Contains(t, "the saved file", r.host.saved, "Ann:   1(add) 2(mov) # newest\n", "# Solution: Ann\n")
+}
+
 func TestTheMouseAndTheWheelReachEveryLine(t *testing.T) {
 	r := open(t, laptop)
 	r.Apply(Paste{strings.Repeat("# a comment\n", 60) + "S1:\t1\nS2: 1"})

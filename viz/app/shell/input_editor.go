@@ -15,10 +15,6 @@ import (
 // character other than a space is typed.
 func (s *Shell) editorKeys(in *ui.Input) {
 	m := &s.model
-	if slices.Contains(in.Keys, ui.Key{Name: "Enter", Ctrl: true}) {
-		s.Apply(questioneditor.Start{})
-		return
-	}
 	// A browser reports the letter of Ctrl+Z as typed. Windows reports AltGr as Ctrl and Alt.
 	if slices.ContainsFunc(in.Keys, func(k ui.Key) bool { return k.Ctrl && !k.Alt }) {
 		return

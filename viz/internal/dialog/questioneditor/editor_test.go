@@ -86,7 +86,7 @@ Ann:           1(x=1) 2(y=2) # newest
 Bob (crashed): 1(x=1)
 Cy:            -
 committed 1
-partition s1 | s2 s3
+partition Ann | Bob Cy
 faults last
 # why?
 `
@@ -147,8 +147,11 @@ func TestAClickKeepsEverythingElse(t *testing.T) {
 			t.Fatalf("%sand gets %q, want it read", when, e.summary())
 		}
 		expect.Equal(t, when+"and means", e.reading.premises.Table(e.reading.logs.Config.Given, 3), premises.Table(given, 3))
-		for _, kept := range []string{"# note", "(x=1)", "(put(x,2))", "Ann", "Follower B", "(b)"} {
+		for _, kept := range []string{"# note", "(x=1)", "(put(x,2))"} {
 			expect.Equal(t, when+"and has as many of "+kept, strings.Count(e.Field.Text, kept), strings.Count(text, kept))
+		}
+		for _, label := range []string{"Ann", "Follower B", "(b)"} {
+			expect.Equal(t, when+"and has the label "+label, strings.Contains(e.Field.Text, label), strings.Contains(text, label))
 		}
 		for range 4 {
 			e.Field.Undo()

@@ -62,7 +62,10 @@ func (p *logsPicture) row(c widget.Surface, room draw.Rect) widget.Row {
 	b.cell.Y = float32(int(draw.Clamp((room.H-c.Size(indexesHeight))/float32(len(servers)), c.Size(minRowHeight), c.Size(maxRowHeight))))
 	b.textSize = draw.Clamp(float32(int(0.42*min(b.cell.X, b.cell.Y)/c.Size(1))), ui.SizeSmall, 19)
 
-	columns := max(int((room.W-b.names)/b.cell.X), 1)
+	columns := int((room.W - b.names) / b.cell.X)
+	if columns < longest {
+		columns = max(columns-1, 1) // leaves room to show that a log continues
+	}
 	blocks := (longest + columns - 1) / columns
 	blockHeight := c.Size(indexesHeight) + b.cell.Y*float32(len(servers))
 	return widget.Row{Height: blockHeight * float32(blocks), Draw: func(r draw.Rect) {
@@ -174,5 +177,8 @@ func (p *logsPicture) drawEntries(c widget.Surface, b block, r draw.Rect, id raf
 		c.Text(cell.Center(), fmt.Sprint(term), draw.SansBold, b.textSize, draw.Center, cell.W, ink)
 		label := fmt.Sprintf("Entry %d of %s", index, words.Name(id))
 		c.Add(ui.Node{ID: fmt.Sprintf("editor/%d/%d", id, index), Role: ui.RoleImage, Label: label, Value: value, Rect: cell})
+	}
+	if len(log) > int(b.last) {
+		c.Text(b.cellAt(r, b.last+1).Center(), "…", draw.SansBold, b.textSize, draw.Center, 0, th.Dim)
 	}
 }
