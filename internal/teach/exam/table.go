@@ -22,6 +22,11 @@ func IsTable(sc *script.Scenario) bool {
 	return !sc.Config.Given.IsZero() && !sc.HasStep(tellsStory)
 }
 
+// HasActions reports whether sc does anything that a table can't state, or switches a rule off.
+func HasActions(sc *script.Scenario) bool {
+	return (len(sc.Steps) > 0 && !IsTable(sc)) || len(sc.Futures) > 0 || len(sc.Config.Without) > 0
+}
+
 // OpenTable returns the session in which to ask questions about a table. Its faults are still ahead. It has the terms of
 // [WithPossibleTerms], and no load, so an example shows only the commands that it needs.
 func OpenTable(code cluster.Code, table *script.Scenario) (*cluster.Session, error) {

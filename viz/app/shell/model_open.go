@@ -9,6 +9,7 @@ import (
 
 	"raftarium/internal/format/link"
 	"raftarium/internal/format/opener"
+	"raftarium/internal/teach/exam"
 	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/check"
@@ -68,7 +69,7 @@ func (m *model) open(o openRequest) error {
 	if o.base != nil { // only now, because the guide looks for stops in the futures that the run really has
 		m.played.Base = o.base
 	}
-	if o.recording == nil && address.IsQuestion(o.scenario) { // its faults are part of the initial state
+	if o.recording == nil && exam.IsTable(o.scenario) { // its faults are part of the initial state
 		for range o.scenario.Steps {
 			m.travel.Step()
 		}

@@ -7,10 +7,10 @@ import (
 
 	"raftarium/internal/plaintext"
 	"raftarium/internal/plaintext/notation"
+	"raftarium/internal/teach/exam"
 	"raftarium/internal/teach/history"
 	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/player/address"
 	"raftarium/viz/internal/widget"
 )
 
@@ -75,7 +75,7 @@ func (r *reading) readLogs() error {
 	switch {
 	case err != nil:
 		return err
-	case address.HasActions(sc):
+	case exam.HasActions(sc):
 		r.problem = notAQuestion
 	case len(sc.Config.Given.Logs) == 0:
 		r.problem = "Add a row for each server, like `S1: 1 1 2`."
