@@ -251,6 +251,32 @@ func TestSaveKeepsAQuestionsLabelsCommandsAndComments(t *testing.T) {
 	expect.Contains(t, "the saved file", r.host.saved, "Ann:   1(add) 2(mov) # newest\n", "# Solution: Ann\n")
 }
 
+func TestAPageStaysAwakeForTheVerdictOnALargeQuestion(t *testing.T) {
+	text := strings.Repeat(strings.Repeat("1 ", 20)+"\n", 25) + "# "
+	s, err := New(Options{Code: code, Host: &hostWithTextArea{}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &rig{Shell: s, model: &s.model, t: t, size: laptop}
+	r.Apply(Paste{text})
+	r.tick(2 * TicksPerSecond)
+	for range 2 * TicksPerSecond {
+		text += "x"
+		r.EditText(text)
+		r.do(Tick{})
+	}
+	expect.Equal(t, "the status while typing", r.editorStatus(), "Checking…")
+
+	for i := 0; i < TicksPerSecond && !r.Idle(); i++ {
+		r.do(Tick{})
+	}
+	expect.Equal(t, "the status once the page may sleep", r.editorStatus(), "Raft can produce these logs.")
+}
+
+type hostWithTextArea struct{ memory }
+
+func (*hostWithTextArea) UndoText() {}
+
 func TestTheMouseAndTheWheelReachEveryLine(t *testing.T) {
 	r := open(t, laptop)
 	r.Apply(Paste{strings.Repeat("# a comment\n", 60) + "S1:\t1\nS2: 1"})

@@ -76,11 +76,10 @@ func (s *Shell) TextArea() TextArea {
 
 // EditText sets the question editor's text to what the host's text area has, and gives that the focus.
 func (s *Shell) EditText(text string) {
-	if text != s.model.editor.Field.Text {
-		s.model.editor.Field.Set(text, "")
-	}
-	s.model.focus = ""
-	s.dirty = true
+	m := &s.model
+	s.dirty = s.dirty || m.focus != "" || !m.editor.LooksTheSame()
+	m.focus = ""
+	m.editor.Field.Set(text, "")
 }
 
 // RestoreEditor brings back the question editor as it was before a reload. Call it after any [Shell.OpenAddress].

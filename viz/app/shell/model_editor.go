@@ -18,6 +18,11 @@ import (
 
 func (m *model) isEditing() bool { return m.screen.Dialog() == onscreen.DialogLogs }
 
+func (m *model) hasTextArea() bool {
+	_, ok := m.host.(TextAreaHost)
+	return ok
+}
+
 // editQuestion opens the editor. It keeps its text, unless the user has since opened another question.
 func (m *model) editQuestion() {
 	if question := m.questionOnScreen(); question != "" && question != m.editedQuestion {

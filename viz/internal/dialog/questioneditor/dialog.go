@@ -152,7 +152,7 @@ func (e *Editor) drawButtons(c widget.Surface, footer draw.Rect) {
 	c.ButtonInRow(&footer, ui.Button{ID: c.On("editor/clear", func() { e.Replace("") }), Label: "Clear", Disabled: e.Field.Text == ""})
 
 	// While the verdict is delayed, pressing Start runs the search.
-	isRefused := e.verdict != nil && e.verdict.start == nil
+	isRefused := e.verdict != nil && !e.verdict.canStart
 	start := ui.Button{ID: c.On("dialog/ok", Start{}), Label: "Start", Kind: ui.Primary, Centered: true, Disabled: isRefused}
 	c.Button(widget.CutRight(&footer, c.Size(startWidth)), start)
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"raftarium/internal/plaintext"
+	"raftarium/internal/teach/exam"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/widget"
@@ -41,7 +42,7 @@ func New() Editor {
 // The most entries or operations with which each step fits between two keystrokes in a browser. With more, that step
 // waits until the user hasn't typed for pauseTicks.
 const (
-	maxInstantReading = 200
+	maxInstantReading = 100
 	maxInstantVerdict = 60
 	pauseTicks        = 15
 )
@@ -74,8 +75,15 @@ func (e *Editor) settle() {
 	}
 }
 
+// IsWaiting reports whether the verdict awaits a pause in the typing.
+func (e *Editor) IsWaiting() bool { return e.verdict == nil }
+
+// LooksTheSame reports whether typing changes nothing beside the text, because a large question awaits a pause.
+func (e *Editor) LooksTheSame() bool { return e.IsWaiting() && e.reading.size() > maxInstantReading }
+
 // Tick lets a tick pass while the dialog is open, and reports whether a delayed verdict has arrived.
 func (e *Editor) Tick() bool {
+	e.follow()
 	if e.verdict != nil {
 		return false
 	}
@@ -101,7 +109,21 @@ func (e *Editor) ShowProblem(text string) {
 // Start returns the intent that opens the question, or nil if it can't be opened.
 func (e *Editor) Start() widget.Intent {
 	e.settle()
-	return e.verdict.start
+	switch {
+	case !e.verdict.canStart:
+		return nil
+	case e.verdict.history != nil:
+		return OpenHistory{e.verdict.history}
+	}
+
+	// A run needs every server's term. Its text is a plain table, in which a label crashes its server.
+	logs := e.reading.logs
+	table, err := logs.Rewrite(exam.WithPossibleTerms(logs).Config.Given, e.reading.premises)
+	if err != nil {
+		e.problem = err.Error()
+		return nil
+	}
+	return StartRun{table}
 }
 
 // goToLine puts the caret at the start of a line, counted from 1.

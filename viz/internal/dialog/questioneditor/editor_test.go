@@ -241,7 +241,6 @@ func TestALargeQuestionIsAnsweredInAPause(t *testing.T) {
 	e := editorWith(largeTable())
 	e.Field.Insert("committed 30")
 	for range pauseTicks - 1 {
-		e.follow()
 		e.Tick()
 	}
 	expect.Equal(t, "there is a verdict before the pause ends", e.verdict != nil, false)

@@ -24,7 +24,8 @@ type verdict struct {
 	contradicting []script.Cell   // the entries that make logs impossible
 	history       *history.Answer // for a history
 
-	start, showMe widget.Intent // nil if not available
+	canStart bool
+	showMe   widget.Intent // nil if no run produces the logs
 }
 
 // tone selects the colour of a heading.
@@ -72,7 +73,7 @@ func judgeHistory(a *history.Answer) *verdict {
 	} else if a.Decided() {
 		v.tone = yes
 	}
-	v.start = OpenHistory{a}
+	v.canStart = true
 	return v
 }
 
@@ -98,14 +99,7 @@ func judgeLogs(sc *script.Scenario, premises script.Premises) *verdict {
 	}
 	v.paragraphs = append(v.paragraphs, sc.Remarks()...)
 
-	// A run needs every server's term. Its text is a plain table, in which a label crashes its server.
-	withTerms := exam.WithPossibleTerms(sc)
-	if premises.Check(script.AboutAll) != nil || withTerms.Check(nil) != nil {
-		return v
-	}
-	if table, err := sc.Rewrite(withTerms.Config.Given, premises); err == nil {
-		v.start = StartRun{table}
-	}
+	v.canStart = premises.Check(script.AboutAll) == nil && (origin.Possible || exam.WithPossibleTerms(sc).Check(nil) == nil)
 	return v
 }
 
