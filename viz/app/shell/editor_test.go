@@ -132,6 +132,8 @@ func TestAQuestionWithAMistakeLandsInTheEditor(t *testing.T) {
 	for _, l := range []link.Start{
 		{Scenario: "S1: 1 1\nS2: 1 x\nS3: 1\n"},
 		{Scenario: "S1: 1 1\nS2: 1\nS3: 1\nWho wins?\n"},
+		{Scenario: "servers 3\nS1: 1 1\nS2: 1 x\nS3: 1\n"},
+		{Scenario: "Alice: (1, a)\nBob: (1, a)\n"},
 		{History: "# Quiz\nc2 6 5 get x -> 1\n"},
 		{History: "Anfangs ist x 1.\nC1: |-Rx1-|\n"},
 		{History: "C1: |-Wx1-|\nC2:  |-Rx0-|\n"},

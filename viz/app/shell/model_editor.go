@@ -126,7 +126,7 @@ func (m *model) showOriginOfLogs(table *script.Scenario) {
 
 // editIfUnread opens text in the editor if it's a table of logs with an unread line, and reports whether it is.
 func (m *model) editIfUnread(text string) bool {
-	hasUnread := textkind.Of(text) == textkind.Logs && questioneditor.HasUnreadLines(text)
+	hasUnread := questioneditor.IsTableWithUnreadLines(text)
 	if hasUnread {
 		m.editText(text)
 	}

@@ -34,4 +34,8 @@ func TestAPastedScenarioWithAMistakeGetsTheParsersError(t *testing.T) {
 	r := open(t, laptop)
 	r.Apply(Paste{"# mine\nservers 3\nat 1s crsh s1\n"})
 	expect.Contains(t, "the error for `crsh` in line 3", r.message.Text, ":3:", "crash")
+
+	r = open(t, laptop)
+	r.Apply(Paste{"servers 3\nat noon explode\n"})
+	expect.Equal(t, "the dialog for a scenario without a valid step", nameOf(r.screen.Dialog()), nameOf(onscreen.DialogMessage))
 }

@@ -23,8 +23,10 @@ type reading struct {
 	premises script.Premises // of logs
 	history  *history.History
 
-	unread  []notation.Unread
-	problem string // a mistake that isn't in one line, or ""
+	unread []notation.Unread
+	// isRefusal means that the reader of logs or histories has listed those lines, and not the parser of scenarios.
+	isRefusal bool
+	problem   string // a mistake that isn't in one line, or ""
 }
 
 // read reads a text with the same readers as the commands.
@@ -61,10 +63,13 @@ func readAs(kind textkind.Kind, text string) reading {
 		err = r.readLogs()
 	}
 
-	if r.unread == nil && err != nil {
-		r.unread = linesOf(err, text)
+	if refusal, ok := errors.AsType[*notation.Refusal](err); ok {
+		r.unread = refusal.Unread
+		r.isRefusal = true
+	} else if mistakes, ok := errors.AsType[*script.Errors](err); ok {
+		r.unread = linesOf(mistakes, text)
 	}
-	if r.unread == nil && err != nil {
+	if err != nil && r.unread == nil {
 		r.problem = err.Error()
 	}
 	return r
@@ -89,15 +94,8 @@ func (r *reading) readLogs() error {
 	return nil
 }
 
-// linesOf returns the lines of text that a reader's error is about, or nil if it names none.
-func linesOf(err error, text string) (unread []notation.Unread) {
-	if refusal, ok := errors.AsType[*notation.Refusal](err); ok {
-		return refusal.Unread
-	}
-	mistakes, ok := errors.AsType[*script.Errors](err)
-	if !ok {
-		return nil
-	}
+// linesOf returns the lines of text that have the parser's errors, or nil if those name none.
+func linesOf(mistakes *script.Errors, text string) (unread []notation.Unread) {
 	lines := notation.Lines(text)
 	for _, e := range mistakes.List {
 		if e.Line >= 1 && e.Line <= len(lines) {
@@ -116,8 +114,14 @@ func commentedOut(text string, unread []notation.Unread) string {
 	return strings.Join(lines, "\n")
 }
 
-// HasUnreadLines reports whether text is a question with a line that isn't read.
-func HasUnreadLines(text string) bool { return read(text).unread != nil }
+// IsTableWithUnreadLines reports whether text is read as a table of logs, and not as a scenario, but has unread lines.
+func IsTableWithUnreadLines(text string) bool {
+	if kind := textkind.Of(text); kind != textkind.Logs && kind != textkind.Unknown {
+		return false
+	}
+	r := read(text)
+	return r.unread != nil && (r.logs != nil || r.isRefusal)
+}
 
 // size returns the number of entries or operations.
 func (r *reading) size() (n int) {

@@ -5,7 +5,6 @@ import (
 
 	"raftarium/internal/plaintext"
 	"raftarium/internal/teach/exam"
-	"raftarium/internal/teach/textkind"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 )
@@ -19,9 +18,6 @@ func IsRun(text string) bool {
 	}
 	if sc, err := script.Parse(strings.NewReader(text), ""); err == nil {
 		return describesRun(sc)
-	}
-	if textkind.Of(text) == textkind.Logs {
-		return false
 	}
 	sc, err := script.Parse(strings.NewReader(plaintext.FirstStatement(text)), "")
 	return err == nil && describesRun(sc)
