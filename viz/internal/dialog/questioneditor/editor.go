@@ -3,8 +3,7 @@
 //
 // The text is the only state, and an [Editor] derives all else from it in two steps. A reading (reading.go) says what
 // the text means, and a verdict (verdict.go) answers its question. Both follow every keystroke, unless the question is
-// very large. A click in the picture changes nothing but the text (marks.go). Drawing starts in
-// dialog.go.
+// very large. A click in the picture changes nothing but the text (marks.go). Drawing starts in dialog.go.
 package questioneditor
 
 import (

@@ -65,6 +65,13 @@ func TestEachTextGetsAnAnswerOrSaysWhatItLacks(t *testing.T) {
 	}
 }
 
+func TestAFileWithUnreadLinesMayHaveAnyLineEndings(t *testing.T) {
+	for _, end := range []string{"\n", "\r\n", "\r"} {
+		text := strings.Join([]string{"S1: 1 1", "S2: 1", "S3: 1 x"}, end)
+		expect.Equal(t, fmt.Sprintf("IsTableWithUnreadLines(%q)", text), IsTableWithUnreadLines(text), true)
+	}
+}
+
 func TestThePictureStaysWhileARowIsHalfTyped(t *testing.T) {
 	e := editorWith("S1: 1 1\nS2: 1\nS3 (cra")
 	expect.Len(t, "the unread lines", e.reading.unread, 1)

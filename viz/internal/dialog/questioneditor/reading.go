@@ -29,7 +29,7 @@ type reading struct {
 	problem   string // a mistake that isn't in one line, or ""
 }
 
-// read reads a text with the same readers as the commands.
+// read reads a decoded text with the same readers as the commands.
 func read(text string) reading {
 	if len(text) > widget.MultilineBytes {
 		return reading{text: text, problem: fmt.Sprintf("A question can have at most %d kB.", widget.MultilineBytes>>10)}
@@ -119,7 +119,7 @@ func IsTableWithUnreadLines(text string) bool {
 	if kind := textkind.Of(text); kind != textkind.Logs && kind != textkind.Unknown {
 		return false
 	}
-	r := read(text)
+	r := read(plaintext.Text([]byte(text)))
 	return r.unread != nil && (r.logs != nil || r.isRefusal)
 }
 
