@@ -319,6 +319,9 @@ func (w *window) key(name string) {
 	modifier, key, hasModifier := strings.Cut(name, "+")
 	if !hasModifier {
 		w.xdotool("key", "--delay", "0", name)
+		// A slow frame reads the devices once for several ticks, so the first report may not include the key. A modifier
+		// that changed after that report would then apply to it.
+		w.seen()
 		w.seen()
 		return
 	}
