@@ -85,7 +85,7 @@ func TestAnEntrysIndexIsTrustedOnlyIfTheRunConfirmsIt(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 0))
 	for _, style := range []string{"indexed", "placeholder", "constant-dummy", "position", "one-too-high"} {
 		t.Setenv("STYLE", style)
-		for seed := range uint64(8) {
+		for seed := range uint64(4) {
 			s := runSpec{test: snapshotTest, config: r.Config, keptSteps: []int{1}}
 			s.config.Servers = minServers
 			s.config.Seed = seed

@@ -124,7 +124,7 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 			r := defaultCommand(t, c.bug, replaySeeds)
 			r.Tests = []string{c.test}
 
-			report := expectReport(t, r, c.status, fmt.Sprintf("the warning %q above could explain this failure", c.rule))
+			report := expectReducedReport(t, r, c.status, fmt.Sprintf("the warning %q above could explain this failure", c.rule))
 
 			expectWarning(t, report, c.rule, c.evidence)
 		})

@@ -67,7 +67,7 @@ func TestGradingWritesNoFileOfPrints(t *testing.T) {
 }
 
 func TestAFailureWithPrintsFitsBelowItsHeading(t *testing.T) {
-	report := expectReport(t, small(t, "minority", 1, "partitions"), cli.StatusUnsafe)
+	report := expectReducedReport(t, small(t, "minority", 1, "partitions"), cli.StatusUnsafe)
 	report.Tests[0].Failure.Prints = slices.Repeat([]string{"0.500s S1: " + strings.Repeat("宽", 100)}, maxShownPrints)
 	for _, rows := range []int{24, 40} {
 		text := report.text(t.Context(), failure.Style{Terminal: true, Rows: rows})

@@ -35,11 +35,29 @@ func containsWrapped(report, want string) bool {
 	return regexp.MustCompile(pattern).MatchString(report)
 }
 
+// expectReport checks the report of a search. It doesn't reduce failed runs, which would take seconds for each.
 func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report {
 	t.Helper()
 	s, _ := searched(t, r)
+	for _, o := range s.failed {
+		if o != nil && !o.course && o.keptSteps == nil {
+			o.keptSteps = allStepNumbers(o.runSpec) // it now counts as reduced
+		}
+	}
+	return expectConclusion(t, s, status, texts...)
+}
+
+// expectReducedReport is like expectReport, but reduces failed runs, as the command does.
+func expectReducedReport(t *testing.T, r *runner, status int, texts ...string) *Report {
+	t.Helper()
+	s, _ := searched(t, r)
+	return expectConclusion(t, s, status, texts...)
+}
+
+func expectConclusion(t *testing.T, s *search, status int, texts ...string) *Report {
+	t.Helper()
 	if err := s.conclude(t.Context()); err != nil {
-		t.Fatalf("bug %q: making the report of %q: %v", os.Getenv("BUG"), r.Tests, err)
+		t.Fatalf("bug %q: making the report of %q: %v", os.Getenv("BUG"), s.Tests, err)
 	}
 	text := plainText(t, s.report)
 	wrongStatus := !expect.Equal(t, fmt.Sprintf("bug %q: the exit status", os.Getenv("BUG")), namedStatus(s.report.Status), namedStatus(status))
@@ -305,6 +323,6 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 }
 
 func TestReportMarksTheEntryAndNumbersItsEvents(t *testing.T) {
-	expectReport(t, small(t, "minority", 1, "partitions"), cli.StatusUnsafe,
+	expectReducedReport(t, small(t, "minority", 1, "partitions"), cli.StatusUnsafe,
 		"\n     S2  [1]   leader, term 1\n         ^^^ only 2 of 5 servers store it\n", "s  #45  S2 raises commitIndex from 0 to 1: raft/replication.go:")
 }
