@@ -183,7 +183,7 @@ func testLab(t *testing.T, r row) *exec.Cmd {
 	if r.machine == aRaft {
 		folder = "raft"
 	}
-	return raftarium(t, "lab", filepath.Join(flawedLab(t, r), folder), "--seeds", "1", "--time", r.timeLimit())
+	return raftarium(t, "lab", filepath.Join(flawedLab(t, r), folder), "--seeds", "1", "--servers", "3", "--time", r.timeLimit())
 }
 
 func gradeLab(t *testing.T, r row) *exec.Cmd {

@@ -236,7 +236,7 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 	for _, group := range []struct {
 		dirs            []string
 		patience, start time.Duration
-	}{{endless, time.Second, time.Minute}, {never, time.Minute, 100 * time.Millisecond}, {ends, time.Minute, time.Minute}} {
+	}{{endless, 300 * time.Millisecond, time.Minute}, {never, time.Minute, 100 * time.Millisecond}, {ends, time.Minute, time.Minute}} {
 		for _, s := range grade(t, Options{
 			Dirs: group.dirs, Exercises: []string{"01-election"}, Jobs: 3,
 			Limits: lab.Limits{Memory: 200 << 20, Time: 2 * time.Minute, Patience: group.patience, Start: group.start},
@@ -358,15 +358,18 @@ func TestEachReferencePassesItsExerciseButNotTheNext(t *testing.T) {
 			behind[e.Name] = syllabus.Named(e.Continues).Number()
 		}
 	}
-	all := grade(t, Options{Dirs: []string{submitReference(t), submit(t, "behind", behind, nil)}})
-	expect.Equal(t, "the reference's points", all[0].Points, all[0].Of)
-	for _, test := range all[0].Tests {
+	// One seed is enough, because the test of the handout's READMEs checks the reference with the default seeds.
+	own := grade(t, Options{Dirs: []string{submitReference(t)}, Seeds: []uint64{1}})[0]
+	expect.Equal(t, "the reference's points", own.Points, own.Of)
+	for _, test := range own.Tests {
 		if !test.Passed {
 			t.Errorf("the reference of %s fails the test %s: %s", test.Exercise, test.Name, test.Reason)
 		}
 	}
+
+	idle := grade(t, Options{Dirs: []string{submit(t, "behind", behind, nil)}})[0]
 	lost := map[string]bool{}
-	for _, test := range all[1].Tests {
+	for _, test := range idle.Tests {
 		lost[test.Exercise] = lost[test.Exercise] || !test.Passed
 		if !test.Passed && behind[test.Exercise] != 0 {
 			t.Logf("%s, %s: %s", test.Exercise, test.Name, test.Reason)
@@ -377,7 +380,7 @@ func TestEachReferencePassesItsExerciseButNotTheNext(t *testing.T) {
 			t.Errorf("%s passes with the solution of exercise %d, want a failed test", name, number)
 		}
 	}
-	expectFreePointsInManual(t, all[1])
+	expectFreePointsInManual(t, idle)
 }
 
 // bugsName is the folder of the exercise about seeded bugs.

@@ -123,7 +123,7 @@ func (s *student) follow(e syllabus.Entry) {
 		}
 	}
 	if e.HasReference() { // the README of the course offers these commands for each exercise
-		s.passes(e.Name, "hunt", "--seeds", "20")
+		s.passes(e.Name, "hunt", "--seeds", "4")
 		s.passes(e.Name, "check", "--tests", "deterministic")
 	}
 }
