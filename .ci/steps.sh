@@ -45,18 +45,6 @@ install_packages() {
   fi
 }
 
-# build_for builds raftarium for each target, such as linux/arm64. It uses the release settings, so that the release
-# tests can reuse the compiled packages.
-build_for() {
-  local target
-  for target in "$@"; do
-    if ! GOGC=400 GOOS=${target%/*} GOARCH=${target#*/} CGO_ENABLED=0 go build -trimpath -o /dev/null ./cmd/raftarium; then
-      echo "the command does not build for $target"
-      exit 1
-    fi
-  done
-}
-
 # copy_linter puts the linter that .ci/lint runs into $tmp/staticcheck. A separate build wouldn't share its cache.
 copy_linter() { go run -exec "cp -t '$tmp'" "$(grep -o 'honnef[^ ]*' .ci/lint)"; }
 

@@ -1,4 +1,4 @@
-//go:build slow || platforms
+//go:build platforms
 
 package install
 

@@ -1,4 +1,4 @@
-//go:build slow
+//go:build platforms
 
 package install
 
@@ -11,7 +11,6 @@ import (
 
 	"raftarium/internal/host/gotool"
 	"raftarium/internal/testutil/expect"
-	"raftarium/internal/testutil/slow"
 )
 
 // window opens the window of a student's program on a display that does not exist. The program
@@ -39,7 +38,6 @@ func (r *rig) trimPaths() {
 
 // These settings are common, and each would break a build for the page or for this machine.
 func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
-	slow.Test(t, "installs the program and builds with it")
 	r := newRig(t)
 	// With these settings, the clone and the handout share their compiled packages with other tests, and link faster.
 	r.set("GOFLAGS=-trimpath -ldflags=-w", "CGO_ENABLED=0")

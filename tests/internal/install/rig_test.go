@@ -2,7 +2,7 @@
 
 // Package install tests the program as users get it: installed by the go command, from a checkout
 // that no longer exists or from a git repository, and as the archive of a release. The tests of
-// releases need the build tag "platforms", and the others the tag "slow".
+// the README need the build tag "slow", and the others the tag "platforms".
 package install
 
 import (
