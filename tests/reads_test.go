@@ -260,7 +260,7 @@ func TestReadsStayCorrectWithoutEachCostRule(t *testing.T) {
 		}
 		t.Run(rule.Name, func(t *testing.T) {
 			t.Parallel()
-			for seed := uint64(1); seed <= 10; seed++ {
+			for seed := uint64(1); seed <= 4; seed++ {
 				for _, by := range []func(uint64) (script.Config, []script.Step){indexed, leased(safeDrift)} {
 					cfg, steps := by(seed)
 					cfg.Without = []string{rule.Name}

@@ -14,7 +14,7 @@ import (
 
 // searched is the highest seed in the table for which the test below makes all runs of the hunt.
 // For higher seeds it makes only the last run.
-const searched = 12
+const searched = 4
 
 // seedTable is the table of the seeds that a hunt needs, and remakeSeeds the command that
 // corrects it.

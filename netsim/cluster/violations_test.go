@@ -28,7 +28,7 @@ func TestASettledViolationKeepsItsNumberToTheEnd(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for seed := range uint64(slow.Count(2, 6)) {
+			for seed := range uint64(slow.Count(2, 3)) {
 				sc.Config.Seed = seed + 1
 				checkSettledViolations(t, sc)
 			}

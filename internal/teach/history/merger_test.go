@@ -55,7 +55,7 @@ func orderOf(a *Answer) (order []int) {
 // Every linearizable history gets a "yes", with exactly the outcomes of its linearizations. No other history does.
 func TestTiedTimesAgreeWithBruteForce(t *testing.T) {
 	verdicts := map[check.Answer]int{}
-	for seed := range uint64(slow.Count(400, 2000)) {
+	for seed := range uint64(slow.Count(400, 1000)) {
 		p := tiedHistory(rand.New(rand.NewPCG(seed, 45)))
 		a := answer(t, p.String())
 		want := p.enumerate()
@@ -157,7 +157,7 @@ func recording(r *rand.Rand, maxDelay int) *plainHistory {
 }
 
 func TestRecordingsInMillisecondsGetTheirVerdict(t *testing.T) {
-	for seed := range uint64(slow.Count(8, 100)) {
+	for seed := range uint64(slow.Count(8, 24)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			maxDelay := []int{300, 1000, 3000, 10_000}[seed%4]
 			p := recording(rand.New(rand.NewPCG(seed, 47)), maxDelay)

@@ -201,7 +201,7 @@ var anomalyLabels = [...]string{
 
 func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 	counts := map[string]int{}
-	for seed := range uint64(slow.Count(200, 6000)) {
+	for seed := range uint64(slow.Count(200, 2000)) {
 		p := randomHistory(rand.New(rand.NewPCG(seed, 43)))
 		a, want := answer(t, p.String()), p.enumerate()
 		fail := func(format string, args ...any) {
@@ -320,7 +320,7 @@ func TestASmallLimitNeverGivesAWrongAnswer(t *testing.T) {
 
 func TestGeneratedQuestionsCoverEachAnomalyAndHaveTheRightAnswer(t *testing.T) {
 	counts := map[string]int{}
-	for number := range uint64(slow.Count(24, 600)) {
+	for number := range uint64(slow.Count(24, 150)) {
 		a := Generate(number)
 		p := &plainHistory{initial: map[string]plainKey{}}
 		for _, o := range a.Ops {

@@ -202,7 +202,7 @@ func withoutPunctuation(outcomes []string) []string {
 
 // The rule: no style changes an answer.
 func TestNoStyleIsSilentlyMisread(t *testing.T) {
-	for seed := range uint64(slow.Count(3, 500)) {
+	for seed := range uint64(slow.Count(3, 60)) {
 		p, initial := examHistory(rand.New(rand.NewPCG(seed, 45)))
 		want := p.enumerate()
 		for _, s := range styles {

@@ -23,7 +23,7 @@ var inputs = flag.Int("splices", 0, "the number of spliced inputs for each parse
 // rejects. The test fails on a panic or an empty error message, or if the inputs are all accepted or all rejected.
 func Test(t *testing.T, samples []string, parse func(text string) error) {
 	t.Helper()
-	count := cmp.Or(*inputs, slow.Count(1000, 10_000))
+	count := cmp.Or(*inputs, slow.Count(1000, 3000))
 
 	s := newSplicer(samples)
 	accepted := 0

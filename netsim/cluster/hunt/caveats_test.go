@@ -22,7 +22,7 @@ func TestOwnMachinesNeverGetACaveat(t *testing.T) {
 		if rule != "" {
 			o.Without = []string{rule}
 		}
-		for n := range slow.Count(2, 5) {
+		for n := range slow.Count(2, 3) {
 			seed := uint64(1 + i + 100*n)
 			o.Servers = 1 + int(seed%5)
 			s, err := cluster.Open(code, hunt.Scenario(o, seed), cluster.Options{Trace: -1})

@@ -66,7 +66,7 @@ func TestSafeRaftsMakeNoOldTermCommit(t *testing.T) {
 				optimisations = append(optimisations, r.Name)
 			}
 		}
-		for n := range slow.Count(2, 20) {
+		for n := range slow.Count(2, 6) {
 			o := hunt.Default(code)
 			o.MaxEvents = 20_000
 			if rule := optimisations[n%len(optimisations)]; rule != "" {

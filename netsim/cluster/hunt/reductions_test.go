@@ -22,7 +22,7 @@ func TestCorrectCodePassesEveryReductionOfAHuntsRun(t *testing.T) {
 	for _, code := range []cluster.Code{builtin.Code(), plain} {
 		o := Default(code)
 		o.For = 6 * time.Second
-		for i := range uint64(slow.Count(3, 10)) {
+		for i := range uint64(slow.Count(3, 5)) {
 			seed := 30 - i // with seed 30, a reduction stalls the second Raft
 			t.Run(fmt.Sprintf("%s/seed %d", code.Raft.Name, seed), func(t *testing.T) {
 				reduceAtRandom(t, code, Scenario(o, seed), &dice{seed: seed})

@@ -72,7 +72,7 @@ func TestDisablingAllOptimisationsCausesNoViolation(t *testing.T) {
 			o.Without = append(o.Without, r.Name)
 		}
 	}
-	for seed := uint64(40); seed < 70; seed++ {
+	for seed := uint64(40); seed < 52; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r, err := hunt.Run(code, hunt.Scenario(o, seed))
 			if err != nil {

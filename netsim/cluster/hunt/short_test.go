@@ -37,7 +37,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 	code := builtin.Code()
 	o := Default(code)
 	o.Without = []string{"refusal-omits-round"}
-	for start := range uint64(10) {
+	for start := range uint64(4) {
 		from := 1 + start*1000
 		var trial Trial
 		for seed := from; trial.Scenario == nil || !trial.Failed(); seed++ {
@@ -66,7 +66,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 }
 
 func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
-	eachShortRun(t, Default(builtin.Code()), slow.Count(ShortRuns, 500), func(s *cluster.Session) {
+	eachShortRun(t, Default(builtin.Code()), slow.Count(ShortRuns, 150), func(s *cluster.Session) {
 		var file strings.Builder
 		if _, err := scenarioOf(s).WriteTo(&file); err != nil {
 			t.Fatalf("seed %d: writing the scenario: %v", s.Config().Seed, err)

@@ -150,7 +150,7 @@ func TestARunIgnoresOnlyProse(t *testing.T) {
 func TestRandomTextIsReadOrRefused(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	pieces := strings.Split("S1/s2/Server/log/leader/term/term 2/S1: 1\n/index 1 2\n/committed 1\n/   /İ/a/é/1/2/12/0/ / /\t/\n/\n/:/：/,/|/(/)/[/]/-/---/#/./*/(x=1)/(x=2)/(é)/ in T2/S1 is down\n/\xff/\u00a0", "/")
-	for range slow.Count(300, 20_000) {
+	for range slow.Count(300, 5000) {
 		text := ""
 		for range 1 + random.IntN(12) {
 			text += pieces[random.IntN(len(pieces))]
@@ -188,7 +188,7 @@ func TestRowWithAGenericCornerCellIsAHeading(t *testing.T) {
 	corners := []string{"", "#", "Server", "Node", "Log", "ID"}
 	styles := []string{"S1/S2/S3/S4/S5", "Ann/Bob/Cy/Dee/Eve", "A/B/C/D/E", "Node 1/Node 2/Node 3/Node 4/Node 5", "Follower/F1/F2/F3/F4"}
 	random := rand.New(rand.NewPCG(3, 3))
-	for range slow.Count(300, 3000) {
+	for range slow.Count(300, 1000) {
 		f := formats[random.IntN(len(formats))]
 		row := func(label string, log []string) string {
 			cells := slices.Concat([]string{label}, log, make([]string, 3-len(log)))

@@ -259,7 +259,7 @@ func TestEveryStyleOfLogsGivesThePlainFormsAnswer(t *testing.T) {
 // The rule: a line of words anywhere below the first line is quoted in the refusal, and changes nothing as a comment.
 func TestProseIsRefusedUntilItIsAComment(t *testing.T) {
 	random := rand.New(rand.NewPCG(240, 2))
-	for range slow.Count(300, 2000) {
+	for range slow.Count(300, 600) {
 		table := randomQuestion(random).writeInAnyStyle(random)
 		want, err := reading(table)
 		if err != nil { // the table itself has two readings

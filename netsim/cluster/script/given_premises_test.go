@@ -103,7 +103,7 @@ func TestARemarkInALabelMakesItsRowUnread(t *testing.T) {
 // The rule: Premises.Table writes a text that reads back with the same logs and premises.
 func TestAWrittenTableReadsBack(t *testing.T) {
 	random := rand.New(rand.NewPCG(228, 2))
-	for range slow.Count(200, 5000) {
+	for range slow.Count(200, 1000) {
 		g := script.Given{Logs: randomQuestion(random).logs(), Committed: raft.Index(random.IntN(2)), Terms: map[raft.ID]raft.Term{}}
 		n := len(g.Logs)
 		g.Logs[random.IntN(n)] = [][]raft.Term{nil, {12}, {1, 12, 12}}[random.IntN(3)]

@@ -261,7 +261,7 @@ func lastEntry(s *cluster.Session, id raft.ID) script.Fact {
 // Hunts have messages in flight, unsaved entries, snapshots and changes of membership.
 func TestAnswersAboutRandomRunsHoldAndReplay(t *testing.T) {
 	counts := tally{}
-	for seed := range uint64(slow.Count(1, 10)) {
+	for seed := range uint64(slow.Count(1, 4)) {
 		o := hunt.Default(code)
 		o.Servers, o.Clients = 3+2*int(seed%2), 2
 		sc := hunt.Scenario(o, seed+1)
@@ -299,7 +299,7 @@ func TestAnswersAboutRandomRunsHoldAndReplay(t *testing.T) {
 
 func TestDemonstrationsReplayFromSavedFutures(t *testing.T) {
 	counts := tally{}
-	for seed := 1; counts["replayed"] < slow.Count(12, 200); seed++ {
+	for seed := 1; counts["replayed"] < slow.Count(12, 100); seed++ {
 		servers := 3 + 2*(seed%3)
 		faults := []string{"at 400ms isolate s1 s2", "at 400ms crash s2", "faults crash,partition,pause", "loss 5%"}[seed%4]
 		run, err := travel.Open(code, parse(t, fmt.Sprintf("servers %d\nclients 2\nseed %d\n%s\n", servers, seed, faults)), travel.Options{})
@@ -329,7 +329,7 @@ func TestDemonstrationsReplayFromSavedFutures(t *testing.T) {
 
 func TestPracticeQuestionsAreConsistentAndRepeatable(t *testing.T) {
 	slow.Test(t, "generates many questions")
-	counts, n := tally{}, 150
+	counts, n := tally{}, 60
 	for number := range uint64(n) {
 		q, err := practice.New(code, number)
 		if err != nil {

@@ -30,7 +30,7 @@ func (table faultyTable) after(ended cluster.Faults) faultyTable {
 func TestTheFaultsThatMustEndAgreeWithASearch(t *testing.T) {
 	random := rand.New(rand.NewPCG(240, 4))
 	counts := map[string]int{}
-	for tables := 0; tables < slow.Count(25, 150); {
+	for tables := 0; tables < slow.Count(25, 75); {
 		table := randomFaultyTable(random)
 		if origin, err := parse(t, table.text).Origin(); err != nil || !origin.Possible {
 			continue

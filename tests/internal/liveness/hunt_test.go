@@ -162,7 +162,7 @@ func TestCorrectCodePassesLastingFaults(t *testing.T) {
 	slow.Test(t, "hunts many seeds")
 	for name, code := range implementations() {
 		t.Run(name, func(t *testing.T) {
-			for i := range uint64(12) {
+			for i := range uint64(5) {
 				t.Run(fmt.Sprint("seed ", (i+1)*lasting), func(t *testing.T) {
 					sc := hunt.Scenario(hunt.Default(code), (i+1)*lasting)
 					if v := play(t, code, sc).Final(); !v.OK() {

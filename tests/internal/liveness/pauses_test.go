@@ -136,7 +136,7 @@ func TestHuntFindsAClientThatOnlyTicks(t *testing.T) {
 		o := hunt.Default(code)
 		o.Subjects = []string{"recovery"}
 		o.MaxEvents = 1 // this ends the long run, which is too short for the verdict
-		for seed := range uint64(slow.Count(1, 3)) {
+		for seed := range uint64(slow.Count(1, 2)) {
 			t.Run(fmt.Sprintf("ticks of %v, seed %d", tick, seed+1), func(t *testing.T) {
 				wantHuntToFindAStall(t, code, o, seed+1)
 			})

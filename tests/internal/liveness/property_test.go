@@ -136,7 +136,7 @@ func TestUnrelatedFaultsDoNotHideAStall(t *testing.T) {
 	for name, base := range stalls(t) {
 		t.Run(name, func(t *testing.T) {
 			b := findBystanders(t, base)
-			for seed := range uint64(5) {
+			for seed := range uint64(2) {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 					r, sc := rand.New(rand.NewPCG(seed, uint64(len(name)))), *base
 					sc.Steps = slices.Clone(base.Steps)

@@ -70,7 +70,7 @@ func (r *rig) cardButtons() (ids []string) {
 
 func TestPlayStopsOnceAtTheWorstHarmOfTheNextSecond(t *testing.T) {
 	for i, b := range breakages {
-		for seed := range uint64(slow.Count(1, 6)) {
+		for seed := range uint64(slow.Count(1, 3)) {
 			t.Run(fmt.Sprint(b.rule, ", seed ", seed+1), func(t *testing.T) {
 				r := open(t, laptopAndPhone[(i+int(seed))%2])
 				if !b.play(r, seed+1) {

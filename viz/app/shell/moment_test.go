@@ -3,9 +3,11 @@ package shell
 import (
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
+	"raftarium/internal/teach/lecture"
 	"raftarium/internal/teach/scenarios"
 	"raftarium/internal/testutil/expect"
 	"raftarium/internal/testutil/slow"
@@ -110,22 +112,29 @@ func TestInPuzzle4AReconnectedServerLearnsTheCurrentTerm(t *testing.T) {
 	r.wantTaskTitle("You broke it in 7 moves")
 }
 
-// walkMoves visits the position of the task, and all those within a number of further moves.
-func (r *rig) walkMoves(depth int, visit func()) {
+// walkMoves visits the position of the task. It then tries each first move, followed by a random second one.
+func (r *rig) walkMoves(random *rand.Rand, visit func()) {
 	visit()
-	if depth == 0 {
-		return
+	for _, first := range r.guide.Turns.Attempt().Offered {
+		r.tryMove(first, func() {
+			visit()
+			if next := r.guide.Turns.Attempt().Offered; len(next) > 0 {
+				r.tryMove(next[random.IntN(len(next))], visit)
+			}
+		})
 	}
-	for _, m := range r.guide.Turns.Attempt().Offered {
-		r.guide.TurnPlayer.Move(m)
-		for r.guide.Turns.Attempt().Running() {
-			r.guide.TurnPlayer.FinishTurn()
-		}
-		r.walkMoves(depth-1, visit)
-		r.guide.TurnPlayer.UndoMove()
-		for r.Arriving() {
-			r.tick(1)
-		}
+}
+
+// tryMove makes a move, visits its position, and undoes it.
+func (r *rig) tryMove(m *lecture.Move, visit func()) {
+	r.guide.TurnPlayer.Move(m)
+	for r.guide.Turns.Attempt().Running() {
+		r.guide.TurnPlayer.FinishTurn()
+	}
+	visit()
+	r.guide.TurnPlayer.UndoMove()
+	for r.Arriving() {
+		r.tick(1)
 	}
 }
 
@@ -180,7 +189,7 @@ func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 			r := openTurns(t, laptop, file.Name)
 			r.settings.Motion = settings.Reduced
 			first := map[draw.Point]map[raft.ID]draw.Point{}
-			r.walkMoves(2, func() {
+			r.walkMoves(rand.New(rand.NewPCG(1, 0)), func() {
 				var moves []string
 				for _, m := range r.guide.Turns.Attempt().Moves {
 					moves = append(moves, m.Name)

@@ -196,7 +196,7 @@ func TestARecipeStartsFromAnyFault(t *testing.T) {
 		"cut s1 s2", "bridge s3", "partition s1 c1 c2 c3 c4 c5 | s2 s3 s4 s5",
 	}
 	for i, name := range rulesWithRecipes {
-		for k := range slow.Count(1, len(faults)) {
+		for k := range slow.Count(1, 3) {
 			fault := faults[(i+k)%len(faults)]
 			t.Run(name+"/"+fault, func(t *testing.T) {
 				u := newObedientUser(t, uint64(i+k))

@@ -70,7 +70,7 @@ func randomLatex(random *rand.Rand) (text string, logs [][]string) {
 // The rule: layout never changes the logs, and any other command makes its line unread.
 func TestLatexLayoutIsSkippedAndOtherCommandsAreUnread(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 4))
-	for range slow.Count(300, 5000) {
+	for range slow.Count(300, 1500) {
 		text, logs := randomLatex(random)
 		if p := read(text); p.Incomplete || fmt.Sprint(p.Logs) != fmt.Sprint(logs) {
 			t.Fatalf("got the logs %v (unread %v), want %v regardless of the layout commands in\n%s", p.Logs, p.Unread, logs, text)

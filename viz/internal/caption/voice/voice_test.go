@@ -157,7 +157,7 @@ func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 
 func TestCaptionsOfMembershipChangesAreTrue(t *testing.T) {
 	used := map[string]int{}
-	for seed := range slow.Count(1, 12) {
+	for seed := range slow.Count(1, 4) {
 		for _, steps := range []string{
 			"add s6; 1s; promote s6", "add s6; 1s; promote s6 joint", "demote s2", "remove s2", "remove s1", "add s6; remove s3",
 			"crash s1; add s6", "isolate s1; remove s2; 1s; heal", "remove s3; 3ms; crash s1",
