@@ -303,6 +303,7 @@ func TestTheLogsGrowSmoothlyWhenTheWelcomeOfferCloses(t *testing.T) {
 		r := open(t, laptop).lead()
 		wantHeight := r.areas.Logs.H + welcome.Height
 		top := r.areas.Logs.Y
+		r.laysOutEachTick = true
 		r.afterTick = func() {
 			if step := top - r.areas.Logs.Y; step < 0 || step > longestStep {
 				t.Fatalf("after a click on %s: the logs rise by %v points in one tick, want 0 to %v", id, step, longestStep)
