@@ -45,7 +45,8 @@ install_packages() {
   fi
 }
 
-# copy_linter puts the linter that .ci/lint runs into $tmp/staticcheck. A separate build wouldn't share its cache.
+# copy_linter puts the linter that .ci/lint runs into $tmp/staticcheck. A build with other flags wouldn't share its
+# cache.
 copy_linter() { go run -exec "cp -t '$tmp'" "$(grep -o 'honnef[^ ]*' .ci/lint)"; }
 
 # packages_of reads the paths of files, and prints each of their folders once.
