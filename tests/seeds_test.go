@@ -5,6 +5,7 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"raftarium/internal/testutil/slow"
@@ -53,6 +54,14 @@ func TestTheHuntDetectsEachMissingRuleAtItsListedSeed(t *testing.T) {
 			}
 		}
 	}
+	// Many rules have the same seeds, so they share the runs with all rules.
+	var controls sync.Map
+	withAllRules := func(seed uint64) (hunting.Trial, error) {
+		try := sync.OnceValues(func() (hunting.Trial, error) { return hunting.Try(ours(), hunting.Default(ours()), seed) })
+		first, _ := controls.LoadOrStore(seed, try)
+		return first.(func() (hunting.Trial, error))()
+	}
+
 	for _, rule := range rules() {
 		if rule.Kind == raft.Cost {
 			continue
@@ -67,13 +76,12 @@ func TestTheHuntDetectsEachMissingRuleAtItsListedSeed(t *testing.T) {
 			if last > searched {
 				first = last
 			}
-			with := hunting.Default(ours())
-			without := with
+			without := hunting.Default(ours())
 			without.Without = []string{rule.Name}
 			for seed := first; seed <= last; seed++ {
 				// First try all rules: a failure with all rules on is a bug, whatever the table
 				// says.
-				r, err := hunting.Try(ours(), with, seed)
+				r, err := withAllRules(seed)
 				if err != nil {
 					t.Fatalf("running seed %d with all rules: %v", seed, err)
 				}

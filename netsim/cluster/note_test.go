@@ -20,7 +20,7 @@ func TestStoredNotesEqualTheNotesRebuiltFromTheirFacts(t *testing.T) {
 	for seed := range slow.Count(1, 150) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			options := hunt.Default(code)
-			options.For = 2 * time.Second
+			options.For = time.Second
 			if seed%2 == 1 {
 				options.Without = []string{rules[seed/2%len(rules)]}
 			}

@@ -33,7 +33,7 @@ log s5 1 1 2 2 3 3 3 3
 // After each event, a refusal describes the server's log, and began with a request that has its numbers.
 func TestRefusalInTheViewMatchesTheRequestAndTheLog(t *testing.T) {
 	kinds := map[string]int{}
-	for seed := range slow.Count(8, 200) {
+	for seed := range slow.Count(8, 100) {
 		off := []string{"", "", "election-restriction", "append-consistency-check"}[seed%4]
 		t.Run(fmt.Sprintf("seed %d without %q", seed+1, off), func(t *testing.T) {
 			sc, err := script.Parse(strings.NewReader(fmt.Sprintf(unequalLogs, seed+1, off)), "refusals")

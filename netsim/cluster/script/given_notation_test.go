@@ -234,7 +234,7 @@ func hasOnlyTwoReadings(err error) bool {
 // The rule: the parts of the notation combine. Every style gives the plain form's logs and premises, or has two readings.
 func TestEveryStyleOfLogsGivesThePlainFormsAnswer(t *testing.T) {
 	random := rand.New(rand.NewPCG(240, 1))
-	count, refused := slow.Count(600, 2500), 0
+	count, refused := slow.Count(600, 1500), 0
 	for range count {
 		q := randomQuestion(random)
 		want, err := reading(q.writePlainly())

@@ -50,7 +50,7 @@ func raftarium(t *testing.T, args ...string) *exec.Cmd {
 // A client's loop needs no limit, because lab lets virtual time pass until the client has waited too long.
 func (r row) timeLimit() string {
 	if r.flaw == "loops" && r.machine != aClient {
-		return "1s"
+		return "300ms"
 	}
 	return "1m"
 }

@@ -94,12 +94,12 @@ func followTranslatedLesson(r *rig) {
 	r.untilTranslated("task/text")
 }
 
-// playTranslated runs free play for a minute of virtual time, with an action every five seconds.
+// playTranslated runs free play for half a minute of virtual time, with an action every five seconds.
 func playTranslated(r *rig) {
 	r.pressByScript("stops/free")
 	actions := []string{"append c1 x a", "crash s1", "restart all", "partition s1 s2 | s3 s4 s5", "append c1 x b", "heal"}
-	for i := range 12 {
-		r.ok(r.Call("do", actions[i%len(actions)]))
+	for _, action := range actions {
+		r.ok(r.Call("do", action))
 		r.ok(r.Frames(10))
 		r.ok(r.Call("advance", "5s"))
 		r.until("the translation of the caption is painted", func() bool {

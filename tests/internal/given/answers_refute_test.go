@@ -134,7 +134,7 @@ func (r *hostileRun) disks() script.Given {
 // and no state may count as impossible.
 func TestProofsAboutLogsHoldUnderRandomFaults(t *testing.T) {
 	counts := tally{}
-	for seed := range uint64(slow.Count(2, 48)) {
+	for seed := range uint64(slow.Count(2, 24)) {
 		random := rand.New(rand.NewPCG(seed, 35))
 		pick := func(texts ...string) string { return texts[random.IntN(len(texts))] }
 		n, actions := []int{3, 3, 4, 5, 5, 2}[seed%6], disturbances

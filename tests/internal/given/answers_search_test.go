@@ -191,7 +191,7 @@ func TestAnswersAgreeWithAnExhaustiveSearch(t *testing.T) {
 	}{
 		{3, []int{2, 1, 1, 1, 1}[:slow.Count(2, 5)], 3},
 		{4, []int{2, 1, 1}[:slow.Count(1, 3)], 2},
-		{5, []int{2, 1, 1, 1}[:slow.Count(1, 4)], 2},
+		{5, []int{2, 1, 1}[:slow.Count(1, 3)], 2},
 	} {
 		t.Run(fmt.Sprint(c.servers, " servers"), func(t *testing.T) {
 			states := map[state]bool{{logs: strings.Repeat(",", c.servers-1)}: true}

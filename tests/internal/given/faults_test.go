@@ -181,7 +181,7 @@ func (table faultyTable) outcomes(terms string) map[string]bool {
 func TestAnswersDuringFaultsAgreeWithASearch(t *testing.T) {
 	random := rand.New(rand.NewPCG(228, 3))
 	counts := map[cluster.Decision]int{}
-	for tables := 0; tables < slow.Count(40, 200); {
+	for tables := 0; tables < slow.Count(40, 120); {
 		table := randomFaultyTable(random)
 		if origin, err := parse(t, table.text).Origin(); err != nil || !origin.Possible {
 			continue

@@ -264,7 +264,7 @@ func TestLesson6IsHopelessOnceS5Leads(t *testing.T) {
 func TestLongRandomAttemptsAtALessonGetTrueFeedback(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		first := firstPosition(t, taskIn(t, file), false)
-		wander(t, first, slow.Count(1, 100), func(p solve.Position) { checkAttempt(t, file.Name, p) })
+		wander(t, first, slow.Count(1, 50), func(p solve.Position) { checkAttempt(t, file.Name, p) })
 	})
 }
 

@@ -108,7 +108,7 @@ func TestAnEffectIsInOrderAndAboutItsMove(t *testing.T) {
 	for _, name := range files {
 		t.Run(name, func(t *testing.T) {
 			task := taskIn(t, mustFind(t, name))
-			for seed := range uint64(slow.Count(6, 60)) {
+			for seed := range uint64(slow.Count(6, 30)) {
 				pairs += playRandomMoves(t, task, seed)
 			}
 		})

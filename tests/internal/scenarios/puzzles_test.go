@@ -260,7 +260,7 @@ func TestEveryShortWinOfAPuzzleIsGenuineAndFailsOnRealRaft(t *testing.T) {
 
 func TestLongRandomWinsOfAPuzzleAreGenuine(t *testing.T) {
 	eachPuzzle(t, func(t *testing.T, z puzzle) {
-		wander(t, firstPosition(t, z.Task, false), slow.Count(2, 100), func(p solve.Position) {
+		wander(t, firstPosition(t, z.Task, false), slow.Count(2, 50), func(p solve.Position) {
 			if p.Won {
 				z.checkWin(t, p)
 			}

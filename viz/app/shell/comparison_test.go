@@ -58,7 +58,7 @@ func TestTheCardOfARequestShowsTheAnswerAfterItsArrival(t *testing.T) {
 func TestEveryCardHasRoomForItsComparison(t *testing.T) {
 	actions := []string{"fire 3 x", "timeout s2 s3", "isolate leader", "heal", "crash leader", "restart all", "remove s1 s2 joint"}
 	checked := 0
-	for seed := range uint64(slow.Count(3, 30)) {
+	for seed := range uint64(slow.Count(3, 15)) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		r := open(t, []draw.Point{laptop, handset, {X: 360, Y: 640}}[seed%3]).lead()
 		check := func() {

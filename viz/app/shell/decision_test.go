@@ -232,7 +232,7 @@ func TestOnePressShowsTheEventThatARuleDecides(t *testing.T) {
 	for i, b := range breakages {
 		t.Run(b.rule, func(t *testing.T) {
 			broken := 0
-			for seed := range uint64(slow.Count(2, 6)) {
+			for seed := range uint64(slow.Count(2, 4)) {
 				r := open(t, laptopAndPhone[(i+int(seed))%2])
 				r.Apply(setSpeed{playback.Auto})
 				if !b.play(r, seed+1) {

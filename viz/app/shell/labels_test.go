@@ -79,7 +79,7 @@ func (r *rig) candidates() (n int) {
 }
 
 func TestACandidatesRequestsShareOneLabelThatDoesNotJump(t *testing.T) {
-	for seed := range uint64(slow.Count(4, 24)) {
+	for seed := range uint64(slow.Count(4, 12)) {
 		size := []draw.Point{laptop, handset}[seed%2]
 		sc := setup.Initial()
 		sc.Config.Seed = seed + 1

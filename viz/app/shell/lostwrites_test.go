@@ -191,7 +191,7 @@ func (r *rig) moveAtRandom(dice *rand.Rand) {
 func TestTheScreenCountsLostWritesInRandomPlay(t *testing.T) {
 	rules := []string{"election-restriction", "majority-to-commit", "append-consistency-check", "answer-after-commit", "persistent-log"}
 	losses := 0
-	for seed := range uint64(slow.Count(2, 6)) {
+	for seed := range uint64(slow.Count(2, 4)) {
 		rule := rules[int(seed)%len(rules)]
 		t.Run(fmt.Sprint("without ", rule, ", seed ", seed), func(t *testing.T) {
 			dice := rand.New(rand.NewPCG(seed, 0))

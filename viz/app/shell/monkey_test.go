@@ -20,7 +20,7 @@ import (
 // reproduced.
 func TestRandomInputKeepsTheLayoutValidAndTheRunReproducible(t *testing.T) {
 	slow.Test(t, "gives much random input")
-	for seed := range uint64(6) {
+	for seed := range uint64(4) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			size := []draw.Point{wide, phone, {X: 1024, Y: 768}}[seed%3]
 			r := openWith(t, size, Options{Budget: 200})

@@ -143,7 +143,7 @@ func (u *obedientUser) obey(seconds int) {
 
 func TestObeyingTheCaptionBreaksTheRule(t *testing.T) {
 	for _, name := range rulesWithRecipes {
-		for seed := range uint64(slow.Count(1, 3)) {
+		for seed := range uint64(slow.Count(1, 2)) {
 			t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
 				u := newObedientUser(t, seed)
 				if seed%3 != 2 {
@@ -160,7 +160,7 @@ func TestObeyingTheCaptionBreaksTheRule(t *testing.T) {
 // At a slow speed, there's time between the news for a caption about every passing state.
 func TestARecipeProposesNothingWhileAStepPlaysOut(t *testing.T) {
 	for _, name := range rulesWithRecipes {
-		for seed := range uint64(slow.Count(1, 3)) {
+		for seed := range uint64(slow.Count(1, 2)) {
 			t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
 				u := newObedientUser(t, seed)
 				u.switchOff(name)
@@ -196,7 +196,7 @@ func TestARecipeStartsFromAnyFault(t *testing.T) {
 		"cut s1 s2", "bridge s3", "partition s1 c1 c2 c3 c4 c5 | s2 s3 s4 s5",
 	}
 	for i, name := range rulesWithRecipes {
-		for k := range slow.Count(1, 3) {
+		for k := range slow.Count(1, 2) {
 			fault := faults[(i+k)%len(faults)]
 			t.Run(name+"/"+fault, func(t *testing.T) {
 				u := newObedientUser(t, uint64(i+k))

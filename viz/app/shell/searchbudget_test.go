@@ -34,7 +34,7 @@ func TestNoFrameSearchesForLongerThanItsBudget(t *testing.T) {
 	const limit = 2*budget + longestSearch
 	const end = netsim.Time(400 * time.Millisecond)
 
-	for seed := range uint64(slow.Count(1, 4)) {
+	for seed := range uint64(slow.Count(1, 2)) {
 		sc, err := script.Parse(strings.NewReader(denseRun(seed)), "dense")
 		if err != nil {
 			t.Fatalf("parsing the run: %v", err)

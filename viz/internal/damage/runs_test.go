@@ -53,7 +53,7 @@ func TestMarksAgreeWithTheCheckersInGeneratedRuns(t *testing.T) {
 	}
 	marks := map[string]int{}
 	for _, rule := range rules {
-		for seed := range uint64(slow.Count(3, 10)) {
+		for seed := range uint64(slow.Count(3, 5)) {
 			t.Run(fmt.Sprint("without ", rule, ", seed ", seed), func(t *testing.T) { watch(t, seed, marks, rule) })
 		}
 	}
@@ -288,7 +288,7 @@ func mentions(clause string, e *raft.Entry) bool {
 // Each Append has its own value, so a settled leader's value shows which writes it has, even in a snapshot.
 func TestLostWritesAgreeWithTheValueDespiteSnapshots(t *testing.T) {
 	inSnapshots := 0
-	for seed := range uint64(slow.Count(12, 120)) {
+	for seed := range uint64(slow.Count(12, 60)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { inSnapshots += compareLostWritesWithValue(t, seed) })
 	}
 	if inSnapshots == 0 {

@@ -143,11 +143,11 @@ func TestAHostileSubmissionHurtsOnlyItself(t *testing.T) {
 		{"writes", "node.go", "import (", "import (\n\t\"os/exec\"", "node.go imports os/exec, but your code may not use files"},
 		{"links", "node.go", "import (", "import (\n\t_ \"unsafe\"", "node.go imports unsafe, but your code may not use files"},
 		{"has it done", "node.go", "import (", "import (\n\t_ \"" + module + "tests/exercises/course\"", "which contains the solution of 01-election"},
-		{"eats at once", "node.go", "type node struct {", "var _ = func() (eaten [][]byte) { for { eaten = append(eaten, make([]byte, 1<<20)) } }()\n\ntype node struct {", "more than 200 MB of memory"},
+		{"eats at once", "node.go", "type node struct {", "var _ = func() (eaten [][]byte) { for { eaten = append(eaten, make([]byte, 1<<20)) } }()\n\ntype node struct {", "more than 100 MB of memory"},
 		{"never begins", "node.go", "type node struct {", "var _ = func() int { for {} }()\n\ntype node struct {", "did not reach its first test within"},
 		{"prints", "election.go", "import (", "import (\n\t\"fmt\"", "did not finish"},
-		{"eats", "election.go", stand, "var eaten [][]byte\n\n" + stand + "\tfor {\n\t\teaten = append(eaten, make([]byte, 1<<20))\n\t}\n", "more than 200 MB of memory"},
-		{"recurses", "election.go", stand, "func deep(n int) int { return deep(n+1) + 1 }\n\n" + stand + "\t_ = deep(0)\n", "more than 200 MB of memory. Your code recursed very deeply, probably without end, through the call at election.go:"},
+		{"eats", "election.go", stand, "var eaten [][]byte\n\n" + stand + "\tfor {\n\t\teaten = append(eaten, make([]byte, 1<<20))\n\t}\n", "more than 100 MB of memory"},
+		{"recurses", "election.go", stand, "func deep(n int) int { return deep(n+1) + 1 }\n\n" + stand + "\t_ = deep(0)\n", "more than 100 MB of memory. Your code recursed very deeply, probably without end, through the call at election.go:"},
 		{"exits at once", "node.go", "type node struct {", "func init() { panic(\"not even begun\") }\n\ntype node struct {", "not even begun"},
 	})
 }
@@ -239,7 +239,7 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 	}{{endless, 300 * time.Millisecond, time.Minute}, {never, time.Minute, 100 * time.Millisecond}, {ends, time.Minute, time.Minute}} {
 		for _, s := range grade(t, Options{
 			Dirs: group.dirs, Exercises: []string{"01-election"}, Jobs: 3,
-			Limits: lab.Limits{Memory: 200 << 20, Time: 2 * time.Minute, Patience: group.patience, Start: group.start},
+			Limits: lab.Limits{Memory: 100 << 20, Time: 2 * time.Minute, Patience: group.patience, Start: group.start},
 		}) {
 			graded[s.Name] = s
 		}

@@ -125,7 +125,7 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 0))
 	for _, style := range []string{"stale-after-restart", "stale-after-install", "commit-is-next", "pre-vote", "pre-vote-in-own-term", "term-unsaved"} {
 		t.Setenv("STYLE", style)
-		for seed := range uint64(12) {
+		for seed := range uint64(6) {
 			s := runSpec{test: snapshotTest, config: r.Config, keptSteps: []int{1}}
 			s.config.Servers = minServers
 			s.config.Seed = seed

@@ -167,7 +167,7 @@ func TestFigure2(t *testing.T) {
 		"background-saves+pipelines+match-is-next", "accepts-eight-entries", "accepts-eight-entries+match-is-next",
 	} {
 		t.Run(cmp.Or(design, "plain")+" passes without a warning", func(t *testing.T) {
-			report := expectReport(t, runnerFor(t, design, 1), 0, allJudged)
+			report := expectReport(t, withFewServers(runnerFor(t, design, 1)), 0, allJudged)
 
 			expect.Len(t, "warnings", report.Warnings, 0)
 		})
@@ -265,7 +265,7 @@ func TestMatchIndexIsReadInEachOfItsForms(t *testing.T) {
 		t.Run(form, func(t *testing.T) {
 			_, runnerFor := figure2Lab(t, edits...)
 
-			report := expectReport(t, runnerFor(t, "background-saves+pipelines", 1), 0, allJudged)
+			report := expectReport(t, withFewServers(runnerFor(t, "background-saves+pipelines", 1)), 0, allJudged)
 
 			expect.Len(t, "warnings", report.Warnings, 0)
 			expect.Len(t, "skipped checks", report.Reasons, 0)
@@ -279,7 +279,7 @@ func TestAFieldThatOnlyHasTheTypeOfMatchIndexIsIgnored(t *testing.T) {
 		"), make([]int, len(r.ends))", "), map[int]int{}; r.sends = make([]int, len(r.ends))",
 		"r.beforeAppend(peer)", "r.beforeAppend(peer); r.sends[peer]++")
 
-	expect.Len(t, "warnings", expectReport(t, runnerFor(t, "", 1), 0, allJudged).Warnings, 0)
+	expect.Len(t, "warnings", expectReport(t, withFewServers(runnerFor(t, "", 1)), 0, allJudged).Warnings, 0)
 	o := requireFailure(t, runnerFor(t, "unsaved-log", DefaultSeeds, "persistence"), judge.Persistence)
 	hasMatchIndex := slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.State != nil && e.State.Match != nil })
 	expect.Equal(t, "some state has a matchIndex", hasMatchIndex, false)

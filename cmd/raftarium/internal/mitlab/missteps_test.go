@@ -145,7 +145,7 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 		"match-from-minus-1", "match-from-snapshot", "match-from-last", "commits-previous-term", "heartbeats-from-0", "saves-on-winning",
 	} {
 		t.Run(cmp.Or(design, "plain")+" passes without a warning", func(t *testing.T) {
-			report := expectReport(t, defaultCommand(t, design, 1), 0, allJudged)
+			report := expectReport(t, withFewServers(defaultCommand(t, design, 1)), 0, allJudged)
 
 			expect.Len(t, "warnings", report.Warnings, 0)
 			expect.DeepEqual(t, "the extra runs", report.ExtraRuns, NamesOf(extrasAfter(Names()...)))

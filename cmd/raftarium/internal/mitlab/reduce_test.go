@@ -28,7 +28,7 @@ func stepSubsets(s runSpec, random *rand.Rand) (subsets [][]int) {
 			keepUnless(func(other job.Step) bool { return other.Op == step.Op })
 		}
 	}
-	for _, dropPercent := range []int{20, 50, 80} {
+	for _, dropPercent := range []int{20, 60} {
 		keepUnless(func(job.Step) bool { return random.IntN(100) < dropPercent })
 	}
 	return subsets

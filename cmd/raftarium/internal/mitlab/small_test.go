@@ -69,6 +69,12 @@ func small(t *testing.T, bug string, seeds int, tests ...string) *runner {
 	return r
 }
 
+// withFewServers shrinks r's cluster, which saves almost half the time of runs that pass.
+func withFewServers(r *runner) *runner {
+	r.Config.Servers = minServers
+	return r
+}
+
 func searched(t *testing.T, r *runner) (s *search, failed *outcome) {
 	t.Helper()
 	s = newSearch(r)

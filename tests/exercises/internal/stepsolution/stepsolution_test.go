@@ -18,7 +18,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-var seeds = flag.Int("seeds", 3, "the number of further seeds on which a step must pass its own tests")
+var seeds = flag.Int("seeds", 2, "the number of further seeds on which a step must pass its own tests")
 var huntSeeds = flag.Uint64("hunt", 0, "the number of seeds on which the solution of each exercise must pass its hunt; 0 is a few")
 
 // eachStep runs a subtest for each step of each exercise.

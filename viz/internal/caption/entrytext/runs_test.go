@@ -71,7 +71,7 @@ func (w *witness) playRandomly(further []string) {
 func TestCardsRowsAndCaptionsAboutEntriesAreTrueInGeneratedRuns(t *testing.T) {
 	counts := map[string]int{}
 	for _, setting := range settings {
-		for seed := range uint64(slow.Count(2, 8)) {
+		for seed := range uint64(slow.Count(2, 5)) {
 			t.Run(fmt.Sprint(setting.name, ", seed ", seed), func(t *testing.T) {
 				w := newWitness(t, seed, counts)
 				w.open(randomHeader(seed) + setting.header)

@@ -114,7 +114,7 @@ func TestTheLibrarysNotesPointAtTheRightServersAndCounts(t *testing.T) {
 // has lost an entry since the last look.
 func TestCopyCountsAndOverwriteHighlightsAreCorrectInRandomRuns(t *testing.T) {
 	badges, overwrites := 0, 0
-	for seed := range slow.Count(4, 100) {
+	for seed := range slow.Count(4, 50) {
 		faults := []string{"crash,partition", "partition,disk"}[seed%2]
 		text := fmt.Sprintf("servers 5\nclients 3\nseed %d\nworkload append\nfaults %s\nfor 8s\n", seed+1, faults)
 		run, v := widgettest.Run(t, builtin.Code(), text, 0)

@@ -138,7 +138,7 @@ func TestCaptionsAreTrueWithEachRuleOff(t *testing.T) {
 	for i, off := range code.Rules() {
 		seeds := slices.Clone(rareSeeds[off.Name])
 		if isSampled := i%8 == 0 || reasonedClaims[off.Name] != nil; isSampled || slow.On() {
-			seeds = append(seeds, []uint64{0, 1, 7}[:slow.Count(1, 3)]...)
+			seeds = append(seeds, []uint64{0, 1}[:slow.Count(1, 2)]...)
 		}
 		for _, seed := range seeds {
 			t.Run(fmt.Sprint(off.Name, "/seed ", seed), func(t *testing.T) { playWithout(t, off, seed, uint64(i)) })

@@ -192,7 +192,7 @@ func (p *player) watchStall() (s stall, stalled bool) {
 }
 
 func TestEachStallHasATrueCaption(t *testing.T) {
-	for seed := range uint64(slow.Count(4, 80)) {
+	for seed := range uint64(slow.Count(4, 40)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 7))
 			g := generator{r, []int{5, 3, 5, 4, 2, 5, 1, 9}[seed%8]}

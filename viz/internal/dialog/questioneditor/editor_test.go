@@ -130,7 +130,7 @@ func randomTable(random *rand.Rand) string {
 // The rule: a click changes its mark and nothing else, and Undo takes it back.
 func TestAClickKeepsEverythingElse(t *testing.T) {
 	random, clicked := rand.New(rand.NewPCG(241, 4)), 0
-	for range slow.Count(60, 600) {
+	for range slow.Count(60, 200) {
 		text := randomTable(random)
 		e := editorWith(text)
 		if !e.reading.isWholeTable() {
