@@ -46,11 +46,11 @@ func raftarium(t *testing.T, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// timeLimit returns the limit for one run. Only a loop gets a short one, so that no other row fails for lack of time.
+// timeLimit returns the limit for one run. Only a loop gets the short one, so that no other row fails for lack of time.
 // A client's loop needs no limit, because lab lets virtual time pass until the client has waited too long.
-func (r row) timeLimit() string {
+func (r row) timeLimit(short string) string {
 	if r.flaw == "loops" && r.machine != aClient {
-		return "300ms"
+		return short
 	}
 	return "1m"
 }
@@ -58,7 +58,7 @@ func (r row) timeLimit() string {
 func grade(t *testing.T, r row, exercise, submission string) *exec.Cmd {
 	seeds := filepath.Join(t.TempDir(), "seeds.txt")
 	write(t, seeds, "1\n")
-	return raftarium(t, "grade", "--exercise", exercise, "--seeds-from", seeds, "--patience", r.timeLimit(), submission)
+	return raftarium(t, "grade", "--exercise", exercise, "--seeds-from", seeds, "--patience", r.timeLimit("300ms"), submission)
 }
 
 // The constructors of a submission. They wrap the reference solution's, which get the prefix "correct".
@@ -183,7 +183,7 @@ func testLab(t *testing.T, r row) *exec.Cmd {
 	if r.machine == aRaft {
 		folder = "raft"
 	}
-	return raftarium(t, "lab", filepath.Join(flawedLab(t, r), folder), "--seeds", "1", "--servers", "3", "--time", r.timeLimit())
+	return raftarium(t, "lab", filepath.Join(flawedLab(t, r), folder), "--seeds", "1", "--servers", "3", "--time", r.timeLimit("1s"))
 }
 
 func gradeLab(t *testing.T, r row) *exec.Cmd {

@@ -330,7 +330,7 @@ func TestAnAccountIsTrueInGeneratedRuns(t *testing.T) {
 		step-down-on-higher-term reads-through-log answer-after-commit session-table`)
 	checked := map[string]int{}
 	for _, rule := range rules {
-		for seed := range uint64(slow.Count(4, 8)) {
+		for seed := range uint64(slow.Count(4, 14)) {
 			t.Run(fmt.Sprint("without ", rule, ", hunt ", seed), func(t *testing.T) {
 				sc := hunt.Scenario(hunt.Options{Servers: 3, Clients: 3, For: 4 * time.Second, Without: []string{rule}}, seed)
 				sc.Config.Snapshot = 0 // the historian needs whole logs

@@ -113,7 +113,7 @@ var rareClaims = []string{"step-down for a leader", "several sides", "no two tog
 
 func TestCaptionsAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
-	for seed := range uint64(slow.Count(2, 150)) {
+	for seed := range uint64(slow.Count(2, 300)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
