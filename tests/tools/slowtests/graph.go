@@ -43,7 +43,8 @@ func (g *graph) reaching(s symbol) map[symbol]bool {
 	return found
 }
 
-// addModule adds the files that `go test -tags slow ./...` compiles in root.
+// addModule adds the files in root that can be compiled with the slow tag. That includes testdata, because tests import
+// helpers from there. It ignores syntax errors, which are either meant or reported by the compiler.
 func (g *graph) addModule(root string) error {
 	withTag := build.Default
 	withTag.BuildTags = []string{"slow"}
@@ -55,22 +56,23 @@ func (g *graph) addModule(root string) error {
 		}
 		if d.IsDir() {
 			_, noModule := fs.Stat(files, name+"/go.mod")
-			if noModule == nil || d.Name() == "testdata" || strings.IndexAny(d.Name(), "._") == 0 {
+			if noModule == nil || strings.IndexAny(d.Name(), "._") == 0 {
 				return fs.SkipDir
 			}
 			return nil
 		}
 
 		dir := filepath.Join(root, path.Dir(name))
-		if compiled, err := withTag.MatchFile(dir, d.Name()); !compiled || path.Ext(name) != ".go" {
-			return err
+		if compiled, _ := withTag.MatchFile(dir, d.Name()); !compiled || path.Ext(name) != ".go" {
+			return nil
 		}
 		untagged, _ := build.Default.MatchFile(dir, d.Name())
 		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(root, name), nil, parser.SkipObjectResolution)
-		if err == nil {
-			g.addFile(name, file, !untagged)
+		if file == nil {
+			return err
 		}
-		return err
+		g.addFile(name, file, !untagged)
+		return nil
 	})
 }
 
@@ -102,22 +104,37 @@ func (g *graph) addFile(name string, file *ast.File, tagged bool) {
 		if tagged {
 			mention(slowness)
 		}
-		for n := range ast.Preorder(d.code) {
-			id, isName := n.(*ast.Ident)
-			if !isName {
-				continue
-			}
-			if id.Name == slowName || slices.Contains(skips, id.Name) {
+		if isTest(d.name) {
+			mention(symbol{folder, "TestMain"})
+			mention(symbol{folder, "init"})
+		}
+		for _, used := range namesIn(d.code, slowName) {
+			if used == slowName || slices.Contains(skips, used) {
 				mention(slowness)
 			}
-			mention(symbol{folder, id.Name})
-			if id.IsExported() {
+			mention(symbol{folder, used})
+			if token.IsExported(used) {
 				for _, imported := range imports {
-					mention(symbol{imported, id.Name})
+					mention(symbol{imported, used})
 				}
 			}
 		}
 	}
+}
+
+// namesIn returns the identifiers in code. It leaves out slow.Main, which only tunes the garbage collector.
+func namesIn(code ast.Node, slowName string) (names []string) {
+	ast.Inspect(code, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.Ident:
+			names = append(names, n.Name)
+		case *ast.SelectorExpr:
+			pkg, isName := n.X.(*ast.Ident)
+			return !isName || pkg.Name != slowName || n.Sel.Name != "Main"
+		}
+		return true
+	})
+	return names
 }
 
 // declaration is a name that a file declares outside functions, with its code.

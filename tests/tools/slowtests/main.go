@@ -1,8 +1,8 @@
 // Slowtests lists the tests that `go test ./...` doesn't cover in full, so that .ci/run needn't repeat the others. It
 // prints a pattern for -run, and then the packages that have such tests, one per line.
 //
-// A test is listed if it can reach package slow, a Skip method or a file that needs the slow tag. Names are matched
-// without types, which can list a test needlessly.
+// A test is listed if it can reach package slow, a Skip method or a file that needs the slow tag, or if its package's
+// TestMain or init can. Names are matched without types, which can list a test needlessly.
 //
 //	go run ./tests/tools/slowtests
 package main
@@ -28,6 +28,8 @@ func main() {
 
 var testName = regexp.MustCompile(`^(Test|Fuzz|Example)`)
 
+func isTest(name string) bool { return testName.MatchString(name) && name != "TestMain" }
+
 // list returns the sorted names of the tests, and their folders relative to the module's root.
 func list(root, module string) (tests, folders []string, err error) {
 	g := graph{module: module, users: map[symbol][]symbol{}}
@@ -37,7 +39,7 @@ func list(root, module string) (tests, folders []string, err error) {
 
 	names, places := map[string]bool{}, map[string]bool{}
 	for s := range g.reaching(slowness) {
-		if testName.MatchString(s.name) && s.name != "TestMain" {
+		if isTest(s.name) && !slices.Contains(strings.Split(s.folder, "/"), "testdata") {
 			names[s.name] = true
 			places[s.folder] = true
 		}

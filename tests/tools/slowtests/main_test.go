@@ -45,7 +45,14 @@ func TestListsTheTestsThatDoMoreAmongTheSlowTests(t *testing.T) {
 			"p/a_test.go": withSlow + "func TestA() { play() }; func play() { slow.On() }",
 			"q/a_test.go": "package q\nfunc TestB() { play() }; func play() {}",
 		}, "TestA in p"},
-		{"TestMain alone", map[string]string{"p/a_test.go": withSlow + "func TestMain() { slow.Main() }; func TestA() {}"}, " in "},
+		{"a helper in testdata", map[string]string{
+			"p/a_test.go":                 plain + `import "m/testdata/helpers"; func TestA() { helpers.Repeat() }`,
+			"testdata/helpers/helpers.go": helperPackage,
+			"testdata/broken/a_test.go":   "package broken; func (",
+		}, "TestA in p"},
+		{"a count in TestMain", map[string]string{"p/a_test.go": withSlow + "func TestMain() { slow.Count(1, 9) }; func TestA() {}"}, "TestA in p"},
+		{"a count in init", map[string]string{"p/a_test.go": withSlow + "func init() { slow.Count(1, 9) }; func TestA() {}"}, "TestA in p"},
+		{"only slow.Main", map[string]string{"p/a_test.go": withSlow + "func TestMain() { slow.Main() }; func TestA() {}"}, " in "},
 		{"files that the slow tests don't compile", map[string]string{
 			"p/a_test.go":          "//go:build platforms\n\n" + plain + "func TestA() { t.Skip() }",
 			"p/testdata/a_test.go": plain + "func TestB() { t.Skip() }",

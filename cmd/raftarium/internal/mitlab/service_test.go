@@ -80,19 +80,22 @@ func TestOnlyAClerkThatNeverLeavesACutOffLeaderGetsAWarning(t *testing.T) {
 		{"kvraft", "", ""}, {"kvraft", "three-tries", ""}, {"kvraft", "twenty-tries", ""}, {"kvraft", "no-timeout", ""},
 		{"kvraft", "worker", ""}, {"kvraft1", "", ""},
 	} {
-		t.Run(c.pkg+" "+c.variant, func(t *testing.T) {
-			r := smallService(t, c.pkg, c.variant, 1)
-			r.Tests = []string{deposedTest}
+		for seed := uint64(1); seed <= 2; seed++ {
+			t.Run(fmt.Sprintf("%s %s seed %d", c.pkg, c.variant, seed), func(t *testing.T) {
+				r := smallService(t, c.pkg, c.variant, 1)
+				r.Tests = []string{deposedTest}
+				r.Seeds = []uint64{seed}
 
-			report := expectReport(t, r, 0)
+				report := expectReport(t, r, 0)
 
-			warnings := ""
-			for _, w := range report.Warnings {
-				warnings += w.Rule
-			}
-			expect.Equal(t, "the warnings' rules", warnings, c.warning)
-			expect.Equal(t, "the number of counted runs", report.Tests[0].Runs, 1)
-		})
+				warnings := ""
+				for _, w := range report.Warnings {
+					warnings += w.Rule
+				}
+				expect.Equal(t, "the warnings' rules", warnings, c.warning)
+				expect.Equal(t, "the number of counted runs", report.Tests[0].Runs, 1)
+			})
+		}
 	}
 }
 
