@@ -28,6 +28,9 @@ end_step() {
 window_packages=(Xvfb:xvfb xdotool:xdotool libgl1-mesa-dri libx11-6 libxext6 libxrender1 libgl1 libegl1 libgles2
   libxrandr2 libxi6 libxcursor1 libxinerama1)
 
+# other_browsers matches the slow tests that .ci/run leaves to .ci/platforms.
+other_browsers='^Test(Firefox|WebKit)'
+
 # install_packages installs any of the given Debian packages that are missing. An argument of the form PROGRAM:PACKAGE
 # is skipped if PROGRAM is already in PATH.
 install_packages() {
