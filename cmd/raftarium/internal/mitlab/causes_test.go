@@ -68,6 +68,7 @@ func TestAnOvertakenSnapshotNamesItsGoStatement(t *testing.T) {
 }
 
 func TestAVoteIsBlamedOnlyIfItWasCounted(t *testing.T) {
+	pollQuickly(t)
 	for name, edits := range map[string][]string{
 		"a readable role":    nil,
 		"an unreadable role": {"roleFollower", "first", "roleCandidate", "second", "roleLeader", "third"},
@@ -135,7 +136,7 @@ func waitInRealTime() {
 
 func TestAStandstillNamesOnlyTheWaitThatItSees(t *testing.T) {
 	slow.Test(t, "builds a lab and waits for its limit")
-	dir := edited(t, "go r.every(20*time.Millisecond, r.tick)", "go r.every(20*time.Millisecond, r.tick); go waitInRealTime()")
+	dir := edited(t, "go r.repeat(r.tick)", "go r.repeat(r.tick); go waitInRealTime()")
 	writeFiles(t, dir,
 		"go.mod", "module course\n\ngo 1.15\n\nrequire example.org/locks v0.0.0\n\nreplace example.org/locks => ../locks\n",
 		"../locks/go.mod", "module example.org/locks\n\ngo 1.15\n",

@@ -14,7 +14,7 @@ var electionTimer = []string{
 	"stop: make(chan struct{})}", "stop: make(chan struct{}), timer: time.NewTimer(1<<63 - 1)}",
 	"type Raft struct {", "type Raft struct { timer *time.Timer",
 	"r.campaign()", "",
-	"go r.every(20*time.Millisecond, r.tick)", "go r.every(20*time.Millisecond, r.tick); go r.watch()",
+	"go r.repeat(r.tick)", "go r.repeat(r.tick); go r.watch()",
 	"r.deadline = time.Now().Add(time.Duration(300+dice.Intn(300)) * time.Millisecond)", `
 		source := dice.Rand
 		if style == "clock-seed" { source = rand.New(rand.NewSource(time.Now().UnixNano())) }
@@ -42,6 +42,7 @@ var electionTimer = []string{
 
 func TestARaftMayRelyOnARealClock(t *testing.T) {
 	slow.Test(t, "builds a lab")
+	pollQuickly(t)
 	r := variant(t, edited(t, electionTimer...), "raft", "election")
 	r.Config.Servers = minServers
 

@@ -76,6 +76,8 @@ func TestWaysToCollectVotes(t *testing.T) {
 	})
 
 	t.Run("serial requests are the cause of split votes", func(t *testing.T) {
+		pollQuickly(t)
+
 		report := expectReport(t, l.with(t, "serial", "figure8"), cli.StatusNoProgress, "asked for votes one server at a time", "in parallel")
 
 		if text := report.Tests[0].Failure.Text; strings.Contains(text, "random") {

@@ -40,7 +40,6 @@ var indexedEntries = []string{
 func TestAnEntrysIndexIsTrustedOnlyIfTheRunConfirmsIt(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	r := variant(t, edited(t, indexedEntries...), "raft")
-	r.Seeds = []uint64{1, 2, 3}
 
 	for _, c := range []struct {
 		style, bug, test string
@@ -64,6 +63,7 @@ func TestAnEntrysIndexIsTrustedOnlyIfTheRunConfirmsIt(t *testing.T) {
 			t.Setenv("STYLE", c.style)
 			t.Setenv("BUG", c.bug)
 			r.Tests = []string{c.test}
+			r.Seeds = seedsFor(c.rule)
 
 			s, failed := searched(t, r)
 

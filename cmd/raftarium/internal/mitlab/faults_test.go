@@ -69,6 +69,7 @@ func countLateSnapshots(events []tape.Event) (count int) {
 // The subtests share one build.
 func TestGeneralFaults(t *testing.T) {
 	slow.Test(t, "builds a lab")
+	pollQuickly(t)
 	dir := edited(t, faultPlants...)
 	plantLateGet(t, dir)
 	built := variant(t, dir, "kvraft")

@@ -95,10 +95,7 @@ func TestUnusualCodeIsJudgedByItsBehaviour(t *testing.T) {
 			t.Setenv("STYLE", c.style)
 			t.Setenv("BUG", c.bug)
 			r.Tests = []string{c.test}
-			r.Seeds = []uint64{1}
-			if c.rule != "" { // a bug must show within the default seeds
-				r.Seeds = []uint64{1, 2, 3}
-			}
+			r.Seeds = seedsFor(c.rule)
 			s, failed := searched(t, r)
 			must(0, s.adviseFields(t.Context()))
 
@@ -162,7 +159,6 @@ var ownEnd = []string{
 func TestALogMayEndBeforeItsSlice(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	r := variant(t, edited(t, ownEnd...), "raft")
-	r.Seeds = []uint64{1, 2, 3}
 
 	for _, c := range []struct{ style, bug, test, rule string }{
 		{"own-end", "", "backup", ""},
@@ -177,6 +173,7 @@ func TestALogMayEndBeforeItsSlice(t *testing.T) {
 			t.Setenv("STYLE", c.style)
 			t.Setenv("BUG", c.bug)
 			r.Tests = []string{c.test}
+			r.Seeds = seedsFor(c.rule)
 			rule := ""
 			if _, failed := searched(t, r); failed != nil {
 				rule = failed.rule()

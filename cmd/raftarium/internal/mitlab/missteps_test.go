@@ -131,6 +131,7 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 	}
 
 	t.Run("a failure doesn't point at a warning that its own run lacks", func(t *testing.T) {
+		pollQuickly(t)
 		r := defaultCommand(t, "unsaved-snapshot-term", 1)
 		r.Tests = []string{snapshotTest}
 

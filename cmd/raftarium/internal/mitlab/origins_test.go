@@ -19,7 +19,7 @@ import (
 var waitingEdits = []string{
 	"\tstop     ", "\twaits waits; stop     ",
 	"GetState() (int, bool) {\n", "GetState() (int, bool) { if statesWithoutLock[bug] { return r.Term, r.role == roleLeader }\n",
-	"go r.every(20*time.Millisecond, r.tick)", "go r.every(20*time.Millisecond, r.tick); go r.nap()",
+	"go r.repeat(r.tick)", "go r.repeat(r.tick); go r.nap()",
 	"func (r *Raft) broadcast() {", "func (r *Raft) broadcast() { if r.hangs() { return }",
 	"func (r *Raft) Vote(b *Ballot, a *Answer) {", "func (r *Raft) Vote(b *Ballot, a *Answer) { r.awaitLoop()",
 	"func (r *Raft) Append(u Update, a *Answer) {", "func (r *Raft) Append(u Update, a *Answer) { r.awaitLoop()",

@@ -176,7 +176,7 @@ func TestTheReportSaysIfLabrpcAcceptsDifferentHandlers(t *testing.T) {
 
 func TestATimerFromInitIsNotJudged(t *testing.T) {
 	slow.Test(t, "builds a lab and waits for its limit")
-	dir := edited(t, "<-time.After(d)", "<-beat", "const noVote", "var beat = time.Tick(time.Hour); const noVote")
+	dir := edited(t, "<-time.After(r.period())", "<-beat", "const noVote", "var beat = time.Tick(time.Hour); const noVote")
 	expectOutput(t, []string{dir, "--test", "election", "--seed", "1", "--time", "3s", "--out", t.TempDir()}, 1, "timer in a package variable", "raft/raft.go:")
 }
 

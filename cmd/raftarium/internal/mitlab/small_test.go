@@ -75,6 +75,18 @@ func withFewServers(r *runner) *runner {
 	return r
 }
 
+// seedsFor returns the default seeds, within which a bug must break its rule. Correct code has no rule, and gets one seed.
+func seedsFor(rule string) []uint64 {
+	if rule == "" {
+		return []uint64{1}
+	}
+	return []uint64{1, 2, 3}
+}
+
+// pollQuickly makes the small Raft look at its timer and its commit index every 20 ms, instead of about every 50. Use it
+// if a test needs split votes, or the exact run of a seed.
+func pollQuickly(t *testing.T) { t.Setenv("QUICK_POLLS", "1") }
+
 func searched(t *testing.T, r *runner) (s *search, failed *outcome) {
 	t.Helper()
 	s = newSearch(r)
@@ -181,6 +193,10 @@ func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 	for _, variant := range []string{"", "no-op", "slow-backup", "commit-if-everywhere", "loser-votes-again"} {
 		t.Run(cmp.Or(variant, "plain"), func(t *testing.T) {
 			r := small(t, variant, 1, Names()...)
+			if variant != "" {
+				r = withFewServers(r)
+			}
+
 			got := requirePass(t, r)
 			if len(got.Judged) != len(judge.Properties()) {
 				t.Errorf("got the judged properties %q, want %q", got.Judged, judge.Properties())
@@ -192,6 +208,7 @@ func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 }
 
 func TestUnluckySeedsDoNotFailACorrectRaft(t *testing.T) {
+	pollQuickly(t) // the seeds are unlucky only with these runs
 	r := small(t, "", 1)
 	for _, c := range []struct {
 		name, test string
@@ -214,6 +231,7 @@ func TestUnluckySeedsDoNotFailACorrectRaft(t *testing.T) {
 }
 
 func TestBugsAreFoundWithTheirLines(t *testing.T) {
+	pollQuickly(t)
 	causes := map[string]string{
 		"stale-acknowledgements": "late reply", "old-snapshot": "late InstallSnapshot", "stale-leader": "earlier term",
 		"term-after-unlock": "(leader in term", "parallel-apply": "the test delays", "erased-snapshot": "no snapshot",
@@ -288,6 +306,7 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 
 // The field contradicts the messages, but it must stay readable.
 func TestAnUnrecordedVoteIsAWarningWithItsLine(t *testing.T) {
+	pollQuickly(t)
 	report := requirePass(t, small(t, "unrecorded-vote", 1, "election"))
 	expect.Equal(t, "the unread fields", strings.Join(report.Unread, ", "), "")
 	w := report.Warnings

@@ -63,6 +63,7 @@ func TestAReportNamesTheRightStageServerAndLine(t *testing.T) {
 }
 
 func (l stageLab) testStages(t *testing.T) {
+	pollQuickly(t)
 	for _, c := range []struct {
 		bug, test string
 		want      []string

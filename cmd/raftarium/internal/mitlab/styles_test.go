@@ -16,6 +16,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/failure"
 	"raftarium/internal/testutil/expect"
+	"raftarium/netsim/cluster/script"
 )
 
 // variant returns a runner for a package of another lab.
@@ -309,8 +310,11 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 	r := variant(t, edited(t, "Log", "Diary", "[]Item\n}", "[]Item; spare []Item\n}"), "raft", Names()...)
 	for _, correct := range []string{"", "no-op", "slow-backup", "commit-if-everywhere"} {
 		t.Setenv("BUG", correct)
-		expectReport(t, r, 0, "found: election safety, log matching, leader completeness", "`lab` cannot read your log", "`lab` finds fewer bugs when it can't read your Raft log")
+		expectReport(t, withFewServers(r), 0, "found: election safety, log matching, leader completeness", "`lab` cannot read your log", "`lab` finds fewer bugs when it can't read your Raft log")
 	}
+
+	pollQuickly(t)
+	r.Config = script.DefaultConfig()
 	r.Seeds = []uint64{1, 2, 3}
 	for _, c := range []struct{ bug, test, rule string }{
 		{"minority", "agreement", judge.CommitRule}, {"longer-log", "backup", judge.LeaderCompleteness}, {"any-log", "partitions", judge.LeaderCompleteness},
@@ -323,6 +327,7 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 }
 
 func TestReportMarksTheEntryAndNumbersItsEvents(t *testing.T) {
+	pollQuickly(t)
 	expectReducedReport(t, small(t, "minority", 1, "partitions"), cli.StatusUnsafe,
 		"\n     S2  [1]   leader, term 1\n         ^^^ only 2 of 5 servers store it\n", "s  #45  S2 raises commitIndex from 0 to 1: raft/replication.go:")
 }

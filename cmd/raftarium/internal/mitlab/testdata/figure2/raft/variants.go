@@ -59,7 +59,7 @@ func (r *Raft) readsReply(kind string, peer, requestTerm int, sent time.Time, a 
 	return true
 }
 
-// beforeTick runs every 20 ms.
+// beforeTick runs whenever a server looks at its timer.
 func (r *Raft) beforeTick() {
 	switch {
 	case uses("skips-the-disk"):
@@ -68,7 +68,7 @@ func (r *Raft) beforeTick() {
 	case uses("background-saves") && r.saved < r.last():
 		r.save()
 	}
-	if bug == "reads-terms-from-a-timer" && time.Now().UnixMilli()%100 < 20 {
+	if bug == "reads-terms-from-a-timer" && time.Now().UnixMilli()%100 < 50 {
 		r.see(r.pendingTerm)
 	}
 	if r.role != roleLeader {
