@@ -131,6 +131,10 @@ func Start(ctx context.Context, o Options) (*Browser, error) {
 	}
 	if o.Quick {
 		flags = append(flags, quickFlags...)
+		// This build of Chromium has no tab strip, history or profile services, and so needs less time for each page.
+		if shell, err := exec.LookPath("chromium-headless-shell"); err == nil {
+			flags = append(flags, chromedp.ExecPath(shell))
+		}
 	}
 	ctx, stop := chromedp.NewExecAllocator(ctx, flags...)
 	ctx, end := chromedp.NewContext(ctx)

@@ -117,7 +117,7 @@ func reloadAPuzzleOnAPhone(_ *testing.T, r *rig) {
 }
 
 func playOnAPhone(_ *testing.T, r *rig) {
-	r.read("whole-book.html")
+	r.read("lesson-8.html")
 	r.js(element(".poster") + `.scrollIntoView({block: 'center'})`)
 	before := r.js(`scrollY`)
 	r.tapElement(".poster")
@@ -131,9 +131,10 @@ func playOnAPhone(_ *testing.T, r *rig) {
 	r.untilPuzzleSays("")
 	r.js(`history.back()`)
 	r.untilEqual("[open puzzles, scrollY, the address] after Back", `[frames.length, scrollY, location.href]`, "0,"+before+","+chapter)
+}
 
-	// Only a larger window lets the reader reach a second puzzle while one runs.
-	r.resize(laptopReader)
+// startTwoPuzzles needs the whole book, and a window in which the reader can reach a second puzzle while one runs.
+func startTwoPuzzles(_ *testing.T, r *rig) {
 	for i := range 2 {
 		r.js(fmt.Sprintf(`document.querySelectorAll('.poster')[%d].click()`, i))
 		r.untilEqual(fmt.Sprint("the indexes of the running puzzles after a click on poster ", i), `[...document.querySelectorAll('.puzzle')].flatMap((e, i) => e.querySelector('iframe') ? [i] : [])`, fmt.Sprint(i))
