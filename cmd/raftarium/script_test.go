@@ -19,18 +19,29 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"raftarium": main})
 }
 
-// slowScripts run only with the slow tests.
-var slowScripts = []string{"bug", "grade", "hunt", "misuse", "moment", "output", "picture", "rules", "verdict", "views"}
+func isSlowScript(file string) bool {
+	names := []string{"bug", "grade", "hunt", "misuse", "moment", "output", "picture", "rules", "verdict", "views"}
+	return slices.Contains(names, strings.TrimSuffix(filepath.Base(file), ".txtar"))
+}
 
-// TestScripts runs the command as users do. `status N command...` checks its exit status. `only
-// WORD FILE...` keeps the lines of files that contain a word.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { runScriptsUnless(t, isSlowScript) }
+
+func TestSlowScripts(t *testing.T) {
+	slow.Test(t, "runs the long scripts")
+	runScriptsUnless(t, func(file string) bool { return !isSlowScript(file) })
+}
+
+// runScriptsUnless runs the command as users do, with each script in testdata that isn't left out. `status N
+// command...` checks its exit status. `only WORD FILE...` keeps the lines of files that contain a word.
+func runScriptsUnless(t *testing.T, isLeftOut func(file string) bool) {
+	files, err := filepath.Glob("testdata/*.txtar")
+	if err != nil {
+		t.Fatalf("listing the scripts: %v", err)
+	}
+
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata",
+		Files: slices.DeleteFunc(files, isLeftOut),
 		Setup: func(e *testscript.Env) error {
-			if !slow.On() && slices.Contains(slowScripts, strings.TrimPrefix(filepath.Base(e.WorkDir), "script-")) {
-				e.T().Skip("this script takes long; " + slow.Variable + "=1 runs it, as .ci/run does")
-			}
 			// Without a display, no test can open a window by accident.
 			e.Setenv("DISPLAY", "")
 			e.Setenv("WAYLAND_DISPLAY", "")
