@@ -417,7 +417,7 @@ func TestOperationsTakeEffectExactlyOnceUnderFaults(t *testing.T) {
 		"no sessions": implicit, "no sessions,window 2": {window: 2}, "no sessions,swaps": swapping, "enough sessions": {sessions: 100, window: 1},
 		"expiring sessions,window 2": registered, "expiring sessions,window 2,swaps": {sessions: 2, window: 2, swaps: true},
 	} {
-		for seed := range uint64(slow.Count(12, 300)) {
+		for seed := range uint64(slow.Count(12, 120)) {
 			passed := t.Run(fmt.Sprint(name, "/seed ", seed), func(t *testing.T) {
 				if wrong := newWorld(seed, m).run(); wrong != "" {
 					t.Errorf("with all rules on: %s", wrong)

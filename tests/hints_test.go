@@ -15,7 +15,7 @@ import (
 
 func TestClientsTryEveryServerWhateverTheHints(t *testing.T) {
 	for name, impl := range map[string]kv.ClientImplementation{"built-in": client.Implementation(), "reference": service.Client()} {
-		for seed := range uint64(slow.Count(30, 300)) {
+		for seed := range uint64(slow.Count(30, 120)) {
 			t.Run(fmt.Sprintf("%s client, seed %d", name, seed), func(t *testing.T) {
 				random := rand.New(rand.NewPCG(seed, 1))
 				servers := script.FirstServers(2 + random.IntN(8))

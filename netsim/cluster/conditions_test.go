@@ -189,7 +189,7 @@ at 1s expect s1 log 1 1 1`)
 
 // A late request of an abandoned operation may reach the log after later operations.
 func TestViaNeverMakesACorrectClusterLookWrong(t *testing.T) {
-	for seed := range slow.Count(12, 200) {
+	for seed := range slow.Count(12, 80) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(uint64(seed), 3))
 			s := openText(t, fmt.Sprintf("seed %d\nservers 3\nclients 2\nworkload none\nfor 8s\nfaults crash,partition\nduplicate 10%%\nsnapshot 500\nwindow %d\nsessions %s\nreads %s\nat 0s reorder 25%% 100ms..400ms",

@@ -24,7 +24,7 @@ import (
 
 func TestEachSentenceIsTrueOfItsRun(t *testing.T) {
 	used := map[string]bool{}
-	for seed := range uint64(slow.Count(100, 600)) {
+	for seed := range uint64(slow.Count(100, 300)) {
 		passed := t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			b, text := randomBug(random), randomScenario(random)

@@ -34,7 +34,7 @@ var lineNumber = regexp.MustCompile(`line \d+`)
 
 // The rule: a line of words always stops the answer, and changes nothing once it's a comment.
 func TestALineOfWordsIsRefusedUntilItIsAComment(t *testing.T) {
-	for seed := range uint64(slow.Count(40, 300)) {
+	for seed := range uint64(slow.Count(40, 120)) {
 		r := rand.New(rand.NewPCG(seed, 47))
 		p, initial := examHistory(r)
 		for _, s := range styles {

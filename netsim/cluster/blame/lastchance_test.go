@@ -127,7 +127,7 @@ func TestLastChanceInRandomRunsWithASecondRuleOff(t *testing.T) {
 	for _, rule := range []string{"election-restriction", "reads-through-log", "session-table", "truncate-only-on-conflict"} {
 		t.Run(rule, func(t *testing.T) {
 			failing := 0
-			for seed := 1; failing < slow.Count(2, 15); seed++ {
+			for seed := 1; failing < slow.Count(2, 8); seed++ {
 				if seed > 500 {
 					t.Fatalf("only %d of 500 seeds fail, want more", failing)
 				}

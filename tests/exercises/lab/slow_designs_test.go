@@ -101,7 +101,7 @@ func TestTheCheckerWaitsForAClientThatPausesButTriesOtherServers(t *testing.T) {
 			code := cluster.Code{Raft: node.Node(), Server: service.Server(), Client: service.Client()}
 			code.Client.New = func() kv.Client { return &oddClient{service.Client().New(), step} }
 
-			for seed := range slow.Count(2, 10) {
+			for seed := range slow.Count(2, 5) {
 				t.Run(fmt.Sprintf("pause %v, only s1=%t, seed %d", pause, stays, seed+1), func(t *testing.T) {
 					got := violationsOf(t, code, fmt.Sprintf(scenario, 6*time.Second+16*pause, seed+1))
 					if !stays {

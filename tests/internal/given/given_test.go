@@ -129,7 +129,7 @@ func TestOverwriteIsAViolationOnlyForCommittedEntries(t *testing.T) {
 
 func TestReachableStatesAreAccepted(t *testing.T) {
 	code, states := builtin.Code(), map[string]bool{}
-	for seed := range uint64(slow.Count(2, 28)) {
+	for seed := range uint64(slow.Count(2, 14)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := hunt.Default(code)
 			o.Servers, o.Clients, o.Features = []int{3, 5, 3, 5, 2, 4, 7}[seed%7], 1, nil

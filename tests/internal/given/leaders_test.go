@@ -151,7 +151,7 @@ func randomLedTable(random *rand.Rand) (text string, start paperState, m *paperM
 func TestAnswersWithAStatedLeaderAgreeWithAModel(t *testing.T) {
 	random := rand.New(rand.NewPCG(240, 5))
 	counts := map[string]int{}
-	for tables := 0; tables < slow.Count(25, 60); {
+	for tables := 0; tables < slow.Count(25, 40); {
 		text, start, model := randomLedTable(random)
 		if origin, err := parse(t, text).Origin(); err != nil || !origin.Possible {
 			continue

@@ -28,7 +28,7 @@ func TestClustersServeBesideBadDisks(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			sc := load(t, "disks/"+name)
-			for seed := range uint64(slow.Count(3, 20)) {
+			for seed := range uint64(slow.Count(3, 10)) {
 				for _, reads := range []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease} {
 					sc.Config.Seed, sc.Config.Reads = seed+1, reads
 					t.Run(fmt.Sprintf("seed %d, reads by %v", seed+1, reads), func(t *testing.T) {

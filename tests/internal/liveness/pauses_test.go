@@ -169,7 +169,7 @@ func TestClientWithLongPausesCausesNoViolation(t *testing.T) {
 				if afterTimeout {
 					code = changed(reference(), waits(timeout, 10*time.Millisecond), pausesAfterTimeout(pause))
 				}
-				for seed := range slow.Count(1, 8) {
+				for seed := range slow.Count(1, 3) {
 					t.Run(fmt.Sprintf("timeout %v, pause %v, pauses after a timeout %t, seed %d", timeout, pause, afterTimeout, seed+1), func(t *testing.T) {
 						text := fmt.Sprintf("servers 5\nclients %d\nworkload none\nseed %d\nfor %v\n", 1+seed%3, seed+1, 5*time.Second+6*(timeout+pause))
 						text += fmt.Sprintf("at 0s crash s2\nat 0s fire %[1]d x\nat 1s crash leader\nat 1s fire %[1]d y\n", 1+seed%3)

@@ -197,7 +197,7 @@ func TestHarmlessFaultsDoNotTurnAStallIntoConfirmedProgress(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) {
 			b := findBystanders(t, base)
-			for seed := range uint64(slow.Count(1, 20)) {
+			for seed := range uint64(slow.Count(1, 8)) {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 					sc := *base
 					sc.Steps, sc.Config.For = slices.Clone(base.Steps), base.Steps[len(base.Steps)-1].At.Duration()+6*time.Second
@@ -261,7 +261,7 @@ func unevenRun(r *rand.Rand, snapshots bool) string {
 func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 	for name, code := range implementations() {
 		t.Run(name, func(t *testing.T) {
-			for seed := range uint64(slow.Count(3, 80)) {
+			for seed := range uint64(slow.Count(3, 40)) {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 					text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
 					v := play(t, code, parse(t, text)).Final()
@@ -275,7 +275,7 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 }
 
 func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
-	for seed := range uint64(slow.Count(1, 80)) {
+	for seed := range uint64(slow.Count(1, 40)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 1))
 			text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)

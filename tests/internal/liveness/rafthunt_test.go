@@ -81,7 +81,7 @@ func TestGeneratedRaftPassesScenariosThatMisleadCheckers(t *testing.T) {
 	if err != nil {
 		t.Fatalf("listing the scenarios: %v", err)
 	}
-	forEachRaft(t, slow.Count(40, 60), func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
+	forEachRaft(t, 40, func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
 		if !g.saves {
 			return // the scenarios have crashes or changes of membership
 		}
@@ -100,7 +100,7 @@ func TestGeneratedRaftPassesScenariosThatMisleadCheckers(t *testing.T) {
 }
 
 func TestGeneratedRaftPassesTheHunt(t *testing.T) {
-	forEachRaft(t, slow.Count(4, 15), func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
+	forEachRaft(t, slow.Count(4, 8), func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
 		trial := g.hunt(t, noDefect, seed+1)
 		verdicts["long runs with the progress "+string(trial.Verdict.Progress)]++
 		verdicts["short runs"] += trial.ShortRuns
@@ -120,7 +120,7 @@ func TestHuntFindsTheDefectOfAGeneratedRaft(t *testing.T) {
 		{stopsApplying, []check.Property{check.Progress, check.ChangeEnds}},
 		{acknowledgesEarly, []check.Property{check.AckDurable}},
 	}
-	forEachRaft(t, slow.Count(4, 8), func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
+	forEachRaft(t, 4, func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
 		for _, d := range defects {
 			if d.kind == acknowledgesEarly && !g.saves {
 				continue

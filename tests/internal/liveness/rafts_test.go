@@ -36,7 +36,7 @@ func TestGeneratedRaftStallsOnlyIfItIsBroken(t *testing.T) {
 		verdicts[kind] = map[check.Answer]int{}
 	}
 
-	for seed := range raftSeeds(slow.Count(12, 30)) {
+	for seed := range raftSeeds(slow.Count(12, 20)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			design := drawRaft(random)

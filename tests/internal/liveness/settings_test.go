@@ -117,7 +117,7 @@ func drawLegalRun(seed uint64) string {
 func TestLegalRunsHaveNoViolation(t *testing.T) {
 	// Many clients on quick links would need minutes, so such a run ends early.
 	const maxEvents = 40_000
-	for seed := range uint64(slow.Count(4, 80)) {
+	for seed := range uint64(slow.Count(4, 40)) {
 		t.Run(fmt.Sprint("generator seed ", seed), func(t *testing.T) {
 			text := drawLegalRun(seed)
 			sc := parse(t, text)

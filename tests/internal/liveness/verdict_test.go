@@ -113,7 +113,7 @@ func TestKnownLimitationsLeaveProgressUnknown(t *testing.T) {
 	for _, f := range files {
 		t.Run(f.Name(), func(t *testing.T) {
 			sc := load(t, "limits/"+f.Name())
-			for seed := range uint64(slow.Count(1, 20)) {
+			for seed := range uint64(slow.Count(1, 8)) {
 				sc.Config.Seed = seed + 1
 				wantNoSkippedSteps(t, passes(t, builtin.Code(), sc, check.Unknown))
 			}

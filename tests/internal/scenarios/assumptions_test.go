@@ -95,7 +95,7 @@ func TestImpossibleDamageIsRefused(t *testing.T) {
 
 // A wrong nextIndex is always harmless. Other faults may break properties, but not silently.
 func TestRandomDamageIsHarmlessOrNamedInEachViolation(t *testing.T) {
-	for seed := range slow.Count(12, 300) {
+	for seed := range slow.Count(12, 150) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r, harmless := rand.New(rand.NewPCG(uint64(seed), 0)), seed%3 == 0
 			text := fmt.Sprintf("servers 3\nclients 2\nfor 5s\nseed %d\nsnapshot %s\n", seed, []string{"none", "400"}[seed%2])

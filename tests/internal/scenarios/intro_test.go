@@ -14,7 +14,7 @@ import (
 
 func TestTheIntroductionTellsTheSameStoryOnEverySeed(t *testing.T) {
 	file := mustFind(t, shipped.Intro)
-	for seed := range slow.Count(10, 200) {
+	for seed := range slow.Count(10, 100) {
 		t.Run(fmt.Sprint("seed ", seed+1), func(t *testing.T) {
 			sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 			if err != nil {

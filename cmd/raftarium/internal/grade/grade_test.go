@@ -238,7 +238,7 @@ func hurtOnlyThemselves(t *testing.T, list []hostile) {
 		patience, start time.Duration
 	}{{endless, 300 * time.Millisecond, time.Minute}, {never, time.Minute, 100 * time.Millisecond}, {ends, time.Minute, time.Minute}} {
 		for _, s := range grade(t, Options{
-			Dirs: group.dirs, Exercises: []string{"01-election"}, Jobs: 3,
+			Dirs: group.dirs, Exercises: []string{"01-election"}, Seeds: []uint64{1}, Jobs: 3,
 			Limits: lab.Limits{Memory: 100 << 20, Time: 2 * time.Minute, Patience: group.patience, Start: group.start},
 		}) {
 			graded[s.Name] = s

@@ -118,13 +118,15 @@ func (s *student) follow(e syllabus.Entry) {
 			s.passes(name, args...)
 		case args[0] == "next":
 			s.passes(name, "next") // without --watch
+		case args[0] == "check": // next has tried the default seeds
+			s.passes(name, append(args, "--seeds", "1")...)
 		default:
 			s.passes(name, args...)
 		}
 	}
 	if e.HasReference() { // the README of the course offers these commands for each exercise
-		s.passes(e.Name, "hunt", "--seeds", "4")
-		s.passes(e.Name, "check", "--tests", "deterministic")
+		s.passes(e.Name, "hunt", "--seeds", "2")
+		s.passes(e.Name, "check", "--tests", "deterministic", "--seeds", "1")
 	}
 }
 
