@@ -94,7 +94,8 @@ func (b *Browser) releaseTab(tab context.Context) {
 
 // Options configure a browser.
 type Options struct {
-	// Quick leaves out work that doesn't pay off for a page that is open for a few seconds: see quickFlags.
+	// Quick leaves out work that doesn't pay off for a page that is open for a few seconds: see quickFlags. It
+	// also prefers Chromium's headless shell, if that is in PATH.
 	Quick bool
 }
 

@@ -192,7 +192,7 @@ func percentile(list []time.Duration, percent int) time.Duration {
 
 // With -v, the test prints its measurements.
 func TestTheCaptionAndAutoFollowRandomVisits(t *testing.T) {
-	visits := slow.Count(2, 4)
+	visits := slow.Count(2, 8)
 	var n narration
 	for seed := range uint64(visits) {
 		v := visitor{listener: listenToFreePlay(t, seed+1), narration: &n, dice: rand.New(rand.NewPCG(seed, 182))}

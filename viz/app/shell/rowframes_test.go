@@ -292,7 +292,7 @@ func (c *frameChecker) playPartition(random *rand.Rand) {
 
 func TestEachFrameOfFreePlayShowsOneMoment(t *testing.T) {
 	var seen sightings
-	for seed := range uint64(2) {
+	for seed := range uint64(slow.Count(2, 4)) {
 		t.Run(fmt.Sprint("seed ", seed+1), func(t *testing.T) {
 			scenario := setup.FreePlay(code.Rules())
 			scenario.Config.Seed = seed + 1

@@ -193,7 +193,10 @@ func TestCorrectRaftsPassAndAreFullyJudged(t *testing.T) {
 	for _, variant := range []string{"", "no-op", "slow-backup", "commit-if-everywhere", "loser-votes-again"} {
 		t.Run(cmp.Or(variant, "plain"), func(t *testing.T) {
 			r := small(t, variant, 1, Names()...)
-			if variant != "" {
+			switch variant {
+			case "loser-votes-again":
+				pollQuickly(t) // it differs from the plain Raft only after a split vote
+			case "no-op", "slow-backup", "commit-if-everywhere":
 				r = withFewServers(r)
 			}
 

@@ -78,7 +78,6 @@ func expectStepsPass(t *testing.T, l *ladder.Ladder, step int, graded []lab.Resu
 // following one afterwards.
 func TestACorrectStepPassesAllStepsUpToItAndNeverLowersThePoints(t *testing.T) {
 	slow.Test(t, "grades the solution after each step")
-	o := lab.Options{Seeds: []uint64{1}} // other tests try more seeds on each step's own tests, and on exercise 5
 	for _, e := range catalog.All() {
 		if len(e.Steps) == 0 {
 			continue
@@ -87,10 +86,10 @@ func TestACorrectStepPassesAllStepsUpToItAndNeverLowersThePoints(t *testing.T) {
 			l := ladder.Of(&e)
 			results := make([][]lab.Result, len(e.Steps)+1)
 			for step := range results {
-				results[step] = gradeAfter(&e, step, o)
+				results[step] = gradeAfter(&e, step, lab.Options{})
 				expectStepsPass(t, l, step, results[step])
 			}
-			expectRisingPoints(t, &e, results, o)
+			expectRisingPoints(t, &e, results, lab.Options{})
 		})
 	}
 }
