@@ -237,7 +237,7 @@ func TestTypicalMistakesAreFoldedIntoFewGroups(t *testing.T) {
 	in := map[string]int{replication: 2}
 	truncates := submit(t, "truncates", in, replace(t, "replication.go", accept, accept+"if m.PrevIndex < n.lastIndex() { n.truncate(m.PrevIndex + 1) }\n"))
 	panics := submit(t, "panics", in, replace(t, "election.go", stand, stand+"panic(1)\n"))
-	all := grade(t, Options{Dirs: []string{truncates, panics}, Exercises: []string{replication}, Seeds: []uint64{1}, Feedback: true})
+	all := grade(t, Options{Dirs: []string{truncates, panics}, Exercises: []string{replication}, Feedback: true})
 
 	// agreement belongs to an earlier step than last-new-entry, which names the mistake.
 	got := outline(&all[0])
