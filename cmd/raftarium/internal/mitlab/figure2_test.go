@@ -180,8 +180,6 @@ func TestFigure2(t *testing.T) {
 	})
 
 	t.Run("a follower that never acknowledges doesn't get the leader blamed", func(t *testing.T) {
-		pollQuickly(t)
-
 		o := requireFailure(t, runnerFor(t, "background-saves+stops-saving", 1, "agreement"), job.Progress)
 
 		expect.Contains(t, "the finding", o.Failure.Finding.Text+fmt.Sprint(o.Failure.Finding.Lines), "your reply's field Behind", "accepts a request with entries")

@@ -121,6 +121,7 @@ func TestMistakesThatRarelyDoHarm(t *testing.T) {
 		{"current-snapshot-term", snapshotTest, judge.SnapshotTerm, at("variants.go", "blame: current-snapshot-term"), cli.StatusUnsafe},
 	} {
 		t.Run(c.bug+" explains a later failure", func(t *testing.T) {
+			pollQuickly(t)
 			r := defaultCommand(t, c.bug, replaySeeds)
 			r.Tests = []string{c.test}
 
